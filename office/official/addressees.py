@@ -79,11 +79,15 @@ def list_lines(names: Sequence[str]) -> list[str]:
 
 
 def _addressed(blocks: Sequence[Block]) -> list[str]:
+    """Return the names in the salutation, which is one of the first two blocks."""
     return next(filter(None, map(addressees_in, blocks[:2])), [])
 
 
 def _addressed_recipients(official: Official) -> list[str]:
-    """Return the recipients that the salutation names. `Các Ban` names the committees on top."""
+    """Return the recipients that the salutation already names.
+
+    A group such as `Các Ban` covers its members at the top of the list.
+    """
     addressed = list(map(_abbreviated, _addressed(official.blocks)))
     groups = tuple(_GROUP.findall("; ".join(addressed)))
     names = _names(official.recipients)
@@ -92,8 +96,10 @@ def _addressed_recipients(official: Official) -> list[str]:
 
 
 def _abbreviated(name: str) -> str:
+    """Return a name in lower case with HĐND and UBND abbreviated, for comparing."""
     return name.casefold().replace("hội đồng nhân dân", "hđnd").replace("ủy ban nhân dân", "ubnd")
 
 
 def _names(lines: Iterable[str]) -> list[str]:
+    """Return the lines without dashes and punctuation around them, dropping empty ones."""
     return [name for line in lines if (name := line.strip("-–;. \n"))]

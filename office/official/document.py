@@ -21,7 +21,7 @@ TICKED = "\u2612"
 MAKER = "Nghị Trường"  # the program, as a PDF names it
 DOTS = "…………"  # a blank to fill in by hand
 
-# A text in stretches, each with its look: some of "biu", for bold, italic and underlined.
+# A text in runs, each with its formatting: some of "biu", for bold, italic and underlined.
 Runs = tuple[tuple[str, str], ...]
 
 
@@ -51,7 +51,7 @@ class Paragraph(Struct, frozen=True, tag=True):
 
 
 class Cell(NamedTuple):
-    """A cell that is merged or has looks of its own. The heads, if any, are row 0."""
+    """A cell that is merged or has its own formatting. The heads, if any, are row 0."""
 
     row: int
     column: int

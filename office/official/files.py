@@ -30,6 +30,7 @@ def is_own_pdf(content: bytes) -> bool:
 
 
 def official_docx(official: Official) -> bytes:
+    """Return the paper as a Word file."""
     from office.official.word.writer import as_docx
 
     return as_docx(official)
@@ -49,14 +50,17 @@ def read_blocks(docx: bytes) -> list[Block]:
 
 
 def read_draft(docx: bytes) -> tuple[list[Block], list[Block]]:
-    """Return the body with every annex, and the whole file with title and recipients too."""
+    """Return a Word file's body with every annex, and all its blocks including the form."""
     from office.official.word.reader import Reader, read_with
 
     return read_with(docx, lambda package: Reader(package).body_and_whole())
 
 
 def read_returned(docx: bytes) -> ReturnedBody:
-    """Read a file of ours with all its looks; in a child process, as a page must."""
+    """Read an edited file of ours with its formatting.
+
+    It runs in a child process, so a page's handler may call it.
+    """
     return apart(ReturnedBody, _returned, docx)
 
 

@@ -33,16 +33,16 @@ def finish(official: Official) -> Official:
     for at, (block, following) in enumerate(pairwise(blocks)):
         is_ground = _style(block) is Style.BASIS and _text(block).endswith((";", ","))
         if is_ground and not _text(following)[:1].islower():
-            blocks[at] = _ending(block, ";" if _style(following) is Style.BASIS else ".")
+            blocks[at] = _with_ending(block, ";" if _style(following) is Style.BASIS else ".")
     if blocks and not _text(blocks[-1]).endswith("./."):
-        blocks[-1] = _ending(blocks[-1], "./.")
+        blocks[-1] = _with_ending(blocks[-1], "./.")
         if blocks[1:] and _text(blocks[-2]).endswith("./.") and _text(blocks[-1]).endswith("./."):
-            blocks[-2] = _ending(blocks[-2], ".")  # a sentence was added after the closing one
+            blocks[-2] = _with_ending(blocks[-2], ".")  # a sentence was added after the closing one
     return replace(official, title=tidy_subject(official.title), blocks=tuple(blocks))
 
 
 def tidy_subject(subject: str) -> str:
-    """Say `về việc` once: `Về việc cho ý kiến về việc thu phí` ends in `về thu phí`."""
+    """Remove a repeated `về việc`: `Về việc cho ý kiến về việc thu phí` ends in `về thu phí`."""
     return _DOUBLED.sub(r"\1", _REPEATED.sub(r"\1", subject))
 
 
@@ -53,7 +53,11 @@ def without_type(title: str, type: str) -> str:
 
 
 def _without_empty_parts(blocks: Sequence[Block]) -> Iterator[Block]:
-    """Leave out headings such as `III. KIẾN NGHỊ` with nothing below, and close the gaps."""
+    """Yield the blocks without headings such as `III.
+
+    KIẾN NGHỊ` that have nothing below. The later parts are renumbered, unless the text refers to
+    one of them.
+    """
     numerals = [_numeral(block) for block in blocks]
     cited = {numeral for block in blocks for numeral in _REFERENCE.findall(_text(block))}
     numbers = {roman(number): number for number in range(1, 40)}
@@ -72,11 +76,12 @@ def _without_empty_parts(blocks: Sequence[Block]) -> Iterator[Block]:
 
 
 def _numeral(block: Block) -> str:
+    """Return the Roman numeral of a part's heading, or "" for any other block."""
     part = _PART.match(_text(block))
     return part[1] if part and _style(block) is Style.PART else ""
 
 
-def _ending(block: Block, sign: str) -> Block:
+def _with_ending(block: Block, sign: str) -> Block:
     """Replace a paragraph's last punctuation. Tables, pictures and blanks stay as they are."""
     if not isinstance(block, Paragraph) or block.inset or block.text.endswith(("…", "..", ":")):
         return block

@@ -33,6 +33,7 @@ class PlacedCell(NamedTuple):
 
 
 def display_block(block: Block) -> Block:
+    """Return the block that is drawn: a paragraph's inset if it has one, or else itself."""
     return block.inset if isinstance(block, Paragraph) and block.inset else block
 
 
@@ -42,7 +43,10 @@ def implied_format(style: Style) -> str:
 
 
 def runs_of(paragraph: Paragraph) -> Runs:
-    """Return a paragraph's words with their looks. An article's number is bold by default."""
+    """Return a paragraph's runs of words with their formatting.
+
+    An article's number is bold by default.
+    """
     # A keyed paragraph must come back from Word as it went out.
     article = None if paragraph.key else ARTICLE.match(paragraph.text)
     bold = paragraph.bold or ((article[0],) if article else ())
@@ -51,7 +55,7 @@ def runs_of(paragraph: Paragraph) -> Runs:
 
 
 def normalize_runs(paragraph: Paragraph) -> Paragraph:
-    """Fit the runs to the text, and keep them only where style and bold phrases say too little."""
+    """Fit a paragraph's runs to its text, and drop them if style and bold phrases suffice."""
     if not paragraph.runs:
         return paragraph
     runs = refit_runs(paragraph.runs, paragraph.text, implied_format(paragraph.style))
@@ -61,13 +65,16 @@ def normalize_runs(paragraph: Paragraph) -> Paragraph:
 
 
 def refit_runs(runs: Runs, text: str, implied: str = "") -> Runs:
-    """Lay looks over a text that may have changed; none if it is plain.
+    """Apply the formatting of `runs` to a text that may have changed.
 
-    A space looks like both its neighbours, so the same words always give the same runs.
+    Return no runs if all of it is plain. `implied` is formatting that the style gives anyway. A
+    space gets what its neighbours share, so the same words always give the same runs.
     """
     letters = (look.replace(implied, "") for words, look in runs for _ in "".join(words.split()))
     old = "".join(words for words, _ in runs).split()
-    words = iter(_carried(old, [[next(letters) for _ in word] for word in old], text.split()))
+    words = iter(
+        _carry_formatting(old, [[next(letters) for _ in word] for word in old], text.split())
+    )
     looks: list[str] = []
     word = next(words, [])
     for is_space, group in groupby(text, str.isspace):
@@ -78,19 +85,26 @@ def refit_runs(runs: Runs, text: str, implied: str = "") -> Runs:
             looks, word = looks + word, next(words, [])
     cut = groupby(zip(text, looks, strict=True), lambda entry: entry[1])
     return (
-        tuple(("".join(value for value, _ in own), look) for look, own in cut) if any(looks) else ()
+        tuple(("".join(value for value, _ in part), look) for look, part in cut)
+        if any(looks)
+        else ()
     )
 
 
-def _carried(old: Sequence[str], looks: list[list[str]], new: Sequence[str]) -> Iterator[list[str]]:
-    """Yield the looks of each new word's letters. Retyped words look like those they replace."""
+def _carry_formatting(
+    old: Sequence[str], looks: list[list[str]], new: Sequence[str]
+) -> Iterator[list[str]]:
+    """Yield the formatting of each new word's letters.
+
+    A retyped word is formatted like the one that it replaces.
+    """
     if old == new or not any(map(any, looks)):
         yield from looks if old == new else ([""] * len(word) for word in new)
         return
-    for _, a, b, c, d in SequenceMatcher(None, old, new).get_opcodes():
-        for at, word in enumerate(new[c:d], a):
-            own = looks[min(at, b - 1)] if b > a else [""]
-            yield (own + own[-1:] * len(word))[: len(word)]
+    for _, old_start, old_end, new_start, new_end in SequenceMatcher(None, old, new).get_opcodes():
+        for at, word in enumerate(new[new_start:new_end], old_start):
+            replaced = looks[min(at, old_end - 1)] if old_end > old_start else [""]
+            yield (replaced + replaced[-1:] * len(word))[: len(word)]
 
 
 def cells_of(table: Table) -> list[list[PlacedCell]]:

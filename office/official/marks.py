@@ -58,10 +58,11 @@ def format_mark(block: Block) -> str:
 
 
 def letters_mark(texts: Iterable[str]) -> str:
-    """Return the checksum of the letters and digits in some texts, whatever parts them."""
+    """Return the checksum of the letters and digits in some texts, ignoring all else."""
     letters = filter(str.isalnum, clean_for_print("".join(texts)).casefold())
     return fingerprint_of("".join(letters))[:10]
 
 
 def _spaced(text: str) -> str:
+    """Return printable text with single spaces."""
     return " ".join(clean_for_print(text).split())

@@ -17,7 +17,10 @@ NOISE = 24  # of 255: what JPEG and scanners add to an even margin
 
 
 def compact(content: bytes) -> bytes | None:
-    """Return a picture small enough to be kept with a text, or None. Its result stays as it is."""
+    """Return a picture as a small, upright PNG or JPEG on white, or None if it is unreadable.
+
+    A result that is passed in again comes back unchanged.
+    """
     try:
         with open_image(io.BytesIO(content)) as picture:
             if picture.width * picture.height > PIXELS_LIMIT:
@@ -32,8 +35,8 @@ def compact(content: bytes) -> bytes | None:
             white = _on_white(ImageOps.exif_transpose(picture).convert("RGBA"))
     except UNREADABLE:
         return None
-    png = _saved(white, "PNG")
-    return png if len(png) <= SMALL else _saved(white, "JPEG")
+    png = _encode(white, "PNG")
+    return png if len(png) <= SMALL else _encode(white, "JPEG")
 
 
 def opaque(content: bytes) -> bytes | None:
@@ -46,14 +49,14 @@ def opaque(content: bytes) -> bytes | None:
                 picture.load()
                 return content
             picture.thumbnail(KEPT)
-            seen = picture.convert("RGBA")
+            with_alpha = picture.convert("RGBA")
     except UNREADABLE:
         return None
-    return _saved(_on_white(seen), "PNG")
+    return _encode(_on_white(with_alpha), "PNG")
 
 
 def bare_photos(content: bytes, sides: tuple[int, ...]) -> list[bytes]:
-    """Return a JPEG for each longest side, falling: upright, without what the camera noted.
+    """Return an upright JPEG without metadata for each of `sides`, which go from large to small.
 
     The list is empty for what is no picture.
     """
@@ -63,7 +66,7 @@ def bare_photos(content: bytes, sides: tuple[int, ...]) -> list[bytes]:
     result = []
     for side in sides:
         white.thumbnail((side, side))
-        result.append(_saved(white, "JPEG"))
+        result.append(_encode(white, "JPEG"))
     return result
 
 
@@ -74,11 +77,14 @@ def icon(content: bytes, side: int) -> bytes | None:
     trimmed = upright.crop(_inside_margins(upright))
     trimmed.thumbnail((side, side))
     trimmed.info.clear()
-    return _saved(trimmed, "PNG")
+    return _encode(trimmed, "PNG")
 
 
 def _inside_margins(picture: Image.Image) -> tuple[int, int, int, int] | None:
-    """A margin is transparent or pale. A coloured ground, as a flag's, belongs to the picture."""
+    """Return the box inside a picture's transparent or pale margin, or None if it has none.
+
+    A coloured ground, such as a flag's, belongs to the picture.
+    """
     corner = picture.crop((0, 0, 1, 1))
     *colour, opacity = corner.tobytes()
     if opacity <= NOISE:
@@ -92,6 +98,7 @@ def _inside_margins(picture: Image.Image) -> tuple[int, int, int, int] | None:
 
 
 def _upright(content: bytes, side: int) -> Image.Image | None:
+    """Return a picture turned upright and at most `side` long, or None if it is unreadable."""
     try:
         with open_image(io.BytesIO(content)) as picture:
             if picture.width * picture.height > PIXELS_LIMIT:
@@ -102,12 +109,12 @@ def _upright(content: bytes, side: int) -> Image.Image | None:
         return None
 
 
-def _on_white(seen: Image.Image) -> Image.Image:
-    white = Image.new("RGB", seen.size, "white")
-    white.paste(seen, mask=seen)
+def _on_white(picture: Image.Image) -> Image.Image:
+    white = Image.new("RGB", picture.size, "white")
+    white.paste(picture, mask=picture)
     return white
 
 
-def _saved(picture: Image.Image, kind: str) -> bytes:
+def _encode(picture: Image.Image, kind: str) -> bytes:
     picture.save(result := io.BytesIO(), kind, quality=88)
     return result.getvalue()

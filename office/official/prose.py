@@ -36,7 +36,7 @@ def blocks_of(words: str) -> tuple[Block, ...]:
 
 
 def words_of(blocks: Iterable[Block]) -> str:
-    """Pictures are left out."""
+    """Return blocks as plain text, a line for each paragraph or row. Pictures are left out."""
     lines = []
     for block in blocks:
         if isinstance(block, Table):
@@ -48,7 +48,7 @@ def words_of(blocks: Iterable[Block]) -> str:
 
 
 def demands_in(words: str) -> str:
-    """Return the parts of a conclusion that recommend or demand; all, if none is so named."""
+    """Return the parts of a conclusion that recommend or demand, or all if it has none."""
     results, asking = [], False
     for line in filter(None, words.splitlines()):
         if _is_part(line):
@@ -59,6 +59,7 @@ def demands_in(words: str) -> str:
 
 
 def _paragraph(line: str, following: str, preamble: list[str]) -> Paragraph:
+    """Return a line as a paragraph in the style that its wording suggests."""
     if line in _ENACTS or line.startswith(SALUTATION):
         return Paragraph(line, Style.CENTRED)
     if _is_part(line):
@@ -72,12 +73,13 @@ def _paragraph(line: str, following: str, preamble: list[str]) -> Paragraph:
 
 
 def _is_part(line: str) -> bool:
+    """Return whether a line heads a part: it is short, and has a Roman numeral or capitals."""
     is_short = len(line) <= LONGEST_HEADING and line not in _ENACTS
     return is_short and (bool(_PART.match(line)) or line.isupper())
 
 
 def _is_title(line: str, following: str) -> bool:
-    """Whether a line is the title of an article or a clause: no sentence, and with text below."""
+    """Return whether a line is an article's or clause's title: no sentence, with text below."""
     mark = ARTICLE if ARTICLE.match(line) else _CLAUSE
     if not mark.match(line) or len(line) > LONGEST_HEADING or line[-1] in ".,;:?!":
         return False

@@ -110,6 +110,7 @@ def rule_length(lines: Iterable[str], room: float) -> float:
 
 
 def roman(number: int) -> str:
+    """Return a number in Roman numerals, or in digits from 40 on."""
     return "X" * (number // 10) + _ROMAN[number % 10] if number < 40 else str(number)
 
 
@@ -121,8 +122,10 @@ def annex_label(official: Official, number: int) -> str:
 
 def annex_reference(official: Official, annex: Annex) -> str:
     """Return the line that names an annex's paper, unless the annex has one of its own."""
-    own = (block.text.lower() for block in annex.blocks[:3] if isinstance(block, Paragraph))
-    if not official.numbered or any(_ANNEXED.search(line) for line in (annex.title.lower(), *own)):
+    first_lines = (block.text.lower() for block in annex.blocks[:3] if isinstance(block, Paragraph))
+    if not official.numbered or any(
+        _ANNEXED.search(line) for line in (annex.title.lower(), *first_lines)
+    ):
         return ""
     return text(
         official.language,
@@ -135,7 +138,10 @@ def annex_reference(official: Official, annex: Annex) -> str:
 
 
 def pieces(words: str, phrases: tuple[str, ...]) -> list[tuple[str, bool]]:
-    """Cut a text where it turns bold. Each phrase counts once, if it can after the one before."""
+    """Split a text into pieces, each with whether it is bold.
+
+    Each of the bold `phrases` is used once, where possible after the one before it.
+    """
     spans, after = [], 0
     for phrase in filter(None, phrases):
         start = words.find(phrase, after)
@@ -166,11 +172,12 @@ def _width(column: tuple[str, ...]) -> float:
 
 
 def pad_row(row: tuple[str, ...], count: int) -> tuple[str, ...]:
+    """Fill a row up to `count` cells with empty ones."""
     return row + ("",) * (count - len(row))
 
 
 def is_figure(cell: str) -> bool:
-    """Whether a cell is centred: a figure or a sign."""
+    """Return whether a cell holds only a figure or a sign, and so is centred."""
     return len(cell) < 3 or not any(map(str.isalpha, cell))
 
 

@@ -52,14 +52,15 @@ def add_field(paper: FPDF, name: str, box: Box, blank: str = "") -> None:
 
 
 def to_archival_pdf(paper: FPDF, official: Official) -> bytes:
+    """Add the metadata and colour profile that PDF/A-1b needs, and return the file."""
     title = " ".join(clean_for_print(f"{official.kind} {official.title}").split())[:1000]
     author = " ".join(clean_for_print(official.council).split()) or MAKER
-    result = localtime(official.made_at).isoformat(timespec="seconds")
+    created = localtime(official.made_at).isoformat(timespec="seconds")
     paper.set_title(title)
     paper.set_author(author)
     paper.set_creator(MAKER)
     paper.set_xmp_metadata(
-        _XMP.format(title=escape(title), author=escape(author), maker=MAKER, made=result)
+        _XMP.format(title=escape(title), author=escape(author), maker=MAKER, made=created)
     )
     profile = PDFICCProfile(contents=builtin_srgb2014_bytes(), n=3, alternate="DeviceRGB")
     paper.add_output_intent(
@@ -70,6 +71,8 @@ def to_archival_pdf(paper: FPDF, official: Official) -> bytes:
 
 
 class _Producer(OutputProducer):
+    """Extends fpdf2's writer with a form of signature fields, and with PDF/A's fonts."""
+
     _appearances: list[Any]
 
     def _add_annotation_appearance_streams(self) -> None:
@@ -92,6 +95,7 @@ class _Producer(OutputProducer):
         self.fpdf._compliance = None
 
     def _finalize_catalog(self, catalog_obj: Any, *args: Any, **parts: Any) -> None:
+        """List the signature fields of all pages as the document's form."""
         super()._finalize_catalog(catalog_obj, *args, **parts)
         widgets = PDFArray()
         for page in self.fpdf.pages.values():

@@ -10,7 +10,7 @@ from office.official.pdf.strips import WIDTH, Face, add_gap, beside, keep_togeth
 
 if TYPE_CHECKING:
     from office.official.document import Ballots, Printout
-    from office.official.pdf.line_breaks import Setter
+    from office.official.pdf.line_breaks import Typesetter
     from office.official.pdf.strips import Strip
 
 PAGE_WIDTH = 210.0
@@ -31,20 +31,25 @@ class BallotLayout(NamedTuple):
     pages: list[list[tuple[float, Strip]]]
 
 
-def lay_out_ballot(setter: Setter, printout: Printout, ballots: Ballots) -> BallotLayout:
+def lay_out_ballot(typesetter: Typesetter, printout: Printout, ballots: Ballots) -> BallotLayout:
     """Return the first layout that fits: four ballots to a page, two, or one."""
     grids = [(1, 2), (1, 1)]
     if not ballots.sections and len(ballots.question) <= SHORT_QUESTION:
         grids.insert(0, (2, 2))
     for columns, rows in grids:
         width = min(WIDTH, PAGE_WIDTH / columns - 2 * MARGIN)
-        pages = paginate(_strips(setter, printout, ballots, width), PAGE_HEIGHT / rows - 2 * MARGIN)
+        pages = paginate(
+            _strips(typesetter, printout, ballots, width), PAGE_HEIGHT / rows - 2 * MARGIN
+        )
         if len(pages) == 1:
             break
     return BallotLayout(columns, rows, (PAGE_WIDTH / columns - width) / 2, pages)
 
 
-def _strips(setter: Setter, printout: Printout, ballots: Ballots, width: float) -> list[Strip]:
+def _strips(
+    typesetter: Typesetter, printout: Printout, ballots: Ballots, width: float
+) -> list[Strip]:
+    """Lay out one ballot: its heading, question, choices or sections, hint and stamp."""
     flush_left = Frame(0, width, "left")
     strips: list[Strip] = []
     for text, face in (
@@ -53,19 +58,19 @@ def _strips(setter: Setter, printout: Printout, ballots: Ballots, width: float) 
         (printout.kind, Face(15, bold=True)),
         (ballots.question, Face(12 if len(ballots.question) < LONG_QUESTION else 10, bold=True)),
     ):
-        strips += add_gap(setter.lines(text, face, Frame(0, width)), GAP)
+        strips += add_gap(typesetter.lines(text, face, Frame(0, width)), GAP)
     for choice in ballots.choices:
-        label = setter.lines(choice, Face(15, bold=True), Frame(19, width - 19, "left"))
+        label = typesetter.lines(choice, Face(15, bold=True), Frame(19, width - 19, "left"))
         strips += add_gap([beside([tick_box(8, CHOICE_BOX)], add_gap(label, 0.5))], 5)
     for section in ballots.sections:
         if section.title:
-            title = setter.lines(section.title, Face(12, bold=True), flush_left)
+            title = typesetter.lines(section.title, Face(12, bold=True), flush_left)
             strips += keep_together(add_gap(title, GAP))
-        strips += body(setter, [section.table], PRINTOUT)
+        strips += body(typesetter, [section.table], PRINTOUT)
     gap = 3 * GAP if ballots.choices else GAP
-    strips += keep_together(add_gap(setter.lines(ballots.hint, SMALL, flush_left), gap))
+    strips += keep_together(add_gap(typesetter.lines(ballots.hint, SMALL, flush_left), gap))
     # Every ballot bears the mark, since the foot of the page is cut off from some of them.
-    stamp_left = width - setter.width(ballots.stamp, SMALL) - 1
-    mark = setter.lines(printout.mark, Face(9, bold=True), Frame(0, stamp_left - 2, "left"))
-    stamp = setter.lines(ballots.stamp, SMALL, Frame(stamp_left, width - stamp_left))
+    stamp_left = width - typesetter.width(ballots.stamp, SMALL) - 1
+    mark = typesetter.lines(printout.mark, Face(9, bold=True), Frame(0, stamp_left - 2, "left"))
+    stamp = typesetter.lines(ballots.stamp, SMALL, Frame(stamp_left, width - stamp_left))
     return strips + add_gap([beside(mark, stamp)], gap)

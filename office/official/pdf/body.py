@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
 
     from office.official.document import Block, Picture
-    from office.official.pdf.line_breaks import Setter
+    from office.official.pdf.line_breaks import Typesetter
 
 GAP = 6 * POINT
 PADDING = 1.2
@@ -52,14 +52,15 @@ STANDARD = Layout()
 PRINTOUT = Layout(13, 10, Frame(align="left"), gap=1, row_padding=1.4, tick_boxes=True)
 
 
-def body(setter: Setter, blocks: Iterable[Block], layout: Layout = STANDARD) -> list[Strip]:
+def body(typesetter: Typesetter, blocks: Iterable[Block], layout: Layout = STANDARD) -> list[Strip]:
+    """Lay out blocks one below the other, with gaps between them."""
     strips: list[Strip] = []
     gap = GAP
     for block in map(display_block, blocks):
         if isinstance(block, Paragraph):
-            strips += add_gap(_paragraph(setter, block, layout), gap)
+            strips += add_gap(_paragraph(typesetter, block, layout), gap)
         elif isinstance(block, Table):
-            strips += add_gap(_table(setter, block, layout), GAP)
+            strips += add_gap(_table(typesetter, block, layout), GAP)
         else:
             strips += add_gap([_picture(block)], GAP)
         gap = layout.gap if isinstance(block, Paragraph) else GAP
@@ -67,6 +68,7 @@ def body(setter: Setter, blocks: Iterable[Block], layout: Layout = STANDARD) -> 
 
 
 def tick_box(left: float, side: float, *, ticked: bool = False) -> Strip:
+    """Return a strip with a square box, which has a cross if it is ticked."""
     rules = [Box(left, y, side, 0) for y in (0, side)]
     rules += [Box(x, 0, 0, side) for x in (left, left + side)]
     if ticked:
@@ -77,24 +79,25 @@ def tick_box(left: float, side: float, *, ticked: bool = False) -> Strip:
     return Strip(side, rules=rules)
 
 
-def _paragraph(setter: Setter, paragraph: Paragraph, layout: Layout) -> list[Strip]:
+def _paragraph(typesetter: Typesetter, paragraph: Paragraph, layout: Layout) -> list[Strip]:
+    """Lay out a paragraph in its style. A bold one stays on a page with what follows."""
     if names := addressees_in(paragraph):
-        return _salutation(setter, paragraph.text, names, Face(layout.text_size))
+        return _salutation(typesetter, paragraph.text, names, Face(layout.text_size))
     bold = paragraph.style not in (Style.BODY, Style.BASIS)
     face = Face(layout.text_size, bold, italic=paragraph.style is Style.BASIS)
     frame = Frame() if paragraph.style is Style.CENTRED else layout.frame
-    lines = setter.lines(runs_of(paragraph), face, frame)
+    lines = typesetter.lines(runs_of(paragraph), face, frame)
     return keep_together(lines) if bold else lines
 
 
-def _salutation(setter: Setter, words: str, names: list[str], face: Face) -> list[Strip]:
+def _salutation(typesetter: Typesetter, words: str, names: list[str], face: Face) -> list[Strip]:
     """Set one addressee in the middle of a line, and several as a list below the colon."""
     if len(names) == 1:
-        lines = setter.lines(words, face, Frame())
+        lines = typesetter.lines(words, face, Frame())
     else:
-        colon = SALUTATION_INDENT + setter.width(SALUTATION, face)
-        lines = setter.lines(SALUTATION, face, Frame(SALUTATION_INDENT, align="left"))
-        lines += setter.lines(
+        colon = SALUTATION_INDENT + typesetter.width(SALUTATION, face)
+        lines = typesetter.lines(SALUTATION, face, Frame(SALUTATION_INDENT, align="left"))
+        lines += typesetter.lines(
             "\n".join(list_lines(names)), face, Frame(colon, WIDTH - colon, "left")
         )
     return keep_together([Strip(GAP), *lines, Strip(GAP)])
@@ -105,12 +108,15 @@ def _picture(picture: Picture) -> Strip:
     return Strip(height, picture=(picture, Box((WIDTH - width) / 2, 0, width, height)))
 
 
-def _table(setter: Setter, table: Table, layout: Layout) -> list[Strip]:
+def _table(typesetter: Typesetter, table: Table, layout: Layout) -> list[Strip]:
+    """Lay out a table. Its heads repeat on each page unless they are very tall."""
     edges = [0, *accumulate(share * WIDTH for share in shares(table))]
     size = layout.table_size if len(edges) <= 8 else 10
     cells = cells_of(table)
-    heads = _row(setter, cells.pop(0), edges, Face(size, bold=True), layout) if table.heads else []
-    rows = [strip for row in cells for strip in _row(setter, row, edges, Face(size), layout)]
+    heads = (
+        _row(typesetter, cells.pop(0), edges, Face(size, bold=True), layout) if table.heads else []
+    )
+    rows = [strip for row in cells for strip in _row(typesetter, row, edges, Face(size), layout)]
     if sum(strip.height for strip in heads) < HEIGHT / 5:
         for strip in rows:
             strip.heads = heads
@@ -118,8 +124,9 @@ def _table(setter: Setter, table: Table, layout: Layout) -> list[Strip]:
 
 
 def _row(
-    setter: Setter, cells: list[PlacedCell], edges: list[float], face: Face, layout: Layout
+    typesetter: Typesetter, cells: list[PlacedCell], edges: list[float], face: Face, layout: Layout
 ) -> list[Strip]:
+    """Lay out a table's row with its rules: one strip, or one for each line if it is long."""
     columns = []
     sides = [
         (edges[placed_cell.column], edges[placed_cell.column + placed_cell.width])
@@ -132,7 +139,7 @@ def _row(
             continue
         frame = Frame(left + PADDING, right - left - 2 * PADDING)
         frame = frame if face.bold or is_figure(cell.text) else frame._replace(align="left")
-        columns.append(setter.lines(cell.runs, face, frame))
+        columns.append(typesetter.lines(cell.runs, face, frame))
     strips = [beside(*([entry] for entry in line if entry)) for line in zip_longest(*columns)]
     strips[0] = beside([Strip(layout.row_padding), strips[0]])
     strips[-1].height += layout.row_padding

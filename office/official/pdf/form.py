@@ -25,7 +25,7 @@ from office.official.pdf.strips import (
 
 if TYPE_CHECKING:
     from office.official.document import Official
-    from office.official.pdf.line_breaks import Setter
+    from office.official.pdf.line_breaks import Typesetter
 
 ISSUER, STATE = Frame(0, 65), Frame(65, 100)
 STRONG, TITLE = Face(13, bold=True), Face(14, bold=True)
@@ -37,43 +37,49 @@ CARRIED = 2  # lines or rows that go to a new page with the signatures
 BESIDE = 20  # lines of recipients that stay with the signatures
 
 
-def strips_of(setter: Setter, official: Official) -> list[Strip]:
-    strips = [_letterhead(setter, official)]
+def strips_of(typesetter: Typesetter, official: Official) -> list[Strip]:
+    """Lay out a whole paper: letterhead, title, body, signatures and annexes."""
+    strips = [_letterhead(typesetter, official)]
     if not texts.letter_subject(official):
-        strips += _title(setter, official.kind.upper(), official.title)
+        strips += _title(typesetter, official.kind.upper(), official.title)
     layout = PRINTOUT if isinstance(official, Printout) else STANDARD
-    strips += body(setter, official.blocks, layout)
+    strips += body(typesetter, official.blocks, layout)
     keep_together(strips[-CARRIED:])  # a page of nothing but signatures could be put under any text
-    strips += _signatures(setter, official) if official.signers or official.numbered else ()
+    strips += _signatures(typesetter, official) if official.signers or official.numbered else ()
     if isinstance(official, Printout) and official.footnote:
         strips[-1].keep = True
-        strips += add_gap(setter.lines(official.footnote, NOTE, Frame(align="left")), GAP)
+        strips += add_gap(typesetter.lines(official.footnote, NOTE, Frame(align="left")), GAP)
     for number, annex in enumerate(official.annexes, 1):
         label = texts.annex_label(official, number)
         reference = texts.annex_reference(official, annex)
-        title = _title(setter, label, annex.title.upper(), reference)
+        title = _title(typesetter, label, annex.title.upper(), reference)
         title[0].new_page = True
-        strips += [*title, *body(setter, annex.blocks, layout)]
+        strips += [*title, *body(typesetter, annex.blocks, layout)]
     return strips
 
 
 def _rule(frame: Frame, length: float) -> Strip:
+    """Return a horizontal line in the middle of a frame."""
     return Strip(3.5, rules=[Box(frame.left + (frame.width - length) / 2, 1.2, length, 0)])
 
 
-def _letterhead(setter: Setter, official: Official) -> Strip:
+def _letterhead(typesetter: Typesetter, official: Official) -> Strip:
+    """Lay out the issuer and the national motto, with the number and date below them."""
     language = official.language
     motto = text(language, "office.paper_motto")
     issuer = texts.issuer(official.council)
-    left = _balanced(setter, "\n".join(issuer), Face(12, bold=True), ISSUER)
+    left = _balanced(typesetter, "\n".join(issuer), Face(12, bold=True), ISSUER)
     if superior := texts.superior(official.council):
-        left = [*setter.lines(superior, Face(12), ISSUER), *left]
-    right = setter.lines(text(language, "office.paper_country"), Face(12, bold=True), STATE)
-    right += [*setter.lines(motto, STRONG, STATE), _rule(STATE, setter.width(motto, STRONG))]
+        left = [*typesetter.lines(superior, Face(12), ISSUER), *left]
+    right = typesetter.lines(text(language, "office.paper_country"), Face(12, bold=True), STATE)
+    right += [
+        *typesetter.lines(motto, STRONG, STATE),
+        _rule(STATE, typesetter.width(motto, STRONG)),
+    ]
     names = beside([*left, _rule(ISSUER, texts.rule_length(issuer, ISSUER.width))], right)
     if isinstance(official, Printout):
-        reference = setter.lines(official.reference, Face(12), ISSUER)
-        dateline = setter.lines(official.dateline, Face(13, italic=True), STATE)
+        reference = typesetter.lines(official.reference, Face(12), ISSUER)
+        dateline = typesetter.lines(official.dateline, Face(13, italic=True), STATE)
         return beside([names, beside(reference, dateline)])
     if not official.numbered:
         return names
@@ -82,63 +88,70 @@ def _letterhead(setter: Setter, official: Official) -> Strip:
     number = (text(language, "official.number"), official.number, "000/0000/NQ-HĐND")
     no_number = Blank(texts.blank_number(official), Face(13))
     no_day = Blank(texts.blank_day(language), Face(13, italic=True))
-    numbered = _blank(setter, number, no_number, ISSUER, NUMBER_FIELD)
-    dated = _blank(setter, (place, day, longest), no_day, STATE, DATE_FIELD)
+    numbered = _blank(typesetter, number, no_number, ISSUER, NUMBER_FIELD)
+    dated = _blank(typesetter, (place, day, longest), no_day, STATE, DATE_FIELD)
     if subject := texts.letter_subject(official):
-        numbered += add_gap(_balanced(setter, subject, Face(12), ISSUER), GAP)
+        numbered += add_gap(_balanced(typesetter, subject, Face(12), ISSUER), GAP)
     return beside([names, beside(numbered, dated)])
 
 
 def _blank(
-    setter: Setter, words: tuple[str, str, str], blank: Blank, frame: Frame, field: str
+    typesetter: Typesetter, words: tuple[str, str, str], blank: Blank, frame: Frame, field: str
 ) -> list[Strip]:
-    """Return a label with its value, or with room for the longest one that the field may take."""
+    """Lay out a label with its value, or with an empty field for the value.
+
+    `words` are the label, the value, and the longest value for which the field needs room.
+    """
     label, value, longest = words
     face = blank.face
     if value:
-        lines = setter.lines(f"{label} {value}", face, frame)
+        lines = typesetter.lines(f"{label} {value}", face, frame)
         lines[0].fields[field] = Box(frame.left, 0, 0, 0)
         return lines
-    room = max(setter.width(longest, face), setter.width(blank.text, face)) + 1
+    room = max(typesetter.width(longest, face), typesetter.width(blank.text, face)) + 1
     room = min(room, frame.width - LABEL_ROOM)
-    space = setter.width(" ", face)
-    lines = setter.lines(label, face, frame._replace(width=frame.width - room - space))
+    space = typesetter.width(" ", face)
+    lines = typesetter.lines(label, face, frame._replace(width=frame.width - room - space))
     end = frame.left + (frame.width - room) / 2
     for word in lines[-1].words:
-        end = word.x + setter.width(word.text, face) + space
+        end = word.x + typesetter.width(word.text, face) + space
     lines[-1].fields[field] = Box(end, -0.4, room, 17 * POINT)
     lines[-1].blanks[field] = blank
     return lines
 
 
-def _title(setter: Setter, kind: str, title: str, reference: str = "") -> list[Strip]:
-    lines = add_gap(_balanced(setter, f"{kind}\n{title}", TITLE, Frame()), 3 * GAP)
-    lines += _balanced(setter, reference, Face(13, italic=True), Frame()) if reference else []
+def _title(typesetter: Typesetter, kind: str, title: str, reference: str = "") -> list[Strip]:
+    """Lay out the paper's kind and title, with a rule below."""
+    lines = add_gap(_balanced(typesetter, f"{kind}\n{title}", TITLE, Frame()), 3 * GAP)
+    lines += _balanced(typesetter, reference, Face(13, italic=True), Frame()) if reference else []
     length = texts.rule_length([title or kind, reference], WIDTH)
     return keep_together([*lines, _rule(Frame(), length)])
 
 
-def _balanced(setter: Setter, words: str, face: Face, frame: Frame) -> list[Strip]:
+def _balanced(typesetter: Typesetter, words: str, face: Face, frame: Frame) -> list[Strip]:
     """Return centred lines of about one length, so that no word stands alone on the last."""
-    lines = setter.lines(words, face, frame)
+    lines = typesetter.lines(words, face, frame)
     for inset in range(2, int(frame.width / 4), 2):
-        narrower = setter.lines(words, face, Frame(frame.left + inset, frame.width - 2 * inset))
+        narrower = typesetter.lines(words, face, Frame(frame.left + inset, frame.width - 2 * inset))
         if len(narrower) > len(lines):
             break
         lines = narrower
     return lines
 
 
-def _signatures(setter: Setter, official: Official) -> list[Strip]:
+def _signatures(typesetter: Typesetter, official: Official) -> list[Strip]:
+    """Lay out the signers' capacities and names, with fields for their signatures and the seal."""
     signers = official.signers or (Signer("", "", ""),)
     width = WIDTH / max(2, len(signers))
     frames = [Frame(WIDTH - width * at, width) for at in range(len(signers), 0, -1)]
     pairs = list(zip(signers, frames, strict=True))
-    above = beside(*(setter.lines(entry.capacity.upper(), STRONG, frame) for entry, frame in pairs))
-    names = beside(*(setter.lines(entry.name, TITLE, frame) for entry, frame in pairs))
+    above = beside(
+        *(typesetter.lines(entry.capacity.upper(), STRONG, frame) for entry, frame in pairs)
+    )
+    names = beside(*(typesetter.lines(entry.name, TITLE, frame) for entry, frame in pairs))
     room = Strip(SIGNING_ROOM)
     if isinstance(official, Printout):
-        room = beside(*(setter.lines(official.signing_hint, NOTE, frame) for frame in frames))
+        room = beside(*(typesetter.lines(official.signing_hint, NOTE, frame) for frame in frames))
         room.height += PEN_ROOM
     for signer, frame in pairs:
         wide = min(SIGNATURE, width)
@@ -147,11 +160,11 @@ def _signatures(setter: Setter, official: Official) -> list[Strip]:
     if official.numbered:  # the seal covers the left third of the last signature
         seal = Box(box.x + wide / 3 - SEAL, (SIGNING_ROOM - SEAL) / 2, SEAL, SEAL)
         room.fields[SEAL_FIELD] = seal
-    return _with_recipients([above, room, names], _recipients(setter, official), len(signers))
+    return _with_recipients([above, room, names], _recipients(typesetter, official), len(signers))
 
 
 def _with_recipients(signed: list[Strip], lines: list[Strip], signers: int) -> list[Strip]:
-    """Recipients stand beside a single signer, and below several."""
+    """Put the recipients beside a single signer, or below several."""
     count = BESIDE if signers == 1 else 0
     whole = beside(signed, lines[:count])
     whole.gap, whole.keep = 2 * GAP, 0 < len(lines[count:]) <= BESIDE
@@ -161,8 +174,9 @@ def _with_recipients(signed: list[Strip], lines: list[Strip], signers: int) -> l
     return [whole, *keep_together(rest[:BESIDE][:-1]), *rest[:BESIDE][-1:], *rest[BESIDE:]]
 
 
-def _recipients(setter: Setter, official: Official) -> list[Strip]:
+def _recipients(typesetter: Typesetter, official: Official) -> list[Strip]:
+    """Lay out `Nơi nhận:` and its list."""
     frame, names = Frame(0, 76, "left"), recipient_lines(official)
     label = text(official.language, "official.recipients")
-    lines = setter.lines(label, Face(12, bold=True, italic=True), frame) if names else []
-    return lines + [line for name in names for line in setter.lines(name, Face(11), frame)]
+    lines = typesetter.lines(label, Face(12, bold=True, italic=True), frame) if names else []
+    return lines + [line for name in names for line in typesetter.lines(name, Face(11), frame)]

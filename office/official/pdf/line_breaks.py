@@ -20,7 +20,7 @@ _WORDS = re.compile(r"\n|[^ \n]+ *| +")
 
 
 class Frame(NamedTuple):
-    """Where lines stand."""
+    """The left edge, width, alignment and first-line indent of a column of text."""
 
     left: float = 0
     width: float = WIDTH
@@ -28,7 +28,7 @@ class Frame(NamedTuple):
     indent: float = 0
 
 
-class _Bit(NamedTuple):
+class _Fragment(NamedTuple):
     """A word with the spaces after it, or the part of one that is in one face."""
 
     text: str
@@ -36,7 +36,9 @@ class _Bit(NamedTuple):
     width: float
 
 
-class Setter:
+class Typesetter:
+    """Breaks text into lines and places their words. It caches the widths that it measures."""
+
     def __init__(self, measure: Callable[[str, Face], float]) -> None:
         self._measure = measure
         self._widths: dict[tuple[str, Face], float] = {}
@@ -47,38 +49,40 @@ class Setter:
         return self._widths[text, face]
 
     def lines(self, text: str | Runs, face: Face, frame: Frame) -> list[Strip]:
-        """Return a paragraph's lines; it leaves no single one at either end of a page."""
+        """Return a paragraph's lines, marked so that a page break leaves no line alone."""
         strips: list[Strip] = []
         runs = ((text, ""),) if isinstance(text, str) else text
-        for line, full in self._broken(self._words(runs, face, frame), frame):
+        for line, full in self._break_lines(self._words(runs, face, frame), frame):
             indent = 0 if strips else frame.indent
-            words = self._placed(line, frame.left + indent, frame.width - indent, frame, full)
+            words = self._place_words(line, frame.left + indent, frame.width - indent, frame, full)
             strips.append(Strip(face.size * POINT * LEADING, words))
         for strip in (*strips[:-1][:1], *strips[-2:-1]):
             strip.keep = True
         return strips
 
-    def _words(self, runs: Runs, face: Face, frame: Frame) -> Iterator[list[_Bit]]:
-        """Yield what stays on one line; an empty list is a line break."""
-        word: list[_Bit] = []
+    def _words(self, runs: Runs, face: Face, frame: Frame) -> Iterator[list[_Fragment]]:
+        """Yield each word as its fragments. An empty list is a line break."""
+        word: list[_Fragment] = []
         for at, (words, look) in enumerate(runs, 1):
             piece = printable(words, FAMILY)
             piece = piece.lstrip() if at == 1 else piece
             piece = piece.rstrip() if at == len(runs) else piece
-            own = Face(face.size, face.bold or "b" in look, face.italic or "i" in look, "u" in look)
+            run_face = Face(
+                face.size, face.bold or "b" in look, face.italic or "i" in look, "u" in look
+            )
             for part in _WORDS.findall(piece):
                 if word and (part == "\n" or word[-1].text.endswith(" ")):
-                    yield from self._fitted(word, frame.width - frame.indent)
+                    yield from self._fit_word(word, frame.width - frame.indent)
                     word = []
                 if part == "\n":
                     yield []
                 else:
-                    word.append(_Bit(part, own, self.width(part, own)))
-        yield from self._fitted(word, frame.width - frame.indent) if word else ()
+                    word.append(_Fragment(part, run_face, self.width(part, run_face)))
+        yield from self._fit_word(word, frame.width - frame.indent) if word else ()
 
-    def _fitted(self, word: list[_Bit], room: float) -> Iterator[list[_Bit]]:
+    def _fit_word(self, word: list[_Fragment], room: float) -> Iterator[list[_Fragment]]:
         """Yield a word, or its letters if no line can hold it."""
-        if self._inked(word) <= room:
+        if self._visible_width(word) <= room:
             yield word
             return
         for bit in word:
@@ -86,34 +90,35 @@ class Setter:
             for value in bit.text:
                 letters.append(letters.pop() + value if letters and combining(value) else value)
             yield from (
-                [_Bit(letter, bit.face, self.width(letter, bit.face))] for letter in letters
+                [_Fragment(letter, bit.face, self.width(letter, bit.face))] for letter in letters
             )
 
-    def _inked(self, bits: list[_Bit]) -> float:
+    def _visible_width(self, bits: list[_Fragment]) -> float:
         """Return a width without the spaces at its end."""
         if not bits:
             return 0
         last = bits[-1]
         return sum(bit.width for bit in bits[:-1]) + self.width(last.text.rstrip(" "), last.face)
 
-    def _broken(
-        self, words: Iterator[list[_Bit]], frame: Frame
-    ) -> Iterator[tuple[list[_Bit], bool]]:
+    def _break_lines(
+        self, words: Iterator[list[_Fragment]], frame: Frame
+    ) -> Iterator[tuple[list[_Fragment], bool]]:
         """Yield each line, and whether it ends because it is full."""
-        line: list[_Bit] = []
+        line: list[_Fragment] = []
         room = frame.width - frame.indent
         for word in words:
-            if not word or (line and self._inked(word) > room):
+            if not word or (line and self._visible_width(word) > room):
                 yield line, bool(word)
                 line, room = [], frame.width
             line += word
             room -= sum(bit.width for bit in word)
         yield line, False
 
-    def _placed(
-        self, line: list[_Bit], x: float, room: float, frame: Frame, full: bool
+    def _place_words(
+        self, line: list[_Fragment], x: float, room: float, frame: Frame, full: bool
     ) -> list[Word]:
-        spare = room - self._inked(line)
+        """Return a line's words with their positions, aligned or justified in the frame."""
+        spare = room - self._visible_width(line)
         gaps = sum(bit.text.endswith(" ") for bit in line[:-1])
         stretch = spare / gaps if frame.align == "justify" and full and gaps else 0
         x += spare / 2 if frame.align == "centre" else 0

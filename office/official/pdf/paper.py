@@ -18,7 +18,7 @@ from office.official.document import Printout
 from office.official.pdf.archival import add_field, to_archival_pdf
 from office.official.pdf.ballots import MARGIN, lay_out_ballot
 from office.official.pdf.form import strips_of
-from office.official.pdf.line_breaks import FAMILY, Frame, Setter
+from office.official.pdf.line_breaks import FAMILY, Frame, Typesetter
 from office.official.pdf.strips import HEIGHT, LEFT, TOP, Face, paginate
 
 if TYPE_CHECKING:
@@ -32,18 +32,22 @@ JPEG = b"\xff\xd8"
 
 
 def as_pdf(official: Official, shorter: Iterable[Official] = ()) -> bytes:
-    """Return the file; of the first of `shorter` that fits, if the paper overflows one page."""
+    """Return the paper as a PDF.
+
+    If it overflows one page, the first of the `shorter` editions that fits is used instead, or else
+    the last.
+    """
     paper = _Pages(official.language, official.title, official.made_at)
     paper.set_auto_page_break(auto=False)
     paper.add_page()
-    setter = Setter(paper.measure)
+    typesetter = Typesetter(paper.measure)
     if isinstance(official, Printout) and official.ballots:
-        layout = lay_out_ballot(setter, official, official.ballots)
+        layout = lay_out_ballot(typesetter, official, official.ballots)
         _draw_ballots(paper, layout, official.ballots.copies)
         return to_archival_pdf(paper, official)
-    mark = setter.lines(official.mark, Face(10, bold=True), Frame())
+    mark = typesetter.lines(official.mark, Face(10, bold=True), Frame())
     for edition in chain([official], shorter):
-        if len(pages := paginate(strips_of(setter, edition))) == 1:
+        if len(pages := paginate(strips_of(typesetter, edition))) == 1:
             break
     number = 0
     for strips in pages:
@@ -51,7 +55,7 @@ def as_pdf(official: Official, shorter: Iterable[Official] = ()) -> bytes:
             paper.add_page()
         number = 1 if strips[0][1].new_page else number + 1  # each annex counts its own pages
         if number > 1:
-            paper.draw(setter.lines(str(number), Face(13), Frame())[0], TOP / 2)
+            paper.draw(typesetter.lines(str(number), Face(13), Frame())[0], TOP / 2)
         for y, strip in strips:
             paper.draw(strip, TOP + y)
         for at, line in enumerate(mark):
@@ -60,6 +64,7 @@ def as_pdf(official: Official, shorter: Iterable[Official] = ()) -> bytes:
 
 
 def _draw_ballots(paper: _Pages, layout: BallotLayout, copies: int) -> None:
+    """Draw the copies of a ballot in a grid, with lines to cut along."""
     width = paper.w / layout.columns
     height = paper.h / layout.rows
     for number, strips in enumerate(layout.pages * copies):
@@ -77,7 +82,7 @@ def _draw_ballots(paper: _Pages, layout: BallotLayout, copies: int) -> None:
 
 
 @cache
-def _simple() -> frozenset[str]:
+def _plain_letters() -> frozenset[str]:
     """Return the letters that need neither shaping nor another font."""
     return frozenset(value for value in supported_characters(FAMILY) if not combining(value))
 
@@ -96,10 +101,13 @@ def _regular_shaper() -> HarfBuzzFont:
 
 
 class _Pages(Paper):
+    """A PDF that measures text and draws strips."""
+
     _face: Face | None = None
 
     def normalize_text(self, text: str) -> str:
-        if self.text_shaping or not _simple().issuperset(text):
+        """Prepare text for fpdf2, skipping its slow work for plain letters."""
+        if self.text_shaping or not _plain_letters().issuperset(text):
             text = super().normalize_text(text)
         if self.text_shaping and FAMILY in self.fonts:
             regular: Any = self.fonts[FAMILY]
@@ -107,19 +115,20 @@ class _Pages(Paper):
         return text
 
     def measure(self, text: str, face: Face) -> float:
-        self._take(face)
+        self._use_face(face)
         return self.get_string_width(text)
 
     def draw(self, strip: Strip, top: float, left: float = LEFT) -> None:
+        """Draw a strip's words, rules, signature fields and picture at a position."""
         for x, baseline, text, face in strip.words:
-            self._take(face)
+            self._use_face(face)
             self._write(left + x, top + baseline, text)
         self._underline(strip.words, top, left)
         for x, y, width, height in strip.rules:
             self.line(left + x, top + y, left + x + width, top + y + height)
         for name, box in strip.fields.items():
             if blank := strip.blanks.get(name):
-                self._take(blank.face)
+                self._use_face(blank.face)
             placed = box._replace(x=left + box.x, y=top + box.y)
             add_field(self, name, placed, blank.text if blank else "")
         if strip.picture:
@@ -130,24 +139,27 @@ class _Pages(Paper):
             self.image(png, left + x, top + y, width, height, alt_text=picture.description)
 
     def _underline(self, words: list[Word], top: float, left: float) -> None:
-        """One rule runs under neighbouring words, however far a justified line sets them apart."""
+        """Draw one rule under each run of underlined words, including the spaces between them."""
         for (underlined, baseline), run in groupby(
             words, lambda word: (word.face.underlined, word[1])
         ):
             if underlined:
-                own, y = list(run), top + baseline + 0.6
-                end = own[-1].x + self.measure(own[-1].text.rstrip(), own[-1].face)
-                self.line(left + own[0].x, y, left + end, y)
+                run_words, y = list(run), top + baseline + 0.6
+                end = run_words[-1].x + self.measure(
+                    run_words[-1].text.rstrip(), run_words[-1].face
+                )
+                self.line(left + run_words[0].x, y, left + end, y)
 
     def _write(self, x: float, baseline: float, text: str) -> None:
-        if _simple().issuperset(text):
+        if _plain_letters().issuperset(text):
             self.text(x, baseline, text)
             return
         # Only `multi_cell` shapes marks and falls back on the signs.
         self.set_xy(x, baseline - 0.8 * self.font_size)
         self.multi_cell(self.w, self.font_size, text, align="L")
 
-    def _take(self, face: Face) -> None:
+    def _use_face(self, face: Face) -> None:
+        """Switch to a face, unless it is the current one."""
         if face != self._face:
             family = f"{FAMILY}-italic" if face.italic else FAMILY
             self.write_in(family, face.size, bold=face.bold)

@@ -15,6 +15,8 @@ LEFT, TOP, WIDTH, HEIGHT = 30.0, 20.0, 165.0, 257.0
 
 
 class Face(NamedTuple):
+    """A font's size in points, and its style."""
+
     size: float
     bold: bool = False
     italic: bool = False
@@ -29,7 +31,7 @@ class Word(NamedTuple):
 
 
 class Box(NamedTuple):
-    """A rectangle. As a rule, it is the line from one corner to the opposite one."""
+    """A rectangle. In `Strip.rules` it stands for the line from one corner to the opposite one."""
 
     x: float
     y: float
@@ -46,7 +48,10 @@ class Blank(NamedTuple):
 
 @dataclass
 class Strip:
-    """`gap` stands above it, except at the top of a page; `heads` stand there instead."""
+    """A horizontal band of a page that no page break cuts, such as a line or a table's row.
+
+    `gap` is left above it, except at the top of a page, where `heads` are drawn instead.
+    """
 
     height: float
     words: list[Word] = field(default_factory=list)
@@ -109,10 +114,13 @@ def paginate(strips: Iterable[Strip], height: float = HEIGHT) -> list[list[tuple
 
 
 def _needs(strips: Iterable[Strip]) -> Iterator[tuple[Strip, float]]:
-    """Yield each strip with the room for it and what it keeps, as far as a page can hold that."""
+    """Yield each strip with the height that it needs together with the strips kept with it.
+
+    A chain that would nearly fill a page is not kept together.
+    """
     needs: list[tuple[Strip, float]] = []
     for strip in reversed(list(strips)):
-        own = strip.gap + strip.height
+        height = strip.gap + strip.height
         after = needs[-1][1] if strip.keep and needs and not needs[-1][0].new_page else 0
-        needs.append((strip, own + after if own + after <= HEIGHT * 0.8 else own))
+        needs.append((strip, height + after if height + after <= HEIGHT * 0.8 else height))
     return reversed(needs)

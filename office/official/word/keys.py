@@ -33,15 +33,18 @@ class KeyEntry(NamedTuple):
 
 
 def checksum(text: str) -> str:
+    """Return the checksum of a paragraph's text, ignoring its spacing."""
     return f"{zlib.crc32(' '.join(clean_for_print(text).split()).encode()):08x}"
 
 
 def bookmarked(runs: str, number: int) -> str:
+    """Wrap a paragraph's runs in the hidden bookmark with this number."""
     start = f'<w:bookmarkStart w:id="{number}" w:name="_nt{number}"/>'
     return f'{start}{runs}<w:bookmarkEnd w:id="{number}"/>'
 
 
 def listed(keyed: Sequence[Paragraph], origin: Origin | None) -> bytes:
+    """Return the XML part that lists the paragraphs' keys and the file's origin."""
     keys = "".join(
         f'<key name={quoteattr(paragraph.key)} sum="{checksum(paragraph.text)}"/>'
         for paragraph in keyed
@@ -51,6 +54,7 @@ def listed(keyed: Sequence[Paragraph], origin: Origin | None) -> bytes:
 
 
 def listed_in(package: Package) -> list[KeyEntry]:
+    """Return the keys that a file lists, in order. A file that is not ours has none."""
     root = _list_in(package)
     entries = () if root is None else root
     return [KeyEntry(element.get("name", ""), element.get("sum", "")) for element in entries]
@@ -66,6 +70,7 @@ def origin_in(package: Package) -> Origin | None:
 
 
 def _list_in(package: Package) -> Element | None:
+    """Return the root of a file's list of keys, if it has one."""
     for link in package.links(package.main_part()).values():
         if link.kind == "customXml" and link.part in package:
             root = package.tree(link.part)
@@ -79,7 +84,7 @@ def bookmarks_in(body: Element) -> dict[Element, Counter[int]]:
     result: dict[Element, Counter[int]] = defaultdict(Counter)
     spanning: dict[str, int] = {}
     paragraph = body
-    for element in _shown(body):
+    for element in _walk_undeleted(body):
         if element.tag == "p":
             paragraph = element
         elif element.tag == "bookmarkEnd":
@@ -96,11 +101,12 @@ def bookmarks_in(body: Element) -> dict[Element, Counter[int]]:
     return result
 
 
-def _shown(parent: Element, gone: bool = False) -> Iterator[Element]:
+def _walk_undeleted(parent: Element, gone: bool = False) -> Iterator[Element]:
+    """Yield all elements below one, except text that tracked changes delete or move away."""
     for element in parent:
         if not (gone and element.tag == "t"):
             yield element
-        yield from _shown(element, gone or element.tag in {"del", "moveFrom"})
+        yield from _walk_undeleted(element, gone or element.tag in {"del", "moveFrom"})
 
 
 def keys_of(
@@ -120,15 +126,17 @@ def _claims(
     sums: list[str], marks: Sequence[Counter[int]], keys: Sequence[KeyEntry], given: dict[int, int]
 ) -> Iterator[tuple[int, int]]:
     """Yield places with the number of a key that may be theirs, the surest first."""
-    touched = [(at, value) for at, own in enumerate(marks) for value in own if value < len(keys)]
+    touched = [
+        (at, value) for at, found in enumerate(marks) for value in found if value < len(keys)
+    ]
     yield from ((at, value) for at, value in touched if keys[value].checksum == sums[at])
     yield from ((at, value) for at, value in touched if marks[at][value])
     free, used = defaultdict[str, list[int]](list), set(given.values())
     for number in reversed(range(len(keys))):
         free[keys[number].checksum] += [] if number in used else [number]
-    for at, own in enumerate(sums):  # moved without its bookmark
-        if at not in given and free[own]:
-            yield at, free[own].pop()
+    for at, text_sum in enumerate(sums):  # moved without its bookmark
+        if at not in given and free[text_sum]:
+            yield at, free[text_sum].pop()
     for at in range(len(sums)):  # typed over, between the same neighbours
         before = given.get(at - 1, -2) if at else -1
         after = given.get(at + 1) if at + 1 < len(sums) else len(keys)

@@ -51,7 +51,7 @@ def losses_in(element: Element) -> Iterator[str]:
 
 
 def has_tracked_changes(document: bytes) -> bool:
-    """Whether a document's XML has insertions, deletions or moves that nobody has accepted."""
+    """Return whether a document's XML has tracked changes that nobody has accepted."""
     return bool(_TRACKED.search(document))
 
 
@@ -64,6 +64,7 @@ def mark_gaps(body: Element) -> None:
 
 
 def _gap(run: Element, in_cell: bool) -> str:
+    """Return the note for a run's footnote, object, text box or lost picture, or "" for none."""
     tags = {entry.tag for entry in run.iter()}
     if tags & {"footnoteReference", "endnoteReference"}:
         return gaps.FOOTNOTE

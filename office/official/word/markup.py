@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
     from office.official.document import Runs
-    from office.official.word.styles import Look
+    from office.official.word.styles import WordStyle
 
 LINE = 165.0  # millimetres
 KEEP, CENTRE = "<w:keepNext/>", '<w:jc w:val="center"/>'
@@ -23,10 +23,12 @@ _TEXT = '<w:t xml:space="preserve">'
 
 
 def twips(millimetres: float) -> int:
+    """Convert millimetres to Word's unit, a twentieth of a point."""
     return round(millimetres * 1440 / 25.4)
 
 
-def style(look: Look, language: str) -> str:
+def style(look: WordStyle, language: str) -> str:
+    """Return the XML that defines a paragraph style."""
     indent = f'<w:ind w:firstLine="{twips(10)}"/>' if look.align == "both" else ""
     level = "" if look.level is None else f'<w:outlineLvl w:val="{look.level}"/>'
     fonts = " ".join(f'w:{kind}="{LETTERS}"' for kind in ("ascii", "hAnsi", "eastAsia", "cs"))
@@ -44,26 +46,31 @@ def style(look: Look, language: str) -> str:
 
 
 def runs(stretches: Runs) -> str:
+    """Return the XML of formatted text. Boxes and ticks get a font that has them."""
     written = []
-    for piece, own in stretches:
+    for piece, formatting in stretches:
         for part in filter(None, SIGNS.split(clean_for_print(piece))):
             signs = f'<w:rFonts w:ascii="{SIGN_LETTERS}" w:hAnsi="{SIGN_LETTERS}"/>'
-            look = signs * bool(SIGNS.match(part)) + "".join(_LOOKS.get(value, "") for value in own)
+            look = signs * bool(SIGNS.match(part)) + "".join(
+                _LOOKS.get(value, "") for value in formatting
+            )
             words = escape(part).replace("\n", f"</w:t><w:br/>{_TEXT}")
             written.append(f"<w:r><w:rPr>{look}</w:rPr>{_TEXT}{words}</w:t></w:r>")
     return "".join(written)
 
 
-def paragraph(look: Look, content: str, settings: str = "") -> str:
+def paragraph(look: WordStyle, content: str, settings: str = "") -> str:
+    """Return a paragraph around the XML `content`. `settings` are further properties."""
     return f'<w:p><w:pPr><w:pStyle w:val="{look.id}"/>{settings}</w:pPr>{content}</w:p>'
 
 
-def line(look: Look, text: str, settings: str = "") -> str:
+def line(look: WordStyle, text: str, settings: str = "") -> str:
+    """Return a paragraph of plain text."""
     return paragraph(look, runs(((text, ""),)), settings)
 
 
 def rule(room: float, length: float) -> str:
-    """Return a rule in the middle of so much room."""
+    """Return a horizontal line of `length`, centred in a column that is `room` wide."""
     side = twips((room - length) / 2)
     border = '<w:pBdr><w:bottom w:val="single" w:sz="4" w:space="0" w:color="000000"/></w:pBdr>'
     return paragraph(RULE, "", f'{border}<w:ind w:left="{side}" w:right="{side}"/>')
@@ -75,10 +82,12 @@ def cell(content: str, width: float, settings: str = "") -> str:
 
 
 def row_of(cells: Iterable[str], settings: str) -> str:
+    """Return a table's row from the XML of its cells."""
     return f"<w:tr><w:trPr>{settings}</w:trPr>{''.join(cells)}</w:tr>"
 
 
 def row(contents: Iterable[str], widths: Sequence[float]) -> str:
+    """Return a row that no page break splits, from the content and width of each cell."""
     return row_of((cell(*entry) for entry in zip(contents, widths, strict=True)), "<w:cantSplit/>")
 
 

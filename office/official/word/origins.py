@@ -57,6 +57,7 @@ def changed_parts(origin: Origin, paragraphs: Iterable[tuple[str, str]]) -> list
 
 
 def _part_marks(paragraphs: Iterable[tuple[str, str]]) -> dict[str, str]:
+    """Return the checksums of the letterhead, the signatures and the annexes."""
     words: dict[str, list[str]] = {"letterhead": [], "signatures": [], "annexes": []}
     for style, text in paragraphs:
         if words["annexes"] or style == styles.ANNEX.name.lower():
@@ -67,7 +68,7 @@ def _part_marks(paragraphs: Iterable[tuple[str, str]]) -> dict[str, str]:
 
 
 def _as_read_back(block: Block) -> Block:
-    """The reader stores a picture anew, with other bytes."""
+    """Return a block as the reader would return it, which encodes a picture anew."""
     shown = display_block(block)
     if not isinstance(shown, Picture):
         return block

@@ -28,7 +28,10 @@ SIGN_LETTERS, SIGNS = "Segoe UI Symbol", re.compile("([\u2600-\u27bf]+)")
 
 
 def empty_file(title: str, author: str, language: str, now: int) -> Document:
-    """Set paper, margins and letters; pages are numbered at the top, from the second."""
+    """Return an empty document with the decree's page size, margins and font.
+
+    Pages are numbered at the top, from the second.
+    """
     file = docx.Document()
     page = file.sections[0]
     page.page_width, page.page_height = Mm(210), Mm(297)

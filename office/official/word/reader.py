@@ -45,10 +45,12 @@ Result = TypeVar("Result")
 
 
 def blocks_in(docx: bytes) -> list[Block]:
+    """Return the blocks of a Word file's body."""
     return read_with(docx, lambda package: Reader(package).blocks())
 
 
 def read_with(docx: bytes, read: Callable[[Package], Result]) -> Result:
+    """Open a Word file and pass it to `read`. Raise a `UserError` if it can't be read."""
     if len(docx) > FILE_LIMIT:
         raise UserError("office.import.file_too_big", limit=FILE_LIMIT // MB)
     if not docx.startswith(signatures.ZIP):
@@ -72,6 +74,8 @@ class Text(NamedTuple):
 
 
 class Grid(NamedTuple):
+    """A table whose letters may still be those of an old font."""
+
     rows: list[list[list[Span]]]
     widths: tuple[float, ...]
     styles: frozenset[str]
@@ -79,6 +83,8 @@ class Grid(NamedTuple):
 
 
 class Reader:
+    """Reads a Word file's paragraphs, tables and pictures as blocks."""
+
     ours = False  # its styles are known to be ours, even if its keys are gone
 
     def __init__(self, package: Package) -> None:
@@ -93,32 +99,35 @@ class Reader:
         self._keys = keys.listed_in(package)
 
     def _read(self) -> list[ParsedBlock]:
+        """Parse the whole file into blocks, converting old fonts to Unicode."""
         parts = list(self._parts())
         passages = (_passage(spans) for part in parts for spans in _all_spans(part))
         self._letters = to_unicode(passages)
-        return [self._found(part) for part in parts]
+        return [self._to_block(part) for part in parts]
 
     def body_and_whole(self) -> tuple[list[Block], list[Block]]:
+        """Return the body with its annexes, and all blocks. Notes mark what text cannot hold."""
         mark_gaps(self._body)
-        results = self._read()
-        return [parsed_block.block for parsed_block in body_of(results, own_annexes=True)], [
-            parsed_block.block for parsed_block in results
-        ]
+        parsed = self._read()
+        body = body_of(parsed, own_annexes=True)
+        return [part.block for part in body], [part.block for part in parsed]
 
     def blocks(self) -> list[Block]:
+        """Return the body, with the keys that its paragraphs had when the file was made."""
         return self._keyed(body_of(self._read()))
 
     def _keyed(self, body: list[ParsedBlock]) -> list[Block]:
+        """Give each paragraph its key back, and join a list of addressees into one paragraph."""
         texts = [
             parsed_block.block.text if isinstance(parsed_block.block, Paragraph) else ""
             for parsed_block in body
         ]
-        results = keys.keys_of(texts, [parsed_block.marks for parsed_block in body], self._keys)
+        found_keys = keys.keys_of(texts, [parsed_block.marks for parsed_block in body], self._keys)
         keyed = [
             replace(parsed_block.block, key=key)
             if isinstance(parsed_block.block, Paragraph)
             else parsed_block.block
-            for parsed_block, key in zip(body, results, strict=True)
+            for parsed_block, key in zip(body, found_keys, strict=True)
         ]
         return join_addressees(keyed)
 
@@ -128,6 +137,7 @@ class Reader:
         return takewhile(lambda element: self._style(element) != ANNEX.name.lower(), every)
 
     def _parts(self) -> Iterator[Text | Grid | Picture | Paragraph]:
+        """Yield the file's paragraphs, tables and pictures in order, not yet decoded."""
         bookmarks = keys.bookmarks_in(self._body)
         for element in find_nearest(self._body, "p", "tbl"):
             if element.tag == "tbl":
@@ -146,6 +156,7 @@ class Reader:
         )
 
     def _style(self, paragraph: Element) -> str:
+        """Return the name of a paragraph's style, in lower case."""
         styles = self._paragraphs.styles_of(paragraph)
         return setting(styles[-1], "name").lower() if styles else ""
 
@@ -156,6 +167,7 @@ class Reader:
         return align == "center"
 
     def _grid(self, element: Element) -> Grid:
+        """Read a table's cells and column widths, or raise if the file has too many cells."""
         rows = [row for row in table_of(element, self._paragraphs).rows if row]
         ends = (cell.column + (cell.width if self.ours else 1) for row in rows for cell in row)
         count = max(ends, default=0)
@@ -180,7 +192,10 @@ class Reader:
         )
 
     def _picture(self, drawing: Element) -> Picture | Paragraph | None:
-        """Return a picture or a note of one that can't be taken; rules and boxes are neither."""
+        """Return a drawing as a picture, or as a note if it can't be kept.
+
+        A rule or a box gives None.
+        """
         blip = drawing.find(".//blip")
         if blip is None and drawing.find(".//chart") is None:
             return None
@@ -189,16 +204,19 @@ class Reader:
         return Paragraph(gaps.PICTURE)
 
     def _picture_file(self, drawing: Element) -> bytes:
+        """Return the bytes of a drawing's picture, or none if it is missing or over the limit."""
         link = self._links.get(child(drawing, ".//blip").get("embed", ""))
         self._pictures += 1
         wanted = link and link.part in self._package and self._pictures <= PICTURES_LIMIT
         return self._package.read(link.part) if link and wanted else b""
 
     def _text(self, spans: list[Span]) -> str:
+        """Return the spans' words in Unicode, as Word shows them."""
         words = self._letters[_passage(spans)].text
         return clean_for_print(_in_shown_case(words, spans)).strip()
 
-    def _found(self, part: Text | Grid | Picture | Paragraph) -> ParsedBlock:
+    def _to_block(self, part: Text | Grid | Picture | Paragraph) -> ParsedBlock:
+        """Decode a part of the file into a block."""
         if isinstance(part, Text):
             return ParsedBlock(self._paragraph(part), frozenset({part.style}), part.marks)
         if isinstance(part, Grid):
@@ -209,6 +227,7 @@ class Reader:
         return ParsedBlock(part, frozenset(), Counter())
 
     def _paragraph(self, part: Text) -> Paragraph:
+        """Decode a paragraph, and infer its style from our style's name or from its fonts."""
         words = self._text(part.spans)
         fonts = [font for letters, font in part.spans if any(map(str.isalnum, letters))]
         if part.centred:
@@ -232,14 +251,17 @@ def _in_shown_case(words: str, spans: list[Span]) -> str:
     typed = "".join(letters for letters, _ in spans)
     capitals = [font.in_capitals for letters, font in spans for _ in letters]
     shown = list(words)
-    for _, a, b, c, d in SequenceMatcher(None, typed, words, autojunk=False).get_opcodes():
-        for at in range(c, d):
-            source = max(0, min(a + at - c, b - 1))
+    for _, typed_start, typed_end, start, end in SequenceMatcher(
+        None, typed, words, autojunk=False
+    ).get_opcodes():
+        for at in range(start, end):
+            source = max(0, min(typed_start + at - start, typed_end - 1))
             shown[at] = shown[at].upper() if capitals[source] else shown[at]
     return "".join(shown)
 
 
 def _unstruck(spans: list[Span]) -> list[Span]:
+    """Return the spans that are not struck through."""
     return [span for span in spans if not span[1].struck]
 
 
@@ -248,10 +270,12 @@ def _passage(spans: list[Span]) -> Passage:
 
 
 def _bold(spans: list[Span]) -> list[list[Span]]:
+    """Return each run of neighbouring bold spans."""
     return [list(group) for bold, group in groupby(spans, lambda span: span[1].bold) if bold]
 
 
 def _all_spans(part: object) -> list[list[Span]]:
+    """Return every list of spans in a part that will be decoded by itself."""
     if isinstance(part, Text):
         return [part.spans, *_bold(part.spans)]
     return [cell for row in part.rows for cell in row] if isinstance(part, Grid) else []

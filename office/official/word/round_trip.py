@@ -1,4 +1,4 @@
-"""Reads a file of ours that comes back, with its looks and merged cells, and what is lost of it."""
+"""Reads an edited file of ours, with its formatting and merged cells, and lists what is lost."""
 
 from __future__ import annotations
 
@@ -27,19 +27,23 @@ if TYPE_CHECKING:
     from office.kit.tables.formats.book import Span
     from office.official.document import Block, Runs
     from office.official.word.body import ParsedBlock
-    from office.official.word.styles import Look
+    from office.official.word.styles import WordStyle
 
 EMU = 36_000  # a millimetre
 
 
 def returned_in(docx: bytes) -> ReturnedBody:
-    return read_with(docx, lambda package: _Returning(package).returned())
+    """Read a Word file that we made and somebody has edited."""
+    return read_with(docx, lambda package: _ReturnedFileReader(package).returned())
 
 
-class _Returning(Reader):
+class _ReturnedFileReader(Reader):
+    """A reader that also keeps formatting, and notes what it cannot keep."""
+
     ours = True
 
     def returned(self) -> ReturnedBody:
+        """Return the file's body, title and recipients, with the kinds of content that are lost."""
         self._lost: set[str] = set()
         self._listed: set[Element] = set()
         for parent in (self._body, *self._body.iter("tc")):
@@ -82,8 +86,10 @@ class _Returning(Reader):
         Outside a cell, the list ends with its last paragraph that has our style or a dash.
         """
         ours = {SENT_TO.name.lower(), RECIPIENT.name.lower()}
-        parts = dropwhile(lambda it: self._style(it) not in ours, find_nearest(parent, "p", "tbl"))
-        listed = list(takewhile(lambda it: self._style(it) != ANNEX.name.lower(), parts))
+        parts = dropwhile(
+            lambda element: self._style(element) not in ours, find_nearest(parent, "p", "tbl")
+        )
+        listed = list(takewhile(lambda element: self._style(element) != ANNEX.name.lower(), parts))
         while listed and parent.tag != "tc" and self._style(listed[-1]) not in ours:
             if listed[-1].tag == "p" and "".join(listed[-1].itertext()).lstrip()[:1] in ("-", "–"):
                 break
@@ -93,7 +99,7 @@ class _Returning(Reader):
     def _style(self, paragraph: Element) -> str:
         return RECIPIENT.name.lower() if paragraph in self._listed else super()._style(paragraph)
 
-    def _lines_in(self, *looks: Look) -> Iterator[str]:
+    def _lines_in(self, *looks: WordStyle) -> Iterator[str]:
         """Yield the lines of the paragraphs in these styles, up to the annexes."""
         names = {look.name.lower() for look in looks}
         for element in self.elements_of_body():
@@ -105,6 +111,7 @@ class _Returning(Reader):
                     yield from (" ".join(line.split()) for line in lines if line.strip())
 
     def _picture(self, drawing: Element) -> Picture | None:
+        """Return a drawing as a picture with its width, or note it as lost."""
         if drawing.find(".//blip") is None:
             return None
         if not (content := compact(self._picture_file(drawing))):
@@ -114,8 +121,8 @@ class _Returning(Reader):
         words = " ".join(clean_for_print(child(drawing, ".//docPr").get("descr", "")).split())
         return Picture(content, words, width if 0 < width < LINE else 0)
 
-    def _found(self, part: Text | Grid | Picture | Paragraph) -> ParsedBlock:
-        parsed_block = super()._found(part)
+    def _to_block(self, part: Text | Grid | Picture | Paragraph) -> ParsedBlock:
+        parsed_block = super()._to_block(part)
         block: Block = parsed_block.block
         if isinstance(part, Grid):
             block = self._table(part)
@@ -124,7 +131,10 @@ class _Returning(Reader):
         return parsed_block._replace(block=block)
 
     def _table(self, grid: Grid) -> Table:
-        """The first row is the heads if it is bold."""
+        """Decode a table with its merged and formatted cells.
+
+        A bold first row becomes its heads.
+        """
         rows = [tuple(map(self._text, row)) for row in grid.rows]
         first = [
             font for row in grid.rows[:1] for fonts in row for value, font in fonts if value.strip()
@@ -141,6 +151,7 @@ class _Returning(Reader):
 
 
 def _runs(spans: list[Span]) -> Runs:
+    """Turn Word's spans into runs of bold, italic and underlined words."""
     return tuple(
         (
             clean_for_print(words.upper() if font.in_capitals else words),

@@ -42,6 +42,7 @@ _ITEM = (
 
 
 def as_docx(official: Official) -> bytes:
+    """Return the paper as a Word file, with the keys by which an edited copy is read back."""
     title = f"{official.kind} {official.title}"
     file = empty_file(title, official.council, official.language, official.made_at)
     _set_styles(file, official)
@@ -75,6 +76,7 @@ def as_docx(official: Official) -> bytes:
 
 
 def _parsed(markup: str) -> list[Any]:
+    """Parse a fragment of Word's XML into elements."""
     return list(parse_xml(f"<w:body {nsdecls('w')}>{markup}</w:body>"))
 
 
@@ -95,6 +97,7 @@ def _set_styles(file: Document, official: Official) -> None:
 
 
 def _letterhead(official: Official) -> str:
+    """Return the table with the issuer and the motto, and the number and date below them."""
     language = official.language
     issuer = texts.issuer(official.council)
     # A template's placeholder becomes a whole name, which should break before "TỈNH".
@@ -120,14 +123,18 @@ def _letterhead(official: Official) -> str:
     return xml.table((xml.row(cells, HALVES) for cells in rows), HALVES)
 
 
-def _title(look: styles.Look, kind: str, title: str, reference: str = "") -> str:
+def _title(look: styles.WordStyle, kind: str, title: str, reference: str = "") -> str:
+    """Return the paper's kind and title, with a rule below."""
     lines = line(look, kind) + line(styles.TITLE, title)
     lines += line(styles.ANNEX_TO, reference) if reference else ""
     return lines + xml.rule(LINE, texts.rule_length([title or kind, reference], LINE))
 
 
 def _body(file: Document, blocks: Sequence[Block], keyed: list[Paragraph] | None) -> Iterator[str]:
-    """Yield the blocks; those of an annex have neither keys nor signatures to stay with."""
+    """Yield the XML of each block, and append the paragraphs that have keys to `keyed`.
+
+    For an annex `keyed` is None, since it has neither keys nor signatures to stay with.
+    """
     for number, block in enumerate(map(display_block, blocks), 1):
         settings = KEEP if keyed is not None and number == len(blocks) else ""
         if isinstance(block, Paragraph):
@@ -156,6 +163,7 @@ def _salutation(content: str, names: list[str]) -> str:
 
 
 def _table(table: Table, at_end: str) -> str:
+    """Return a table's XML. `at_end` are paragraph properties for its last two rows."""
     widths = [share * LINE for share in texts.shares(table)]
     rows, placed = [], cells_of(table)
     for number, row in enumerate(placed):
@@ -179,7 +187,8 @@ def _table(table: Table, at_end: str) -> str:
     return gap + xml.table(rows, widths, ruled=True) if widths else ""
 
 
-def _cell(cell: PlacedCell, widths: Sequence[float], look: styles.Look, settings: str) -> str:
+def _cell(cell: PlacedCell, widths: Sequence[float], look: styles.WordStyle, settings: str) -> str:
+    """Return a cell's XML, merged across its columns and rows."""
     merged = f'<w:gridSpan w:val="{cell.width}"/>' * (cell.width > 1)
     merged += {0: "<w:vMerge/>", 1: ""}.get(cell.height, '<w:vMerge w:val="restart"/>')
     width = sum(widths[cell.column : cell.column + cell.width])
@@ -187,6 +196,7 @@ def _cell(cell: PlacedCell, widths: Sequence[float], look: styles.Look, settings
 
 
 def _picture(file: Document, picture: Picture) -> str:
+    """Add a picture to the file, and return the run that shows it."""
     width, height = fit_size(picture.png, min(picture.width or LINE, LINE))
     inline = file.part.new_pic_inline(io.BytesIO(picture.png), Mm(width), Mm(height))
     inline.attrib.update({"distL": "0", "distR": "0"})
@@ -195,7 +205,7 @@ def _picture(file: Document, picture: Picture) -> str:
 
 
 def _signatures(official: Official) -> str:
-    """Recipients stand beside a single signer, and below several."""
+    """Return the signers' table, with the recipients beside one signer or below several."""
     most = max((signer.capacity.count("\n") for signer in official.signers), default=0)
     hint = ""
     keep = ""

@@ -10,7 +10,7 @@ from pyhanko.sign.fields import enumerate_sig_fields
 from office.official.document import Paragraph, Style, Table
 from office.official.files import official_pdf, place_of
 from office.official.pdf.form import strips_of
-from office.official.pdf.line_breaks import Setter
+from office.official.pdf.line_breaks import Typesetter
 from office.official.pdf.strips import HEIGHT, WIDTH, paginate
 from office.official.texts import pieces
 from tests.machine import needs
@@ -25,7 +25,7 @@ def measure(text, face):
 
 def laid_out(paper):
     """Return pages as `paged` does, with letters that are all of one width."""
-    return paginate(strips_of(Setter(measure), paper))
+    return paginate(strips_of(Typesetter(measure), paper))
 
 
 def words_on(page):
