@@ -12,7 +12,7 @@ from hub.meeting.state.host_state import NoteKind
 from office.incoming import book
 from office.kit.tables.cells import format_value
 from office.outgoing.recall import recall
-from office.outgoing.tables import outgoing
+from office.outgoing.store import find_paper
 from office.petitions import store as petitions
 from office.petitions.likeness import lineage
 from office.record.life.tables import links
@@ -239,8 +239,7 @@ class MeetingConclusion(Source):
     def annul(self):
         """The register's page needs a hub that lists the meeting."""
         with self.shop.change() as tx:
-            row = tx.connection.execute(outgoing.select().filter_by(id=self.paper)).one()
-            recall(tx, row, "Sai nội dung")
+            recall(tx, find_paper(tx.connection, self.paper), "Sai nội dung")
         self.paper = None
         self.exists = False
 
