@@ -99,9 +99,7 @@ def fill(office: Engine, pairs: list[Pair], count: int) -> dict[Pair, tuple[int,
 
 def by_words(office: Engine, text: str, place: str, without: int) -> dict[int, bool]:
     with office.connect() as connection:
-        return {
-            it.row["id"]: True for it in similar(connection, text, None, place, without=without)
-        }
+        return {it.row.id: True for it in similar(connection, text, None, place, without=without)}
 
 
 def by_meaning(
@@ -109,7 +107,7 @@ def by_meaning(
 ) -> dict[int, bool]:
     with office.connect() as connection:
         found = suggest(connection, settings, text, place=place, without=[without], patient=True)
-    return {it.row["id"]: it.likely for it in found}
+    return {it.row.id: it.likely for it in found}
 
 
 def figures(search: Search, ids: dict[Pair, tuple[int, int]]) -> dict[str, object]:

@@ -70,11 +70,11 @@ def _search(office: Engine, settings: Settings, query: str, place: str) -> list[
 
 def _as_json(found: Suggestion) -> dict[str, Any]:
     return {
-        "text": found.row["text"],
+        "text": found.row.text,
         "score": round(found.score, 3),
         "likely": found.likely,
-        **{name: found.row[name] for name in ("code", "reference", "place")},
-        "received": found.row["received"].isoformat(),
+        **{name: getattr(found.row, name) for name in ("code", "reference", "place")},
+        "received": found.row.received.isoformat(),
         "reason": found.reason.format(terminal_language()),
         "answer": (found.answer.text or found.answer.notation) if found.answer else None,
     }

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from msgspec import Struct, convert, to_builtins
 from sqlalchemy import select
@@ -22,11 +22,12 @@ from office.signing.verification import check_pdf
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
     from hub.settings import Settings
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
+    from office.kit.files.tables import AttachedFile
     from office.kit.files.upload_jobs import ReceivedFile
     from office.kit.jobs import Outcome
 
@@ -35,7 +36,9 @@ class CheckArgs(Struct, frozen=True):
     digest: str
 
 
-def reports_on(request: PageRequest, files: Sequence[Row[Any]]) -> list[tuple[str, Report | None]]:
+def reports_on(
+    request: PageRequest, files: Sequence[AttachedFile]
+) -> list[tuple[str, Report | None]]:
     """Return the name of each PDF with its report, which is None until the check has run."""
     pdfs = [file for file in files if file.type == "pdf"]
     with request.site.office.connect() as connection:

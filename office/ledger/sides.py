@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -16,8 +16,9 @@ from office.petitions.tables import PetitionAnswer, answers
 from office.tasks.doing.evidence import evidence_of
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
+    from sqlalchemy import Connection
 
+    from office.kit.files.tables import AttachedFile
     from office.ledger.rules import Thread
 
 
@@ -35,7 +36,7 @@ def sides_of(connection: Connection, threads: list[Thread]) -> dict[str, object]
     """Return reports by task, evidence by report, and answers and voices by petition."""
     heads = [row.id for thread in threads for row in thread.counted]
     reports = last_reports(connection, [work.id for thread in threads for work in thread.tasks])
-    evidence: dict[int, list[Row[Any]]] = defaultdict(list)
+    evidence: dict[int, list[AttachedFile]] = defaultdict(list)
     for file in evidence_of(connection, [report.id for report in reports.values()]):
         evidence[int(file.row_id)].append(file)
     sent = select(answers).where(answers.c.petition.in_(heads), answers.c.state != "draft")

@@ -1,6 +1,5 @@
 """A person's notices and the topics that are mailed to them, opened with card and PIN."""
 
-from sqlalchemy import select
 from starlette.responses import Response
 
 from db.engine import write
@@ -10,9 +9,9 @@ from office.kit.changes import change
 from office.kit.formats import parse_id
 from office.kit.notices import views as notices
 from office.kit.notices.formatting import topics
-from office.kit.notices.inbox import list_notices, mark_read
+from office.kit.notices.inbox import find_notice, list_notices, mark_read
 from office.kit.notices.mail import OWN_PATH, get_mailbox
-from office.kit.notices.tables import mailbox, notice
+from office.kit.notices.tables import mailbox
 from office.kit.rendering import render
 from office.my_work.own_pages import page_of_matter
 
@@ -34,9 +33,8 @@ def read_all(request: PageRequest) -> Response:
 def detail(request: PageRequest) -> Response:
     """Mark a notice as read. Redirect to its page if the user may open it, or else show it."""
     person = request.session.person
-    query = select(notice).filter_by(id=parse_id(request.path["notice"]), person=person)
     with write(request.site.office) as connection:
-        row = connection.execute(query).first()
+        row = find_notice(connection, person, parse_id(request.path["notice"]))
         if row is None:  # a mail outlives its notice
             return request.redirect(OWN_PATH)
         mark_read(connection, person, row.id, row.id, request.now)

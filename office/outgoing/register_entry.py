@@ -42,7 +42,8 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Revision
-    from office.kit.files.attachments import AnyRow, AttachmentPanel
+    from office.kit.files.attachments import AttachmentPanel
+    from office.kit.files.tables import AttachedFile
     from office.kit.hooks import DeliveryChannel
     from office.kit.slice import SigningNote
     from office.outgoing.series import Allotment
@@ -69,7 +70,7 @@ class OtherPaper(NamedTuple):
     files: AttachmentPanel
     notes: list[SigningNote]
     routes: Routes | None
-    held: AnyRow | None
+    held: AttachedFile | None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -84,7 +85,7 @@ class RegisterEntry:
     sending: Mapping[str, Any] | None  # the value for the channel's macros
     in_ink: bool  # it waits for this user to print and number it
     routes: Routes | None  # while it waits for this user to upload its scan
-    held: AnyRow | None  # the attached PDF with which it can then be issued
+    held: AttachedFile | None  # the attached PDF with which it can then be issued
     others: list[OtherPaper]
     next_number: Allotment | None
     unused_series: dict[str, str]
@@ -192,7 +193,7 @@ def _other_paper(request: PageRequest, row: Row[Any]) -> OtherPaper:
 
 def _attached_scan(
     request: PageRequest, paper: OutgoingPaper, files: AttachmentPanel
-) -> AnyRow | None:
+) -> AttachedFile | None:
     """Return the last attached PDF, if the paper waits for a scan and can be issued with it."""
     if paper.state != State.NUMBERED or any(job.busy for job in files.jobs):
         return None

@@ -34,6 +34,7 @@ if TYPE_CHECKING:
 
     from hub.meeting.state.meeting import Meeting
     from hub.web.requests import PageRequest
+    from office.kit.files.tables import AttachedFile
 
 READ = Policy(all=OFFICE | LEADERS)
 KEEP = Policy(all=OFFICE)
@@ -88,7 +89,7 @@ def with_answers(connection: Connection, stored: Sequence[Question]) -> list[Que
     return [replace(question, answers=tuple(found[question.id])) for question in stored]
 
 
-def files_of(connection: Connection, answer: Answer) -> list[Row[Any]]:
+def files_of(connection: Connection, answer: Answer) -> list[AttachedFile]:
     """Return an answer's attachments, which belong to its report if it has one."""
     if answer.report:
         return evidence_of(connection, [answer.report])

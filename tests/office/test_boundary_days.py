@@ -21,6 +21,7 @@ from office.kit.notices.rules import mail_time
 from office.kit.rights.actors import post_in_force
 from office.letters.lists import flag_condition
 from office.letters.rules import suggest_next_action
+from office.letters.tables import Letter
 from office.members.rules import reminder_due
 from office.petitions import links as petitions
 from office.petitions.evaluation.forms import Verdict
@@ -37,6 +38,7 @@ from office.tasks.kpi.rules import in_time
 from office.tasks.kpi.views import EntryForm
 from office.tasks.rules import Status
 from office.tasks.views.lists import has_status
+from tests.office.tasks.workshop import task_with
 
 DUE, DAY = date(2027, 3, 10), timedelta(days=1)
 DAYS = [DUE - DAY, DUE, DUE + DAY]
@@ -98,14 +100,17 @@ QUERIES = {
     "post begins": ({"first_day": DUE}, post_in_force, FROM),
     "post ends": ({"last_day": DUE}, post_in_force, UNTIL),
 }
+MONITORED_LETTER = Letter.from_mapping(
+    dict.fromkeys(Letter.__struct_fields__) | {"state": "monitoring", "due": DUE}
+)
 RULES = {
     "letter urged": (
-        lambda day: suggest_next_action({"state": "monitoring", "due": DUE}, day) == "urge",
+        lambda day: suggest_next_action(MONITORED_LETTER, day) == "urge",
         AFTER,
     ),
     "mailed at once": (lambda day: mail_time(noon(day), DUE) == noon(day), FROM),
     "task redated": (
-        lambda day: may_redate(OPEN_TASK | {"imported_on": None}, day, asked=False),
+        lambda day: may_redate(task_with(**OPEN_TASK, imported_on=None), day, asked=False),
         UNTIL,
     ),
     "score: in time": (lambda day: in_time(DUE, day, day) == (1, 1), UNTIL),

@@ -23,8 +23,9 @@ from office.consultations.tables import comments as comment_table
 from office.consultations.tables import consultations
 from office.consultations.track import TRACK
 from office.documents.access import select_versions
-from office.documents.tables import renditions
+from office.documents.tables import VersionDetails, renditions
 from office.kit.changes import Change, change
+from office.kit.database.records import fetch_first
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.queue import queue_time
 from office.kit.jobs.tables import ACTIVE, jobs
@@ -70,7 +71,7 @@ def _make(job: Job) -> None:
 
 def _consult(tx: Change, settings: Settings, sample: dict[str, Any]) -> None:
     own = (renditions.c.name == sample["draft"]) & queries.MAY_BE_PUBLIC
-    version = tx.connection.execute(select_versions(own)).first()
+    version = fetch_first(tx.connection, VersionDetails, select_versions(own))
     if not version or tx.connection.scalar(
         select(consultations.c.id).filter_by(version=version.id)
     ):

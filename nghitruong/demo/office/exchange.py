@@ -22,6 +22,7 @@ from office.exchange.organs.slice import ORGANS
 from office.exchange.rounds import keep_raw
 from office.exchange.simulator.bodies import DEMO_COUNCIL, PLAYED
 from office.kit.changes import change
+from office.kit.database.records import fetch_one
 from office.kit.files.attachments import attach
 from office.kit.files.content import save_file
 from office.kit.jobs import JobKind, enqueue
@@ -32,7 +33,7 @@ from office.official.document import Official, Paragraph, Signer
 from office.official.files import official_pdf, place_of
 from office.outgoing.recipients import add_recipients
 from office.outgoing.series import LETTER, NORMATIVE, RESOLUTION, Allotment
-from office.outgoing.tables import outgoing
+from office.outgoing.tables import OutgoingPaper, outgoing
 from office.signing.child_tasks import Occasion, sign_pdf
 from office.signing.stamps import Holder, issuing_stamps
 
@@ -95,7 +96,9 @@ def _letter(job: Job, payload: dict[str, Any]) -> Document:
 def _resolution(job: Job, series: str, payload: dict[str, Any]) -> None:
     issued = select(outgoing).filter_by(series=series, state="issued").order_by(outgoing.c.id)
     with job.office.connect() as connection:
-        row = connection.execute(issued.limit(1)).one()
+        row = fetch_one(connection, OutgoingPaper, issued.limit(1))
+    assert row.number is not None  # it is issued
+    assert row.day is not None
     payload = payload | {"subject": row.title, "signer": row.signer}
     paper = _paper(job, "NGHỊ QUYẾT", DEMO_COUNCIL.name, "CHỦ TỊCH", payload)
     pdf = _sealed(job, paper, Allotment(series, row.number, row.day))

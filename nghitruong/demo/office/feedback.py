@@ -73,7 +73,7 @@ def _receive(site: Site, line: Line, number: int, at: int) -> int:
             contact=identity.Contact(phone=f"09000000{number:02}" if number % 2 else ""),
             photos=before,
         )
-        return int(receive(tx, identity.key_of(site.auth.settings), report)["id"])
+        return receive(tx, identity.key_of(site.auth.settings), report).id
 
 
 def _screen(tx: Change, case: int, line: Line) -> None:

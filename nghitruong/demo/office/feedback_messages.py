@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from office.feedback.links import link_url
 from office.feedback.rules import State
-from office.feedback.tables import cases, reporters
+from office.feedback.tables import Reporter, cases, reporters
 
 if TYPE_CHECKING:
     from hub.web.users import Site
@@ -19,5 +19,5 @@ def link_to_judge(site: Site) -> str:
     query = select(reporters, cases.c.code).join(cases).where(reporters.c.decides)
     query = query.where(cases.c.state == State.ANSWERED, cases.c.verdict == "")
     with site.office.connect() as connection:
-        row = connection.execute(query.order_by(reporters.c.id).limit(1)).mappings().first()
-    return link_url(site.auth.settings, row["code"], row) if row else ""
+        row = connection.execute(query.order_by(reporters.c.id).limit(1)).first()
+    return link_url(site.auth.settings, row.code, Reporter.from_row(row)) if row else ""

@@ -7,13 +7,10 @@ from datetime import timedelta
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from sqlalchemy import select
-
 from hub.auth import accounts
 from nghitruong.demo.office.registers import CLERK, days_ago
 from office.incoming import book
 from office.incoming.book import assign
-from office.incoming.tables import incoming
 from office.kit.changes import change
 from office.kit.rights import Actor
 
@@ -35,7 +32,7 @@ def add_demo_arrivals(site: Site) -> None:
                 book.IMPORTER.add(tx, Actor(CLERK.actor), values | {"serial": LAST_ON_PAPER})
                 continue
             result = book.enter(tx, values, CLERK.actor)
-            row = tx.connection.execute(select(incoming).filter_by(id=result)).mappings().one()
+            row = book.read_paper(tx.connection, result)
             if person:
                 order = {"assignee": person, "handler": names.get(person, person)}
                 assign(tx, row, order | {"due": day + timedelta(days=int(due))})

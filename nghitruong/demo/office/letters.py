@@ -48,7 +48,8 @@ def add_demo_letters(site: Site) -> None:
             scans.keep(site, CLERK, letter, scan["name"], scan["text"].encode())
         if looked:
             with change(site.office, SENIOR, site.now()) as tx:
-                writer = read(tx.connection, letter)["writer"]
+                writer = read(tx.connection, letter).writer
+                assert writer is not None
                 Identities(tx.connection, site.auth.settings).open(tx, writer, "phone", looked)
 
 

@@ -90,14 +90,16 @@ def _add_answer(tx: Change, petition: int, line: Line) -> None:
     row, state = store.read(tx.connection, petition), ANSWER_STATES[line["state"]]
     tx.insert(
         answers,
-        **{name: row[name] for name in ("owner", "unit", "body")},
+        owner=row.owner,
+        unit=row.unit,
+        body=row.body,
         petition=petition,
         state=state,
-        notation=f"{3300 + 7 * row['number']}/TL-CT",
-        day=row["answered_on"],
+        notation=f"{3300 + 7 * row.number}/TL-CT",
+        day=row.answered_on,
         text=line["answer"],
         claim=line["result"],
-        claim_due=row["received"] + 260 * DAY if line["result"] in DATED else None,
+        claim_due=row.received + 260 * DAY if line["result"] in DATED else None,
         claim_reason=line["answer"] if line["result"] == Result.NOT_RESOLVED else "",
         verdict="Chưa nêu việc sẽ làm và thời hạn." if state == "returned" else "",
     )

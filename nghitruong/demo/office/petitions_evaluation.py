@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import timedelta
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
@@ -12,12 +12,13 @@ from hub.clock import localtime
 from nghitruong.demo.office.registers import CLERK
 from nghitruong.demo.office.units import ADMINISTRATOR
 from office.kit.changes import change
+from office.kit.database.records import fetch_all
 from office.kit.rights.tables import unit
 from office.petitions import store
 from office.petitions.evaluation import voters
 from office.petitions.evaluation.places import places_of
 from office.petitions.rules import Confirmation, Result
-from office.petitions.tables import petitions
+from office.petitions.tables import Petition, petitions
 from office.units.appointments import POST, appoint
 
 if TYPE_CHECKING:
@@ -47,10 +48,12 @@ def add_demo_voices(site: Site) -> None:
     today = localtime(site.now()).date()
     with change(site.office, CLERK, site.now()) as tx:
         query = select(petitions).where(petitions.c.confirmation != "")
-        for row in tx.connection.execute(query).mappings().all():
-            said = {"word": row["confirmation"], "day": row["confirmed_on"]}
+        for row in fetch_all(tx.connection, Petition, query):
+            said: dict[str, Any] = {"word": row.confirmation, "day": row.confirmed_on}
             for place in places_of(tx.connection, row, today):
-                voters.keep(tx, row["id"], place, **said, **HEARD.get(row["confirmation"], {}))
+                voters.keep(
+                    tx, row.id, place, **said, **HEARD.get(Confirmation(row.confirmation), {})
+                )
         promised = select(petitions.c.id).filter_by(result=Result.PLANNED).order_by(petitions.c.id)
         if first := tx.connection.scalar(promised.limit(1)):
             store.amend(tx, first, result_due=today - timedelta(days=3))

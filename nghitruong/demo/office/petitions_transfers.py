@@ -9,19 +9,18 @@ from sqlalchemy import select
 
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import change
+from office.kit.database.records import fetch_all
 from office.outgoing import operations
 from office.paperwork.drafts import say
 from office.petitions import store
 from office.petitions.rules import State
 from office.petitions.sending.batches import Kind
 from office.petitions.sending.operations import SERIES, note_letter
-from office.petitions.tables import petitions
+from office.petitions.tables import Petition, petitions
 from office.units.addresses import remember_address
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
-
-    from sqlalchemy import RowMapping
 
     from hub.web.users import Site
     from office.kit.changes import Change
@@ -31,17 +30,18 @@ def add_demo_letters(site: Site) -> None:
     sent = select(petitions).filter_by(state=State.SENT).order_by(*petitions.c["sent_on", "body"])
     with change(site.office, CLERK, site.now()) as tx:
         remember_address(tx, "Sở Xây dựng", "vanthu@soxaydung.example")
-        rows = tx.connection.execute(sent).mappings().all()
-        letters = groupby(rows, lambda row: (row["sent_on"], row["body"]))
+        rows = fetch_all(tx.connection, Petition, sent)
+        letters = groupby(rows, lambda row: (row.sent_on, row.body))
         for number, (_, named) in enumerate(letters, 1):
             _add_letter(tx, number, list(named))
 
 
-def _add_letter(tx: Change, number: int, rows: Sequence[RowMapping]) -> None:
+def _add_letter(tx: Change, number: int, rows: Sequence[Petition]) -> None:
     first = rows[0]
-    title = say("sending.name_transfer", body=first["body"])
+    assert first.sent_on is not None
+    title = say("sending.name_transfer", body=first.body)
     paper = operations.enter(tx, {"series": SERIES[Kind.TRANSFER], "title": title}, CLERK.actor)
-    operations.issue_as_written(tx, paper, f"{number:02}/PC-HĐND", first["sent_on"])
+    operations.issue_as_written(tx, paper, f"{number:02}/PC-HĐND", first.sent_on)
     note_letter(tx, paper, Kind.TRANSFER, rows)
     for row in rows:
-        store.amend(tx, row["id"], transfer=paper)
+        store.amend(tx, row.id, transfer=paper)

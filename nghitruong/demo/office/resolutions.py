@@ -51,8 +51,9 @@ def _make(job: Job[SessionArgs]) -> None:
     with change(job.office, ActingUser(account.chair, ""), job.now) as tx:
         rows = rows_in(tx.connection, account.session)
         for sample in (entry for entry in payload["resolutions"] if "returned" in entry):
-            if rows[sample["item"]].state == State.SIGNING:
-                give_back(tx, rows[sample["item"]].paper, sample["returned"])
+            resolution = rows[sample["item"]]
+            if resolution.state == State.SIGNING and resolution.paper:
+                give_back(tx, resolution.paper, sample["returned"])
 
 
 def _write(tx: Change, session: int, sample: dict[str, Any], reason: str) -> None:

@@ -20,8 +20,6 @@ from office.supervision.visits.rules import State
 from office.supervision.visits.tables import visits
 
 if TYPE_CHECKING:
-    from sqlalchemy import Row
-
     from hub.web.users import Site
     from office.kit.changes import Change
 
@@ -43,16 +41,14 @@ def add_demo_visits(site: Site) -> None:
     }
     with change(site.office, CLERK, site.now()) as tx:
         rows = delegation_of(tx.connection, SUPERVISION)
-        people = [
-            {value: element[value] for value in ("person", "name", "title")} for element in rows
-        ]
+        people = [{"person": row.person, "name": row.name, "title": row.title} for row in rows]
         for entry in told if len(people) > 6 else ():
             row = _plan(tx, entry, [*people[:6], people[-1]])
             _note(tx, row, entry, photos)
             _move_on(tx, row, entry)
 
 
-def _plan(tx: Change, payload: dict[str, Any], going: list[dict[str, str]]) -> Row[Any]:
+def _plan(tx: Change, payload: dict[str, Any], going: list[dict[str, str]]) -> store.Visit:
     said = {
         value: payload.get(value, "")
         for value in ("place", "programme", "hosts", "host_view", "findings")
@@ -64,7 +60,7 @@ def _plan(tx: Change, payload: dict[str, Any], going: list[dict[str, str]]) -> R
 
 
 def _note(
-    tx: Change, row: Row[Any], payload: dict[str, Any], photos: dict[str, dict[str, str]]
+    tx: Change, row: store.Visit, payload: dict[str, Any], photos: dict[str, dict[str, str]]
 ) -> None:
     morning = tx.now + payload["day"] * service.DAY + (9 - localtime(tx.now).hour) * HOUR
     for number, (site, who, text, *drawing) in enumerate(payload["entries"]):
@@ -85,7 +81,7 @@ def _note(
         note_device(tx.connection, row.id, one["person"], "0", **said)
 
 
-def _move_on(tx: Change, row: Row[Any], payload: dict[str, Any]) -> None:
+def _move_on(tx: Change, row: store.Visit, payload: dict[str, Any]) -> None:
     if payload["day"] > 0:
         notifications.notify_audience(tx, row, notifications.HOST)
     if payload["state"] != State.OPEN:

@@ -44,7 +44,7 @@ def add_demo_programme(site: Site) -> None:
         own = select(supervisions).filter_by(kind=COUNCIL).order_by(supervisions.c.id)
         for row in tx.connection.execute(own).mappings().all():
             line = {name: row[name] for name in ("title", "scope", "first_day", "last_day")}
-            line["bodies"] = "\n".join(body["body"] for body in bodies_of(tx.connection, row["id"]))
+            line["bodies"] = "\n".join(body.body for body in bodies_of(tx.connection, row["id"]))
             line |= {"proposer": "Thường trực HĐND", "received_on": adopted_on - timedelta(days=35)}
             line |= {"state": State.ACCEPTED, "round": 0, "supervision": row["id"]}
             operations.propose(tx, programme, **usual, **line)

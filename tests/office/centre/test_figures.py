@@ -96,7 +96,7 @@ def test_feedback(street, year):
     street.do(answers.confirm, good, 5)
     street.reported(), street.routed()
     agrees(street, Work.FEEDBACK, year, Count(8, 5, 1, 1, 2, 1, 1, 3))
-    lists_tell(street.house.clerk, year, (street.today - street.case(owed)["first_due"]).days)
+    lists_tell(street.house.clerk, year, (street.today - street.case(owed).first_due).days)
     desk_tells(street, year)
 
 

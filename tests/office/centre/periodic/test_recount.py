@@ -69,7 +69,7 @@ class History:
     def report(self) -> None:
         id, body = self.street.reported(commune=self.commune), self.random.choice(self.bodies)
         self.street.do(dispatch.route, id, body)
-        self.add("feedback", id, self.street.case(id)["first_due"], body.body)
+        self.add("feedback", id, self.street.case(id).first_due, body.body)
 
     def task(self) -> None:
         body, days = self.random.choice(self.bodies), self.random.randint(3, 30)

@@ -48,7 +48,7 @@ def test_a_report_stays_as_it_was_frozen(street):
     street.do(store.amend, owed, public=True)
     street.answer(done)
     street.do(answers.publish, done)
-    period = Period.around(street.case(owed)["first_due"])
+    period = Period.around(street.case(owed).first_due)
     street.pass_days(70)
     clerk = street.house.clerk
     clerk.follow(clerk.open(PLAN))
