@@ -36,7 +36,7 @@ from nghitruong.demo.office.feedback_past import DAY, made_up, outcome, places_a
 from office.centre.api_keys import keys
 from office.centre.links import DESK, LIST, link
 from office.centre.periods import YEAR, Period
-from office.centre.rules import Klass, Work
+from office.centre.rules import Category, Work
 from office.feedback.intake import new_case
 from office.feedback.rules import AnswerState, with_check_digit
 from office.feedback.tables import answers, cases, photos, reporters
@@ -122,7 +122,7 @@ def _cpu_ms(hub: Hub) -> float:
 def _recounted(clerk: httpx.Client, year: Period, folder: Path) -> dict[str, object]:
     files, result = [folder / f"{entry}.csv" for entry in (year.before, year)], dict[str, object]()
     for file in files:
-        export = link(f"{LIST}/file", work=Work.FEEDBACK, klass=Klass.RECEIVED, period=file.stem)
+        export = link(f"{LIST}/file", work=Work.FEEDBACK, klass=Category.RECEIVED, period=file.stem)
         file.write_bytes(clerk.get(export).raise_for_status().content)
     for period in (year, Period.around(year.days[1])):
         script = [sys.executable, ROOT / "scripts" / "recount.py", *period.days, *files]

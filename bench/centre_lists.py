@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from nghitruong.demo.office.feedback_past import centre_of
 from office.centre.links import DESK, LIST, link, list_link
-from office.centre.rules import Klass, Work
+from office.centre.rules import Category, Work
 from office.centre.selection import SORTS
 from office.centre.wall.views import FOR_PEOPLE
 from office.feedback.cases.lists import VIEWS
@@ -33,19 +33,22 @@ SEARCHES = tuple(link("/office/search", q=word) for word in WORDS)
 def of_centre(year: Period) -> Iterator[str]:
     for show in ("", "ratings"):
         yield from (link(DESK, period=year, scope=scope, show=show) for scope in SCOPES)
-    lists = [list_link(Work.FEEDBACK, year, entry) for entry in Klass]
+    lists = [list_link(Work.FEEDBACK, year, entry) for entry in Category]
     lists += [
-        list_link(Work.FEEDBACK, None, entry, page=LAST) for entry in (Klass.OVERDUE, Klass.OPEN)
+        list_link(Work.FEEDBACK, None, entry, page=LAST)
+        for entry in (Category.OVERDUE, Category.OPEN)
     ]
-    for klass in (Klass.RECEIVED, Klass.DUE):
+    for klass in (Category.RECEIVED, Category.DUE):
         narrowed: dict[str, object] = {"commune": COMMUNE, "step": "prove", "page": LAST}
         lists += [list_link(Work.FEEDBACK, year, klass, **{a: b}) for a, b in narrowed.items()]
     yield from (*lists, *(value.replace(LIST, f"{FOR_PEOPLE}/list") for value in lists))
-    yield from (list_link(Work.FEEDBACK, year, Klass.DUE, sort=sort, page=LAST) for sort in SORTS)
     yield from (
-        list_link(Work.FEEDBACK, year, Klass.DUE, word=value) for value in ("5", "reopened")
+        list_link(Work.FEEDBACK, year, Category.DUE, sort=sort, page=LAST) for sort in SORTS
     )
-    yield list_link(Work.FEEDBACK, year, Klass.DUE, body=BODY)
+    yield from (
+        list_link(Work.FEEDBACK, year, Category.DUE, word=value) for value in ("5", "reopened")
+    )
+    yield list_link(Work.FEEDBACK, year, Category.DUE, body=BODY)
 
 
 def of_screening(year: Period, unit: int) -> Iterator[str]:
@@ -84,5 +87,5 @@ def of_portal(year: Period) -> Iterator[str]:
         yield from (link(f"{OPEN311}/requests.{value}", **query) for value in ("json", "xml"))
     yield from (link(f"{DATA}/figures", period=year, scope=scope) for scope in SCOPES)
     yield from (link(f"{DATA}/figures/feedback", period=year, by=group) for group in GROUPS)
-    for figure in (Klass.RECEIVED, Klass.DUE, Klass.OVERDUE):
+    for figure in (Category.RECEIVED, Category.DUE, Category.OVERDUE):
         yield link(f"{DATA}/cases/feedback", period=year, figure=figure, limit=1000)

@@ -22,7 +22,7 @@ from hub.catalogue import catalogue
 from office.documents.fulltext.tables import PAGES_FULL_TEXT, page_terms
 from office.documents.rules import Kind, State
 from office.documents.tables import documents, pages, renditions, versions
-from office.kit.pdf import Paper
+from office.kit.pdf import A4PdfWriter
 from office.kit.search.index import index
 from office.kit.search.rules import GAP, JOINT, terms_of
 
@@ -54,7 +54,7 @@ def page_text(chance: Random) -> str:
 
 def text_pdf(count: int) -> bytes:
     """Return a PDF with so many pages of text."""
-    paper, chance = Paper("vi", "Báo cáo", 0), Random(1)
+    paper, chance = A4PdfWriter("vi", "Báo cáo", 0), Random(1)
     for _ in range(count):
         paper.add_page()
         paper.write_in("serif", 12)

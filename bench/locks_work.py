@@ -34,7 +34,7 @@ from office.documents.pipeline.erasure import erase
 from office.documents.tables import pages, renditions
 from office.kit.database.engine import open_office
 from office.kit.files.content import save_file
-from office.kit.imports.draft import Draft
+from office.kit.imports.draft import ImportDraft
 from office.kit.imports.draft_store import DraftStore
 from office.kit.jobs import Job
 from office.kit.jobs.kinds import Interrupted
@@ -180,11 +180,13 @@ def clerks_request(office: Engine, chosen: settings.Settings, path: str) -> Any:
     )
 
 
-def read_table(reader: Any, name: str, count: int) -> Draft:
+def read_table(reader: Any, name: str, count: int) -> ImportDraft:
     """Return the draft of a made-up table. Beyond `READ_ROWS`, its rows are repeated."""
     (heading, row), chance, read = TABLES[name], random.Random(count), min(count, READ_ROWS)
     rows = (row.format(number=count + at, text=made_text(chance, 30)) for at in range(read))
-    draft: Draft = reader.read(Draft(name="a.csv"), "\n".join([heading, *rows]).encode())
+    draft: ImportDraft = reader.read(
+        ImportDraft(name="a.csv"), "\n".join([heading, *rows]).encode()
+    )
     if len(draft.records) != read:
         raise ValueError(f"{name}: some rows were refused: {draft.problems[:3]}")
     times = count // read

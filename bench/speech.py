@@ -28,8 +28,8 @@ from bench.speech_scoring import compare, normalise, paired_interval
 from hub.settings import Settings
 from office.ml_models.store import model_folder
 from office.record.transcripts.hints import rank_hints
-from office.record.transcripts.model import RATE, lack
-from office.record.transcripts.process import listener
+from office.record.transcripts.model import RATE, missing_requirement
+from office.record.transcripts.process import start_recogniser
 from office.record.transcripts.queries import Word
 
 if TYPE_CHECKING:
@@ -80,7 +80,7 @@ def measure(
 def _settings(model: Path | None) -> Settings:
     """Take a model's folder, or a data folder with an installed model."""
     found = model_folder(Settings(data_dir=model) if model else Settings(), "speech") or model
-    if not found or lack(settings := Settings(speech_model=str(found.absolute()))):
+    if not found or missing_requirement(settings := Settings(speech_model=str(found.absolute()))):
         raise Unable(
             "No speech model found. Run `nghitruong models install speech --data DIR`, "
             "then add `--model DIR`."
@@ -89,7 +89,7 @@ def _settings(model: Path | None) -> Settings:
 
 
 def _product(settings: Settings, children: ExitStack) -> Callable[[Path], list[Word]]:
-    child = children.enter_context(listener(settings))
+    child = children.enter_context(start_recogniser(settings))
     return lambda file: [word for some in child.hear(file, TIMEOUT, HINTS) for word in some]
 
 

@@ -111,6 +111,7 @@ NAMES = {
         "of_body": "belongs_to_body",
         "rows_of": "select_rows",
     },
+    "office.paperwork.drafts": {"Draft": "PaperDraft"},
     "portal.council.layout": {"show_page": "render_page"},
     "portal.kit.intake": {"standing": "read_key_status"},
     "portal.kit.rendering": {"show": "render"},

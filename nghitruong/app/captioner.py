@@ -16,9 +16,9 @@ from hub.meeting.base import SECOND
 from nghitruong.app.caption_child import Transcription, Window
 from office.documents.tables import paper_items
 from office.ml_models.store import model_folder
-from office.record.recordings.storage import Shelf
+from office.record.recordings.storage import RecordingFolder
 from office.record.transcripts.hints import TERMS
-from office.record.transcripts.model import child_command, child_environment, lack
+from office.record.transcripts.model import child_command, child_environment, missing_requirement
 
 if TYPE_CHECKING:
     from asyncio.subprocess import Process
@@ -58,10 +58,10 @@ class Captioner:
         """Make captions until cancelled, if the settings ask for them."""
         if not self._settings.speech_captions:
             return
-        if lacking := await asyncio.to_thread(lack, self._settings):
+        if lacking := await asyncio.to_thread(missing_requirement, self._settings):
             log.warning("no captions yet: speech recognition lacks its %s", lacking)
         while True:
-            lacking = await asyncio.to_thread(lack, self._settings)
+            lacking = await asyncio.to_thread(missing_requirement, self._settings)
             if not lacking and (lock := await asyncio.to_thread(self._lock)):
                 with lock:
                     await self._with_child()
@@ -114,7 +114,7 @@ class Captioner:
         began = max(since, self._upto, until - LONGEST)
         if not await self._may_show(live, turn) or until - began < SHORTEST:
             return
-        folder = Shelf.of(self._settings, live.processor.number, turn.sitting).folder
+        folder = RecordingFolder.of(self._settings, live.processor.number, turn.sitting).folder
         speaker = live.processor.meeting.people.get(turn.person)
         hints = (speaker.name, *TERMS) if speaker else TERMS
         result = await _transcribe(child, Window(str(folder), turn.voices, began, until, hints))

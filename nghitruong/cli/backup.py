@@ -44,7 +44,7 @@ from nghitruong.cli.verify import (
     print_results,
     report_mismatch,
 )
-from office.admin.backups.operations import CannotEncrypt, Copy, Tidied, recovery_state
+from office.admin.backups.operations import BackupRun, CannotEncrypt, TidyResult, recovery_state
 
 if TYPE_CHECKING:
     from argparse import Namespace
@@ -165,7 +165,7 @@ def back_up(arguments: Namespace) -> int:
     return 0
 
 
-def print_warnings(tidied: Tidied) -> None:
+def print_warnings(tidied: TidyResult) -> None:
     """Report trouble with earlier backups. The new one is verified and needs none of them."""
     language = terminal_language()
     if tidied.damaged:
@@ -180,7 +180,7 @@ def print_warnings(tidied: Tidied) -> None:
 
 
 def print_backup(
-    arguments: Namespace, proven: dict[int, VerifiedSession], copy: Copy, spared: list[Path]
+    arguments: Namespace, proven: dict[int, VerifiedSession], copy: BackupRun, spared: list[Path]
 ) -> None:
     """Say what was copied, and what the technician should know of the folder."""
     folder, language = arguments.to, terminal_language()
@@ -203,11 +203,11 @@ def print_backup(
 
 def create_backup(
     data: Path, folder: Path, *, move: bool = False
-) -> tuple[dict[int, VerifiedSession], Copy]:
+) -> tuple[dict[int, VerifiedSession], BackupRun]:
     """Take a copy of a record that can be read; Stopped when nothing came of it."""
     place_of(data)  # stops if there is no record
     try:
-        copy = Copy(load_settings(data), folder, move=move)
+        copy = BackupRun(load_settings(data), folder, move=move)
         proven = copy.take(lambda heads, office: format_results(heads) + office_line(office))
     except (DBAPIError, psycopg.Error, NotReadable) as failure:
         raise unreadable(data, failure) from failure

@@ -59,7 +59,7 @@ def add_parser(subparsers: Subparsers) -> None:
 
 def run(arguments: Namespace) -> int:
     """Say what became of each file; 1 if any could not be read. Asked again, it adds nothing."""
-    from office.documents.intake.agenda import leave_agenda
+    from office.documents.intake.agenda import store_agenda
     from office.documents.intake.operations import Delivery
     from office.documents.intake.unattended import UnattendedImport
     from office.kit.database.engine import open_office
@@ -75,7 +75,7 @@ def run(arguments: Namespace) -> int:
     lower_priority()
     office = open_office(settings.data_dir, settings.database_url)
     try:
-        leave_agenda(office, session, points)
+        store_agenda(office, session, points)
         intake = UnattendedImport(office, settings, delivery)
         with _working(office, settings) as stopped:
             _read(intake, files, stopped)

@@ -11,7 +11,7 @@ from office.kit.preview.groups import MAX_INDIVIDUAL_WARNINGS, group_problems, l
 from office.kit.preview.rules import reused_signatures
 from office.kit.tables.messages import format_location, format_problem, format_severity
 from office.kit.tables.problems import Severity
-from office.session.importing.changes import changes, sitting_said
+from office.session.importing.changes import changes, format_sitting
 from office.session.importing.differences import differences
 
 if TYPE_CHECKING:
@@ -62,7 +62,7 @@ def print_summary(plan: Plan) -> None:
         "cli.import_gist", count=sum(person.mandate for person in plan.people), chair=chair
     )
     for sitting in plan.sittings:
-        _print_line(f"  {sitting_said(sitting)}")
+        _print_line(f"  {format_sitting(sitting)}")
 
 
 def print_changes(old: Meeting, plan: Plan) -> None:

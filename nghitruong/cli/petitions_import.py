@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Engine
 
     from nghitruong.cli import Subparsers
-    from office.kit.imports.draft import Draft
+    from office.kit.imports.draft import ImportDraft
 
 ROWS_LEFT = 1
 
@@ -64,9 +64,9 @@ def _content(file: Path) -> bytes:
 
 
 @progress.step("progress.reading")
-def _read(office: Engine, file: Path, content: bytes) -> Draft:
+def _read(office: Engine, file: Path, content: bytes) -> ImportDraft:
     from hub.clock import machine_time
-    from office.kit.imports.draft import Draft
+    from office.kit.imports.draft import ImportDraft
     from office.kit.tables.isolation import read_in_child
     from office.kit.tables.messages import format_problem
     from office.kit.tables.problems import Unreadable
@@ -74,7 +74,7 @@ def _read(office: Engine, file: Path, content: bytes) -> Draft:
 
     reader = reader_of(office, terminal_language(), machine_time())
     try:
-        draft = read_in_child(reader.read, Draft(name=file.name), content)
+        draft = read_in_child(reader.read, ImportDraft(name=file.name), content)
     except Unreadable as wrong:
         reason = format_problem(wrong.problem, reader.language)
         raise CommandError("cli.petitions_import_unread", file=file, reason=reason) from wrong
@@ -83,7 +83,7 @@ def _read(office: Engine, file: Path, content: bytes) -> Draft:
     return draft
 
 
-def _store(office: Engine, draft: Draft) -> int:
+def _store(office: Engine, draft: ImportDraft) -> int:
     """Write in portions, so that the clerks of a running hub go on saving."""
     from hub.auth.audit import ActingUser
     from hub.clock import machine_time
@@ -101,7 +101,7 @@ def _store(office: Engine, draft: Draft) -> int:
     return added
 
 
-def _remarks(draft: Draft) -> list[dict[str, Any]]:
+def _remarks(draft: ImportDraft) -> list[dict[str, Any]]:
     """Return the errors and warnings, each question with its answer, and tables not read."""
     from office.kit.tables.messages import format_location, format_problem
     from office.kit.tables.problems import Problem, Severity

@@ -6,7 +6,7 @@ from math import log10
 from typing import TYPE_CHECKING
 
 from nghitruong.rehearsal.figures import LIMIT_MS, Verdict
-from office.kit.pdf import GREY, SANS, SERIF, Paper
+from office.kit.pdf import GREY, SANS, SERIF, A4PdfWriter
 
 if TYPE_CHECKING:
     from nghitruong.rehearsal.report import Bar, Report, Table
@@ -28,7 +28,7 @@ WIDTHS = ((0.3, 0.3, 0.4), (0.56, 0.16, 0.28), (0.24, 0.13, 0.13, 0.5))
 
 def as_pdf(report: Report) -> bytes:
     """Return the finished file."""
-    paper = Paper(report.language, report.title, report.now, report.mark)
+    paper = A4PdfWriter(report.language, report.title, report.now, report.mark)
     paper.set_auto_page_break(auto=False)
     paper.add_page()
     _draw_head(paper, report)
@@ -50,7 +50,7 @@ def as_pdf(report: Report) -> bytes:
     return paper.done()
 
 
-def _draw_head(paper: Paper, report: Report) -> None:
+def _draw_head(paper: A4PdfWriter, report: Report) -> None:
     lines = ((report.council.upper(), 10.5, 5.0), (report.title, 15.0, 8.0))
     for text, size, high in lines:
         paper.write_in(SERIF, size, bold=True)
@@ -60,7 +60,7 @@ def _draw_head(paper: Paper, report: Report) -> None:
     paper.ln(2)
 
 
-def _draw_verdict(paper: Paper, report: Report) -> None:
+def _draw_verdict(paper: A4PdfWriter, report: Report) -> None:
     """Write the verdict and its reasons beside a bar of its colour."""
     x, top = paper.l_margin, paper.get_y()
     paper.set_xy(x + 4, top)
@@ -80,7 +80,7 @@ def _draw_verdict(paper: Paper, report: Report) -> None:
     paper.ln(3)
 
 
-def _draw_facts(paper: Paper, report: Report) -> None:
+def _draw_facts(paper: A4PdfWriter, report: Report) -> None:
     """Write the facts in two columns, read downwards."""
     half, wide = (len(report.facts) + 1) // 2, paper.epw / 2
     top = paper.get_y()
@@ -101,7 +101,7 @@ def _draw_facts(paper: Paper, report: Report) -> None:
     paper.set_y(max(ends) + 3)
 
 
-def _draw_chart(paper: Paper, report: Report) -> None:
+def _draw_chart(paper: A4PdfWriter, report: Report) -> None:
     """Draw from the typical wait to the worst, on a scale on which each line is ten times more."""
     _draw_title(paper, report.chart_title, paper.l_margin, paper.get_y(), paper.epw)
     left = paper.l_margin + LABEL
@@ -125,7 +125,7 @@ def _draw_chart(paper: Paper, report: Report) -> None:
     paper.set_y(bottom + 3)
 
 
-def _bar(paper: Paper, bar: Bar, y: float, left: float, width: float) -> None:
+def _bar(paper: A4PdfWriter, bar: Bar, y: float, left: float, width: float) -> None:
     paper.set_xy(paper.l_margin, y)
     paper.write_in(SANS, SMALL)
     paper.cell(LABEL, ROW, bar.label)
@@ -142,7 +142,9 @@ def _bar(paper: Paper, bar: Bar, y: float, left: float, width: float) -> None:
     _draw_figures(paper, left + width + 3, y, said, SMALL)
 
 
-def _draw_figures(paper: Paper, x: float, y: float, said: tuple[str, ...], size: float) -> None:
+def _draw_figures(
+    paper: A4PdfWriter, x: float, y: float, said: tuple[str, ...], size: float
+) -> None:
     for place, value in enumerate(said):
         paper.set_xy(x + place * FIGURE, y)
         paper.write_in(SANS, size, bold=place == 2)
@@ -155,7 +157,7 @@ def _place(wait: float) -> float:
     return log10(inside / LEAST_MS) / log10(MOST_MS / LEAST_MS)
 
 
-def _draw_title(paper: Paper, text: str, x: float, y: float, width: float) -> None:
+def _draw_title(paper: A4PdfWriter, text: str, x: float, y: float, width: float) -> None:
     paper.set_xy(x, y)
     paper.write_in(SANS, 10, bold=True)
     paper.multi_cell(width, 5, text, align="L", new_x="LMARGIN", new_y="NEXT")
@@ -163,7 +165,7 @@ def _draw_title(paper: Paper, text: str, x: float, y: float, width: float) -> No
 
 
 def _table(
-    paper: Paper, table: Table, x: float, y: float, width: float, shares: tuple[float, ...]
+    paper: A4PdfWriter, table: Table, x: float, y: float, width: float, shares: tuple[float, ...]
 ) -> float:
     """Draw a small table; return where it ends."""
     _draw_title(paper, table.title, x, y, width)
@@ -177,7 +179,7 @@ def _table(
 
 
 def _draw_row(
-    paper: Paper, row: tuple[str, ...], x: float, widths: list[float], *, head: bool
+    paper: A4PdfWriter, row: tuple[str, ...], x: float, widths: list[float], *, head: bool
 ) -> None:
     paper.write_in(SANS, 7.5 if head else SMALL, bold=head)
     lines = (paper.lines(content, wide - 1) for content, wide in zip(row, widths, strict=True))

@@ -13,7 +13,7 @@ from office.centre.case_rows import CaseLine, summarize_publicly
 from office.centre.figures import Figures
 from office.centre.links import list_link
 from office.centre.rows import oldest
-from office.centre.rules import Klass, Work
+from office.centre.rules import Category, Work
 from office.centre.steps import step_of
 from office.centre.work_kinds import shape_of
 from office.kit.formats import format_number
@@ -55,7 +55,7 @@ class Decision(NamedTuple):
     @property
     def path(self) -> str:
         """Return the list of exactly these cases."""
-        return list_link(self.work, None, Klass.OPEN, step=self.step)
+        return list_link(self.work, None, Category.OPEN, step=self.step)
 
     def question(self, language: str) -> str:
         count = format_number(language, self.cases)
@@ -92,7 +92,7 @@ def decisions(connection: Connection, today: date) -> list[Decision]:
 def _waiting(figures: Figures, work: Work) -> Iterator[Decision]:
     today = figures.today
     shape, step = shape_of(work, today), step_of(work, today).label("step")
-    counted = figures.cases(work, None, Klass.OPEN, step, func.count(), func.min(shape.due))
+    counted = figures.cases(work, None, Category.OPEN, step, func.count(), func.min(shape.due))
     for name, count, due in figures.connection.execute(counted.group_by(step)).all():
         if (work, name) in DECIDED_BY and (name not in _ONLY_WHEN_DUE or due <= today + NEAR):
             waiting = counted.where(step_of(work, today) == name)

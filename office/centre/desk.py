@@ -17,7 +17,7 @@ from office.centre.filters import PageScope
 from office.centre.overview import count_overview
 from office.centre.periods import Period, parse_period
 from office.centre.ratings import ratings
-from office.centre.rules import FEWEST, Count, Klass, Work, rank_bodies, sum_of
+from office.centre.rules import FEWEST, Category, Count, Work, rank_bodies, sum_of
 from office.centre.steps import step_of
 from office.centre.work_kinds import shape_of
 from office.kit.council.workspace import (
@@ -37,7 +37,7 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
 
-COLUMNS = tuple(Klass(field) for field in Count._fields)
+COLUMNS = tuple(Category(field) for field in Count._fields)
 
 
 class Check(NamedTuple):
@@ -74,7 +74,7 @@ class PeriodTable:
             work: count.unproven for work, count in self.totals.items() if count.unproven
         }:
             parts = [
-                (self._some(*entry), self.link(entry[0], Klass.UNPROVEN))
+                (self._some(*entry), self.link(entry[0], Category.UNPROVEN))
                 for entry in unproven.items()
             ]
             yield Check("late", t("centre.check_unproven", count=self._sum(unproven)), parts)
@@ -85,7 +85,7 @@ class PeriodTable:
             yield Check("doing", t("centre.check_running"), [(t("centre.will_change"), "")])
         due = self._sum({work: count.due for work, count in self.totals.items()})
         if odd := [work for work, count in self.totals.items() if not count.adds_up]:
-            parts = [(t(f"centre.work_{work}"), self.link(work, Klass.DUE)) for work in odd]
+            parts = [(t(f"centre.work_{work}"), self.link(work, Category.DUE)) for work in odd]
             yield Check("late", t("centre.check_odd"), parts)
         else:
             yield Check("done", t("centre.check_sum"), [(t("centre.summed", count=due), "")])
@@ -112,7 +112,7 @@ class PeriodTable:
     def _older(self, work: Work) -> str:
         """Return the URL of the cases that have been overdue since before the period."""
         narrowed = {"scope": self.choice.scope, "before": self.period.days[0], "held": self.period}
-        return links.list_link(work, None, Klass.OVERDUE, **narrowed)
+        return links.list_link(work, None, Category.OVERDUE, **narrowed)
 
     def _some(self, work: Work, count: int) -> str:
         """Return a count with the noun of its kind of work."""
@@ -172,7 +172,7 @@ def _table(request: PageRequest) -> Response:
             values["decisions"] = decisions(connection, request.today)
         if show == "ratings" and not for_delegation():  # feedback is the council's work
             values["ratings"] = rank_bodies(ratings(choice.figures, period))
-            values["ratings_link"] = partial(sheet.link, Work.FEEDBACK, Klass.DUE)
+            values["ratings_link"] = partial(sheet.link, Work.FEEDBACK, Category.DUE)
     values |= {"period": period, "against": against, "show": show, "columns": COLUMNS}
     return render(
         request,
@@ -193,7 +193,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     with request.site.office.connect() as connection:
         earliest = func.min(shape_of(Work.FEEDBACK, request.today).due)
         counted = Figures(connection, request.today).cases(
-            Work.FEEDBACK, None, Klass.OPEN, func.count(), earliest
+            Work.FEEDBACK, None, Category.OPEN, func.count(), earliest
         )
         count, due = connection.execute(
             counted.where(step_of(Work.FEEDBACK, request.today) == "escalate")

@@ -10,7 +10,7 @@ from sqlalchemy import false, func, literal_column, select
 
 from office.centre.holders import body_on, counts_on
 from office.centre.periods import PROVINCE, Period, Scope
-from office.centre.rules import PLACED, Count, Klass, Work
+from office.centre.rules import PLACED, Category, Count, Work
 from office.centre.work_kinds import Shape, shape_of
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import (
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from sqlalchemy import ColumnElement, Connection, Select
 
 
-def classes_of(shape: Shape, today: date) -> dict[Klass, ColumnElement[bool]]:
+def category_conditions(shape: Shape, today: date) -> dict[Category, ColumnElement[bool]]:
     """Return the SQL condition of each category, for cases with a deadline.
 
     An extension changes no category.
@@ -32,28 +32,28 @@ def classes_of(shape: Shape, today: date) -> dict[Klass, ColumnElement[bool]]:
     done = ~shape.open & shape.proven
     late = done & (shape.done_on > shape.due)
     return {
-        Klass.DUE: ~shape.open | passed,
-        Klass.ON_TIME: done & (shape.done_on <= shape.due),
-        Klass.UNPROVEN: ~shape.open & ~shape.proven,
-        Klass.LATE: late,
-        Klass.EXTENDED: late & shape.extended,
-        Klass.OVERDUE: shape.open & passed,
-        Klass.WAITING: shape.open & ~passed,
-        Klass.OPEN: shape.open,
-        Klass.DONE: ~shape.open,
+        Category.DUE: ~shape.open | passed,
+        Category.ON_TIME: done & (shape.done_on <= shape.due),
+        Category.UNPROVEN: ~shape.open & ~shape.proven,
+        Category.LATE: late,
+        Category.EXTENDED: late & shape.extended,
+        Category.OVERDUE: shape.open & passed,
+        Category.WAITING: shape.open & ~passed,
+        Category.OPEN: shape.open,
+        Category.DONE: ~shape.open,
     }
 
 
 @lru_cache(maxsize=2 * len(Work))
-def _classes(work: Work, today: date) -> dict[Klass, ColumnElement[bool]]:
-    return classes_of(shape_of(work, today), today)
+def _classes(work: Work, today: date) -> dict[Category, ColumnElement[bool]]:
+    return category_conditions(shape_of(work, today), today)
 
 
 @lru_cache(maxsize=2 * len(Work))
 def _counts(work: Work, today: date) -> list[ColumnElement[int]]:
     """Return the SQL counts for the fields of `Count` from `due` on."""
     rule = _classes(work, today)
-    return [func.count().filter(rule[Klass(field)]) for field in Count._fields[1:]]
+    return [func.count().filter(rule[Category(field)]) for field in Count._fields[1:]]
 
 
 def _body(work: Work, today: date, period: Period | None) -> ColumnElement[str]:
@@ -150,20 +150,20 @@ class Figures:
         query = (
             self.earlier(work, period, func.count())
             if period
-            else self.cases(work, None, Klass.OVERDUE, func.count())
+            else self.cases(work, None, Category.OVERDUE, func.count())
         )
         return self.connection.scalar(query) or 0
 
     def earlier(self, work: Work, period: Period, *what: Any) -> Select[Any]:
         """Select from the overdue cases whose deadline passed before a period."""
-        query = self.cases(work, None, Klass.OVERDUE, *what, held=period)
+        query = self.cases(work, None, Category.OVERDUE, *what, held=period)
         return query.where(shape_of(work, self.today).due < period.days[0])
 
     def cases(
         self,
         work: Work,
         period: Period | None,
-        category: Klass,
+        category: Category,
         *what: Any,
         held: Period | None = None,
     ) -> Select[Any]:
@@ -174,9 +174,9 @@ class Figures:
         """
         shape = shape_of(work, self.today)
         query, day = _select(work, self.today, self.scope, period or held, *what), shape.received_on
-        if category is not Klass.RECEIVED:
+        if category is not Category.RECEIVED:
             query = query.where(_classes(work, self.today)[category])
-            day = shape.done_on if category is Klass.DONE else shape.due
+            day = shape.done_on if category is Category.DONE else shape.due
         return query.where(day.between(*period.days) if period else day.is_not(None))
 
     def _ranked(self, work: Work, period: Period, by: str) -> dict[Any, Count]:

@@ -9,7 +9,7 @@ from sqlalchemy import select
 from hub.catalogue import text
 from hub.errors import UserError
 from office.centre.figures import Figures
-from office.centre.periods import MONTH, QUARTER, YEAR, Period, Scope, scope_in
+from office.centre.periods import MONTH, QUARTER, YEAR, Period, Scope, parse_scope
 from office.kit.derived_columns import text_key
 from office.kit.rights.tables import unit
 from office.kit.text import capfirst, format_timestamp
@@ -30,7 +30,7 @@ class PageScope:
     def __init__(self, connection: Connection, request: PageRequest) -> None:
         self.language, self.today, self.now = request.user.language, request.today, request.now
         self.scope, self.places = (
-            scope_in(request.query.get("scope", "")),
+            parse_scope(request.query.get("scope", "")),
             gazetteer(connection).by_id,
         )
         if self.scope.commune and self.scope.commune not in self.places:

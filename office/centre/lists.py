@@ -11,7 +11,7 @@ from office.centre import links
 from office.centre.case_rows import reads_titles, summarize_work
 from office.centre.filters import PageScope
 from office.centre.links import NONE
-from office.centre.rules import CLASSES, PLACED, Klass, Work
+from office.centre.rules import CLASSES, PLACED, Category, Work
 from office.centre.selection import SORTS, Selection
 from office.centre.steps import STEPS, step_of
 from office.centre.work_kinds import shape_of
@@ -54,7 +54,7 @@ def page(request: PageRequest) -> Response:
     }
     kinds = {
         "works": (links.ALL_WORK, *chosen.figures.works),
-        "categories": tuple(Klass),
+        "categories": tuple(Category),
         "sorts": SORTS,
         "links": links,
     }
@@ -77,7 +77,7 @@ def about(chosen: Selection) -> Iterator[str]:
     """Yield the parts of a list's subtitle: out of how many, the period, and the filters."""
     choice, t = chosen.choice, partial(text, chosen.choice.language)
     when = chosen.period.named(choice.language) if chosen.period else t("centre.ever")
-    if chosen.category in (*CLASSES, Klass.EXTENDED) or "word" in chosen.filters:
+    if chosen.category in (*CLASSES, Category.EXTENDED) or "word" in chosen.filters:
         whole = format_number(choice.language, chosen.whole())
         noun = t(f"centre.noun_{chosen.work}", count=whole)
         key = "centre.out_of" if chosen.period else "centre.out_of_open"
@@ -88,7 +88,7 @@ def about(chosen: Selection) -> Iterator[str]:
     yield from (_label(chosen, *entry) for entry in chosen.filters.items())
     if chosen.held and chosen.held.is_over(choice.today):
         yield t("centre.held_on", day=format_value(chosen.held.days[1]))
-    if chosen.category is Klass.OVERDUE and (longest := chosen.longest()):
+    if chosen.category is Category.OVERDUE and (longest := chosen.longest()):
         yield t("centre.longest", count=longest)
 
 

@@ -10,7 +10,7 @@ from sqlalchemy import func, literal_column
 
 from office.centre.periods import YEAR, Period
 from office.centre.rows import days_late
-from office.centre.rules import Debt, Klass, Month, Work, rank_debts
+from office.centre.rules import Category, Debt, Month, Work, rank_debts
 from office.centre.work_kinds import shape_of
 
 if TYPE_CHECKING:
@@ -36,7 +36,7 @@ def count_overview(figures: Figures) -> Overview:
         shape = shape_of(work, figures.today)
         groups = shape.body.label("holder"), shape.commune.label("located")
         longest = func.max(days_late(shape, figures.today))
-        query = figures.cases(work, None, Klass.OVERDUE, *groups, func.count(), longest)
+        query = figures.cases(work, None, Category.OVERDUE, *groups, func.count(), longest)
         query = query.group_by(literal_column("holder"), literal_column("located"))
         for body, commune, count, days in figures.connection.execute(query):
             overdue[work] += count
@@ -51,7 +51,7 @@ def count_months(figures: Figures, last: Period) -> list[Month]:
     """Count twelve months up to `last`. Leave out those before the first that has a case."""
     periods = [last.moved(step) for step in range(1 - YEAR, 1)]
     received, done = (
-        _by_month(figures, category, periods) for category in (Klass.RECEIVED, Klass.DONE)
+        _by_month(figures, category, periods) for category in (Category.RECEIVED, Category.DONE)
     )
     months = (
         Month(period.year, period.month, received[period], done[period]) for period in periods
@@ -59,14 +59,16 @@ def count_months(figures: Figures, last: Period) -> list[Month]:
     return list(dropwhile(lambda month: not (month.received or month.done), months))
 
 
-def _by_month(figures: Figures, category: Klass, periods: list[Period]) -> Counter[Period]:
+def _by_month(figures: Figures, category: Category, periods: list[Period]) -> Counter[Period]:
     """Count the cases of all kinds that were received, or done, in each month."""
     counts = Counter[Period]()
     for work in figures.works:
         shape = shape_of(work, figures.today)
-        day = (shape.done_on if category is Klass.DONE else shape.received_on).label("counted_on")
+        day = (shape.done_on if category is Category.DONE else shape.received_on).label(
+            "counted_on"
+        )
         # One query serves all months, unless hand-overs decide which cases belong to each.
-        separately = figures.scope.body or (work is Work.TASKS and category is Klass.RECEIVED)
+        separately = figures.scope.body or (work is Work.TASKS and category is Category.RECEIVED)
         for span in periods if separately else [periods[0]._replace(months=YEAR)]:
             query = figures.cases(work, span, category, day, func.count())
             for on, count in figures.connection.execute(

@@ -87,7 +87,7 @@ def parse_period(raw_value: str, today: date) -> Period:
     return Period(int(match[1]), int(match[2] or 1), MONTH if match[2] else YEAR)
 
 
-def scope_in(raw_value: str) -> Scope:
+def parse_scope(raw_value: str) -> Scope:
     """Parse a scope, or refuse it."""
     kind, _, name = raw_value.partition(":")
     scope = Scope(commune=parse_id(name)) if kind == "commune" else Scope(body=name)

@@ -8,7 +8,7 @@ from sqlalchemy import func, literal_column
 
 from office.centre.links import DESK, link
 from office.centre.periods import YEAR, Period
-from office.centre.rules import Klass, Stars, Work
+from office.centre.rules import Category, Stars, Work
 from office.feedback.tables import cases
 from office.kit.council.workspace import COUNCIL_WORK
 from office.kit.derived_columns import text_key
@@ -33,7 +33,7 @@ def ratings(figures: Figures, period: Period) -> dict[str, Stars]:
     """Return the ratings of the feedback that was due in a period, by body."""
     counts = (func.count().filter(holds) for word, holds in WORDS.items() if word != "rated")
     holder = figures.body(Work.FEEDBACK, period).label("holder")
-    counted = figures.cases(Work.FEEDBACK, period, Klass.DUE, holder, func.count(), *counts)
+    counted = figures.cases(Work.FEEDBACK, period, Category.DUE, holder, func.count(), *counts)
     rows = figures.connection.execute(counted.group_by(literal_column("holder")))
     result = {body: Stars(due, again, tuple(given)) for body, due, again, *given in rows if body}
     return {body: result[body] for body in sorted(result, key=text_key)}

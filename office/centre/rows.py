@@ -8,8 +8,8 @@ from sqlalchemy import case, func, literal, select
 
 from db.engine import chunked
 from office.centre.case_rows import LINES, MORE, CaseLine
-from office.centre.figures import classes_of
-from office.centre.rules import CLASSES, Klass, Work
+from office.centre.figures import category_conditions
+from office.centre.rules import CLASSES, Category, Work
 from office.centre.sql_days import DayNumber
 from office.centre.steps import step_of
 from office.centre.work_kinds import Shape, shape_of
@@ -55,10 +55,12 @@ def oldest(figures: Figures, work: Work, which: Select[Any], most: int) -> list[
 def _columns(work: Work, today: date) -> Iterator[ColumnElement[Any]]:
     """Yield the columns of a `CaseLine`, except `body` and `work`."""
     shape = shape_of(work, today)
-    rule = classes_of(shape, today)
+    rule = category_conditions(shape, today)
     names = (name for name in shape._fields[2:] if name not in ("shared", "body"))
     yield from (getattr(shape, name).label(name) for name in names)
     classes = ((shape.due.is_not(None) & rule[name], name.value) for name in CLASSES)
-    yield case(*classes, (rule[Klass.WAITING], Klass.WAITING.value), else_="").label("category")
+    yield case(*classes, (rule[Category.WAITING], Category.WAITING.value), else_="").label(
+        "category"
+    )
     yield from (days_late(shape, today).label("days_late"), step_of(work, today).label("step"))
     yield from MORE.get(work, ())

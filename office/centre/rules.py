@@ -17,7 +17,7 @@ class Work(StrEnum):
     DOCUMENTS = auto()
 
 
-class Klass(StrEnum):
+class Category(StrEnum):
     """A category of cases. Each has a list, and all but the last two are figures of `Count`."""
 
     RECEIVED = auto()
@@ -33,7 +33,7 @@ class Klass(StrEnum):
 
 
 PLACED = (Work.FEEDBACK, Work.PETITIONS)  # the kinds whose cases have a commune
-CLASSES = (Klass.ON_TIME, Klass.UNPROVEN, Klass.LATE, Klass.OVERDUE)
+CLASSES = (Category.ON_TIME, Category.UNPROVEN, Category.LATE, Category.OVERDUE)
 
 
 class Count(NamedTuple):

@@ -12,7 +12,7 @@ from office.centre.links import ALL_WORK, EVER, NONE, link
 from office.centre.periods import YEAR, Period, parse_period
 from office.centre.ratings import WORDS
 from office.centre.rows import days_late, rows_of
-from office.centre.rules import Klass, Work
+from office.centre.rules import Category, Work
 from office.centre.steps import STEPS, step_of
 from office.centre.work_kinds import shape_of
 from office.kit.formats import parse_id, to_iso_date
@@ -28,9 +28,9 @@ if TYPE_CHECKING:
 FILTERS = ("body", "commune", "step", "word", "before")
 SORTS = ("late", "due", "newest", "body")
 # Only open cases are listed for all periods at once; the others then for this year.
-_OPEN = (Klass.OVERDUE, Klass.WAITING, Klass.OPEN)
-_USUAL_SORTS = {Klass.RECEIVED: "newest"} | dict.fromkeys(
-    (Klass.LATE, Klass.EXTENDED, Klass.OVERDUE, Klass.OPEN), "late"
+_OPEN = (Category.OVERDUE, Category.WAITING, Category.OPEN)
+_USUAL_SORTS = {Category.RECEIVED: "newest"} | dict.fromkeys(
+    (Category.LATE, Category.EXTENDED, Category.OVERDUE, Category.OPEN), "late"
 )
 
 
@@ -42,7 +42,7 @@ class Selection:
         try:
             self.work = query.get("work") or Work.FEEDBACK
             self.works = self.figures.works if self.work == ALL_WORK else [Work(self.work)]
-            self.category = Klass(query.get("klass") or Klass.OVERDUE)
+            self.category = Category(query.get("klass") or Category.OVERDUE)
         except ValueError:
             raise UserError("centre.no_list") from None
         raw_value = query.get("period") or EVER
@@ -77,7 +77,7 @@ class Selection:
 
     def whole(self) -> int:
         """Return the denominator: what is due in the period, or else what is open at all."""
-        category = Klass.DUE if self.period else Klass.OPEN
+        category = Category.DUE if self.period else Category.OPEN
         return sum(
             self._number(
                 self.figures.cases(work, self.period, category, func.count(), held=self.held).where(

@@ -35,7 +35,7 @@ def keep_words(tx: Change, settings: Settings, item: ReceivedItem, writer: int) 
 def keep_files(tx: Change, settings: Settings, item: ReceivedItem, letter: int) -> None:
     """Attach the text and the files, without the sender's contact."""
     prefix = file_prefix(item.id)
-    if item.content is None or scans.named(tx.connection, settings, letter, prefix):
+    if item.content is None or scans.find_by_prefix(tx.connection, settings, letter, prefix):
         return
     words = _words(settings, item).encode("utf-8-sig")
     scans.attach(tx, settings, letter, words, f"{prefix}1.txt", "txt")

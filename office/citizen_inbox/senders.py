@@ -55,7 +55,7 @@ def petition_writer(tx: Change, settings: Settings, petition: int) -> int | None
 def letter_entered(tx: Change, settings: Settings, letter: int) -> None:
     """Make the receipts follow a letter, and put its origins under its writer's protection."""
     connection = tx.connection
-    entered, identities = letters.read(connection, letter), Identities(connection, settings)
+    entered, identities = letters.get_letter(connection, letter), Identities(connection, settings)
     own = origins.of_letter(connection, letter, merged=False)
     with_merged = origins.of_letter(connection, letter, merged=True)
     was_anonymous = not identities.has_name(entered.writer)

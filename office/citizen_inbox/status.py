@@ -88,7 +88,7 @@ def status_of_moved_case(
         petition = petition_of_case(connection, case)
         if petition is None:
             return None
-        code = petitions.read(connection, petition).code
+        code = petitions.load_petition(connection, petition).code
         return Status(writer.t("citizen_inbox.headline_became_petition", code=code), note=note)
     trail = follow_case(connection, case)
     if trail.case:
@@ -124,7 +124,7 @@ class StatusWriter:
         days = {}
         if item.feedback:
             days[TrackName.REPORT] = first_day
-            main = main_case(self.connection, cases.read(self.connection, item.feedback))
+            main = main_case(self.connection, cases.get_case(self.connection, item.feedback))
             petition = petition_of_case(self.connection, main.id)
         else:
             petition = item.petition
@@ -159,7 +159,7 @@ class StatusWriter:
 
         If it was merged first, the subject is left out: that text is somebody else's.
         """
-        main = main_case(self.connection, cases.read(self.connection, case)).id
+        main = main_case(self.connection, cases.get_case(self.connection, case)).id
         whole = self.registers(trail, petition_of_case(self.connection, main), erased=erased)
         return whole if main == case else replace(whole, subject="")
 
@@ -191,7 +191,7 @@ class StatusWriter:
         """
         viewer = ViewerKind.REPORTER if main.id == own_id else ViewerKind.PUBLIC
         case = public_case(self.connection, main, localtime(self.now).date(), viewer)
-        own_case = cases.read(self.connection, own_id)
+        own_case = cases.get_case(self.connection, own_id)
         code, path = format_code(own_case.code), f"/feedback/{own_case.code}"
         title = self.t("citizen_inbox.step_case", code=code)
         link = (path, self.t("citizen_inbox.case_page")) if module_on("feedback") else ("", "")

@@ -58,7 +58,7 @@ def follow(connection: Connection, item: InboxItem) -> Trail:
     if item.petition:
         _add_petition(connection, trail, item.petition)
     if item.letter:
-        trail.letters.append(letters.read(connection, item.letter))
+        trail.letters.append(letters.get_letter(connection, item.letter))
     return trail
 
 
@@ -80,7 +80,7 @@ def follow_petition(connection: Connection, petition: int) -> Trail:
 def follow_case(connection: Connection, case: int) -> Trail:
     """Return where a report's matter is now, after merges and moves to other registers."""
     trail = Trail()
-    main = main_case(connection, cases.read(connection, case))
+    main = main_case(connection, cases.get_case(connection, case))
     merged = main.id != case
     if petition := petition_of_case(connection, main.id):
         _add_petition(connection, trail, petition, merged=merged)
@@ -97,7 +97,7 @@ def petition_of_case(connection: Connection, case: int) -> int | None:
 
 def _add_petition(connection: Connection, trail: Trail, id: int, *, merged: bool = False) -> None:
     """Add a petition to the trail, or else what it was merged into, split into or moved to."""
-    petition = petitions.read(connection, id)
+    petition = petitions.load_petition(connection, id)
     if petition.state == PetitionState.MERGED:
         assert petition.merged_into  # every merged petition names its target
         _add_petition(connection, trail, petition.merged_into, merged=True)
@@ -117,7 +117,7 @@ def _add_letter(connection: Connection, trail: Trail, id: int, *, merged: bool) 
     It counts as shared unless some way to it involves no merge.
     """
     if all(letter.id != id for letter in trail.letters):
-        trail.letters.append(letters.read(connection, id))
+        trail.letters.append(letters.get_letter(connection, id))
         trail.shared_letters.add(id)
     if not merged:
         trail.shared_letters.discard(id)

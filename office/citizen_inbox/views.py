@@ -79,7 +79,7 @@ def find(request: PageRequest) -> Response:
 
 def _path_of_code(connection: Connection, request: PageRequest, digits: str) -> str | None:
     """Return the page of the matter behind a submission's or a report's code."""
-    if case := cases.by_code(connection, code_in(digits)):
+    if case := cases.find_by_code(connection, code_in(digits)):
         trail = follow_case(connection, case.id)
     else:
         submission = submission_in(connection, request.site.auth.settings, digits)

@@ -36,20 +36,20 @@ if TYPE_CHECKING:
     from office.convening.rules import Event, Summons
     from office.kit.changes import Change
     from office.paperwork.answers import ChangeRequest
-    from office.paperwork.drafts import Draft
-    from office.paperwork.paper import Paper
+    from office.paperwork.drafts import PaperDraft
+    from office.paperwork.paper import AssembledPaper
     from office.paperwork.store import Edition
 
 
 def amendable(
-    make_draft: Callable[[Summons], Draft], summons: Summons, meeting: Meeting | None = None
-) -> Draft:
+    make_draft: Callable[[Summons], PaperDraft], summons: Summons, meeting: Meeting | None = None
+) -> PaperDraft:
     """Return the draft of a notice in which the venue, opening day and hour can be changed.
 
     If `meeting` is given, values that its rules refuse raise a UserError.
     """
 
-    def reword(values: Mapping[str, str]) -> Draft:
+    def reword(values: Mapping[str, str]) -> PaperDraft:
         changed = _amended(summons, values)
         if meeting:
             for _, command in _commands(meeting, values, say("convening.title")):
@@ -66,7 +66,7 @@ def _amendable_values(venue: str, events: Sequence[Event]) -> dict[str, str]:
     return {"venue": venue, "day": starts[:DAY], "hour": starts[DAY + 1 :]}
 
 
-def _fields(summons: Summons, draft: Draft) -> Iterator[RecordField]:
+def _fields(summons: Summons, draft: PaperDraft) -> Iterator[RecordField]:
     """Yield the fields that can be amended, each with the words that state it in the notice."""
     venue, day, hour = _amendable_values(summons.venue, summons.events).values()
     yield RecordField("venue", "convening.field_venue", "place", venue, venue)
@@ -182,7 +182,7 @@ def issued(tx: Change, row: Row[Any]) -> None:
         queue_update(tx, paper, SESSION.name)
 
 
-def why_unsendable(connection: Connection, notice: Paper, language: str) -> str:
+def why_unsendable(connection: Connection, notice: AssembledPaper, language: str) -> str:
     """Return why a notice must not be sent yet, or an empty text if it may.
 
     It must wait while its mails would state other values than the signed paper.

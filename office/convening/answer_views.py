@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
-    from office.convening.queries import Issue
+    from office.convening.queries import SentNotice
     from office.members.rules import Delegate
 
 
@@ -118,7 +118,7 @@ def save_reply(request: PageRequest, session: int, person: str) -> None:
     record_excuses(request.site, session, people)
 
 
-def get_current_issue(connection: Connection, request: PageRequest, session: int) -> Issue:
+def get_current_issue(connection: Connection, request: PageRequest, session: int) -> SentNotice:
     """Return the notice that was sent for a session, and refuse if the session is over."""
     issue = or_404(queries.issue_of(connection, session))
     if issue.summons.last_day < request.today:
@@ -126,7 +126,9 @@ def get_current_issue(connection: Connection, request: PageRequest, session: int
     return issue
 
 
-def _not_replied(connection: Connection, issue: Issue, context: SessionContext) -> list[Delegate]:
+def _not_replied(
+    connection: Connection, issue: SentNotice, context: SessionContext
+) -> list[Delegate]:
     """Return those without a reply who are still in office."""
     serving = {person.id for person in context.meeting.people.values() if person.mandate}
     return [delegate for delegate in mail.silent(connection, issue) if delegate.id in serving]

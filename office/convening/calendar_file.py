@@ -2,13 +2,13 @@
 
 from urllib.parse import quote
 
-from office.convening.queries import Issue
+from office.convening.queries import SentNotice
 from office.convening.rules import Event
 from office.kit.ical import Appointment, build_calendar, end_of
 from office.kit.rendering import format_iso_date, hours
 
 
-def calendar_file(issue: Issue, link: str, organizer: str) -> bytes:
+def calendar_file(issue: SentNotice, link: str, organizer: str) -> bytes:
     """Return an iCalendar file with an event for each sitting, including cancelled ones.
 
     It names no agenda item, because calendars are copied to their makers' clouds.
@@ -33,7 +33,7 @@ def calendar_file(issue: Issue, link: str, organizer: str) -> bytes:
 
 
 def invitation(
-    issue: Issue, link: str, organizer: str, attendee: str, *, cancelled: bool = False
+    issue: SentNotice, link: str, organizer: str, attendee: str, *, cancelled: bool = False
 ) -> bytes:
     """Return one event that spans the sittings, because a mail can invite to only one."""
     summons = issue.summons

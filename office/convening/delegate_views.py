@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from starlette.responses import Response
 
     from hub.web.requests import PageRequest
-    from office.convening.queries import Issue
+    from office.convening.queries import SentNotice
 
 
 def index(request: PageRequest) -> Response:
@@ -90,19 +90,19 @@ def calendar(request: PageRequest) -> Response:
     )
 
 
-def current_for(connection: Connection, request: PageRequest) -> list[Issue]:
+def current_for(connection: Connection, request: PageRequest) -> list[SentNotice]:
     """Return the notices that were sent to the user, for sessions that are not over."""
     results = queries.issues_where(connection, issues.c.last_day >= request.today)
     return [issue for issue in results if issue.delegate(request.session.person)]
 
 
-def has_begun(request: PageRequest, issue: Issue) -> bool:
+def has_begun(request: PageRequest, issue: SentNotice) -> bool:
     """Return whether a notice's session has opened. From then on, check-in replaces replies."""
     outline = request.site.sessions.outlines().get(issue.session)
     return outline is not None and outline.session.stage is not Stage.PLANNED
 
 
-def _get_user_issue(connection: Connection, request: PageRequest) -> Issue:
+def _get_user_issue(connection: Connection, request: PageRequest) -> SentNotice:
     """Return the notice of the session in the path, or raise NotFound if the user got none.
 
     An item that is being taken in a closed sitting is masked.

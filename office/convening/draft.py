@@ -11,7 +11,7 @@ from hub.catalogue import LANGUAGES, text
 from hub.meeting.people import Role
 from office.convening import queries
 from office.convening.amending import amendable
-from office.convening.mail import keep_details
+from office.convening.mail import store_details
 from office.convening.paper import agenda_rows, full_rows, usual_text
 from office.convening.placeholders import AGENDA, fill, format_placeholder, values_of
 from office.convening.registration import ADDRESSEES
@@ -26,7 +26,7 @@ from office.outgoing.series import COUNCIL, SUMMONS
 from office.outgoing.tables import outgoing
 from office.paperwork import store
 from office.paperwork.corrections import replacement_note
-from office.paperwork.drafts import FACTS_HERE, Draft, say
+from office.paperwork.drafts import FACTS_HERE, PaperDraft, say
 from office.paperwork.paper import paper_in_force
 from office.paperwork.secrecy import withhold_paper
 from office.session.access import PAGE_TIMEOUT
@@ -40,12 +40,12 @@ if TYPE_CHECKING:
     from office.convening.rules import Event, Summons
     from office.kit.changes import Change
     from office.official.document import Block
-    from office.paperwork.paper import Paper
+    from office.paperwork.paper import AssembledPaper
 
 READERS = ORGANIZERS_AND_CHAIR | {Role.PRESIDIUM}
 
 
-def load_notice(request: PageRequest, key: str) -> Draft | None:
+def load_notice(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the draft of the notice of session `key`, for the pages that edit and sign it.
 
     Return None if the user may not read it, a body holds the meeting, or it has no date.
@@ -67,7 +67,7 @@ def load_notice(request: PageRequest, key: str) -> Draft | None:
     def freeze_deadline(tx: Change, edition: int) -> None:
         """Store the deadline for replies, so that it no longer moves with today's date."""
         typed = queries.load_details(tx.connection, session, meeting)
-        keep_details(tx, session, typed | {"answer_by": summons.details.answer_by})
+        store_details(tx, session, typed | {"answer_by": summons.details.answer_by})
 
     return replace(
         amendable(partial(_draft_of, session), summons, meeting),
@@ -77,13 +77,13 @@ def load_notice(request: PageRequest, key: str) -> Draft | None:
     )
 
 
-def _draft_of(session: int, summons: Summons) -> Draft:
+def _draft_of(session: int, summons: Summons) -> PaperDraft:
     """Return the notice in its usual wording, addressed to all delegates."""
     values = values_of(summons, LANGUAGES[0], None)
     filled = ["".join(fill(sentence, values)) for sentence in usual_text(LANGUAGES[0])[1:]]
     sentences = "\n".join((*filled, summons.details.note, say("convening.paper_programme")))
     opening = blocks_of(sentences)
-    return Draft(
+    return PaperDraft(
         type=SUMMONS,
         title=summons.session,
         issuer=COUNCIL,
@@ -130,7 +130,7 @@ def _former_programme(summons: Summons) -> Table:
     return Table(tuple(heads), tuple(tuple(row) if row[1:] else ("", row[0], "") for row in rows))
 
 
-def paper_of(connection: Connection, session: int, summons: Summons) -> Paper:
+def paper_of(connection: Connection, session: int, summons: Summons) -> AssembledPaper:
     """Return the notice as the official paper in force, with the clerk's edits."""
     subject = f"{queries.SUBJECT}{session}"
     draft = amendable(partial(_draft_of, session), summons)
@@ -159,7 +159,7 @@ def as_edited(connection: Connection, session: int, summons: Summons) -> Summons
     return replace(summons, details=details, wording=wording)
 
 
-def _wording(paper: Paper, summons: Summons) -> Wording:
+def _wording(paper: AssembledPaper, summons: Summons) -> Wording:
     """Return a paper's words with placeholders for what differs between the delegates."""
     agenda = Paragraph(format_placeholder(LANGUAGES[0], AGENDA))
     blocks = paper.official.blocks

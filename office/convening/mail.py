@@ -18,7 +18,7 @@ from office.convening import queries, registration
 from office.convening.calendar_file import calendar_file, invitation
 from office.convening.paper import FILE_NAME, docx_arguments, notice_docx
 from office.convening.placeholders import values_of
-from office.convening.queries import Issue
+from office.convening.queries import SentNotice
 from office.convening.rules import Summons, cancelled_by
 from office.convening.signed import SIGNED_NAME, signed_file
 from office.convening.tables import issues, notices
@@ -49,7 +49,7 @@ MOST_ENCLOSED_BYTES = 10 * 2**20  # mail servers refuse much more
 
 
 class CancelArgs(Struct, frozen=True):
-    issue: Issue
+    issue: SentNotice
     person: str
 
 
@@ -60,7 +60,7 @@ class TrialArgs(Struct, frozen=True):
     language: str
 
 
-def keep_details(tx: Change, session: int, details: Mapping[str, object]) -> None:
+def store_details(tx: Change, session: int, details: Mapping[str, object]) -> None:
     """Store the number, date, signer and other details that were typed for a session's notice."""
     tx.update_or_insert(notices, {"session": session}, **details)
 
@@ -87,20 +87,22 @@ def store_number(tx: Change, paper: OutgoingPaper) -> None:
     if paper.subject.startswith(queries.SUBJECT) and paper.number:
         session = int(Subject.parse(paper.subject).key)
         typed = queries.load_details(tx.connection, session)
-        keep_details(tx, session, typed | {"number": paper.notation, "day": paper.day})
+        store_details(tx, session, typed | {"number": paper.notation, "day": paper.day})
 
 
-def publish(tx: Change, session: int, summons: Summons, roster: Sequence[Delegate]) -> Issue:
+def publish(tx: Change, session: int, summons: Summons, roster: Sequence[Delegate]) -> SentNotice:
     """Store a notice as sent to the delegates, and return it. The caller queues the mails.
 
     Only a changed notice gets a new sequence number.
     """
-    keep_details(tx, session, asdict(summons.details))  # its days stop following the calendar
+    store_details(tx, session, asdict(summons.details))  # its days stop following the calendar
     registration.record_sending(tx, session, summons, localtime(tx.now).date())
     summons = summons.masked(queries.on_paper(tx.connection, session))
     earlier = queries.issue_of(tx.connection, session)
     uid = secrets.token_hex(12)
-    issue = earlier or Issue(session=session, uid=uid, sequence=0, sent_at=tx.now, summons=summons)
+    issue = earlier or SentNotice(
+        session=session, uid=uid, sequence=0, sent_at=tx.now, summons=summons
+    )
     if issue.summons != summons:
         cancelled = tuple(cancelled_by(summons.events, (*issue.summons.events, *issue.cancelled)))
         issue = replace(
@@ -127,18 +129,18 @@ def cancel(tx: Change, session: int) -> None:
         enqueue(tx.connection, CANCEL, CancelArgs(last, person))
 
 
-def mailing(issue: Issue) -> Mailing:
+def mailing(issue: SentNotice) -> Mailing:
     """Return the mailing that sends and tracks the letters about a notice."""
     return Mailing(LETTERS, issue.id, issue.path)
 
 
-def silent(connection: Connection, issue: Issue) -> list[Delegate]:
+def silent(connection: Connection, issue: SentNotice) -> list[Delegate]:
     """Return the delegates who got the notice and have not replied."""
     answered = queries.replies_of(connection, issue.session)
     return [delegate for delegate in issue.roster if delegate.id not in answered]
 
 
-def calendar_of(settings: Settings, issue: Issue) -> bytes:
+def calendar_of(settings: Settings, issue: SentNotice) -> bytes:
     return calendar_file(issue, settings.public_origins[0] + issue.path, settings.smtp_from)
 
 
@@ -146,7 +148,7 @@ def remind_when_due(job: Job) -> None:
     """Remind the delegates who have not replied, on the council's days before each deadline."""
     now = localtime(job.now)
     with write(job.office) as connection:
-        days, today = queries.customs_of(connection).reminder_days, now.date()
+        days, today = queries.load_notice_settings(connection).reminder_days, now.date()
         works = Deadlines(connection).works
         for issue in queries.issues_where(connection, issues.c.last_day >= today):
             sent, letters = localtime(issue.sent_at).date(), mailing(issue)
@@ -161,7 +163,7 @@ def send_trial(job: Job[TrialArgs]) -> Outcome:
     """Send the clerk the letter as it would go, with a calendar event of its own."""
     summons, language = job.args.summons, job.args.language
     session = job.args.session
-    issue = Issue(
+    issue = SentNotice(
         session=session, uid=f"trial{session}", sequence=0, sent_at=job.now, summons=summons
     )
     letter = _notice_letter(job, issue, None, language, job.args.address)
@@ -215,7 +217,7 @@ def _send_cancellation(job: Job[CancelArgs], person: str) -> None:
 
 
 def _invitation(
-    settings: Settings, issue: Issue, address: str, *, cancelled: bool = False
+    settings: Settings, issue: SentNotice, address: str, *, cancelled: bool = False
 ) -> Enclosure:
     """Return the calendar invitation to a session, as an attachment."""
     link = settings.public_origins[0] + issue.path
@@ -224,7 +226,7 @@ def _invitation(
 
 
 def _notice_letter(
-    job: Job, issue: Issue, to: Delegate | None, language: str, address: str
+    job: Job, issue: SentNotice, to: Delegate | None, language: str, address: str
 ) -> Letter:
     """Return the letter with the notice, its signed PDF if any, and the calendar invitation."""
     with job.office.connect() as connection:
@@ -240,7 +242,7 @@ def _notice_letter(
     return _letter_text(job.settings, issue, to, language, kind)._replace(files=enclosed)
 
 
-def _signed_enclosures(job: Job, issue: Issue) -> list[Enclosure] | None:
+def _signed_enclosures(job: Job, issue: SentNotice) -> list[Enclosure] | None:
     """Return the signed notice as a list of attachments, or None if there is no signed one.
 
     The list is empty if the scan is too large to mail. It is then only on the page.
@@ -255,7 +257,7 @@ def _signed_enclosures(job: Job, issue: Issue) -> list[Enclosure] | None:
 
 
 def _letter_text(
-    settings: Settings, issue: Issue, to: Delegate | None, language: str, kind: str
+    settings: Settings, issue: SentNotice, to: Delegate | None, language: str, kind: str
 ) -> Letter:
     """Return a letter without attachments. `kind` chooses its subject and its main paragraph."""
     values = values_of(issue.summons, language, to)

@@ -105,10 +105,10 @@ def _copies_docx(
 
 def check_template(template: bytes, language: str) -> bytes:
     """Return as JSON a template's first paragraphs, or why it can't be used."""
-    from office.convening.word_file import checked
+    from office.convening.word_file import check_docx
 
     try:
-        return msgspec.json.encode({"excerpt": checked(template, language)})
+        return msgspec.json.encode({"excerpt": check_docx(template, language)})
     except UserError as error:
         return msgspec.json.encode({"reason": error.reason, "values": error.values})
 

@@ -55,7 +55,7 @@ CARRIED_OVER = ("place", "signer_post", "signer")
 Papers = dict[str, list[VersionDetails]]  # versions by item
 
 
-class Customs(Struct, frozen=True, kw_only=True):
+class NoticeSettings(Struct, frozen=True, kw_only=True):
     """The council's settings, with their defaults."""
 
     notice_days: int = usual_days("session_notice")
@@ -67,7 +67,7 @@ class Customs(Struct, frozen=True, kw_only=True):
     excerpt: tuple[str, ...] = ()
 
 
-class Issue(Struct, frozen=True, kw_only=True):
+class SentNotice(Struct, frozen=True, kw_only=True):
     """A session's notice as it was last sent, with the delegates to whom it went."""
 
     id: int = 0
@@ -92,12 +92,12 @@ class Issue(Struct, frozen=True, kw_only=True):
         return f"/my/convening/{self.session}"
 
 
-def customs_of(connection: Connection) -> Customs:
+def load_notice_settings(connection: Connection) -> NoticeSettings:
     """Return the council's settings for notices, or the defaults if it has saved none."""
     row = connection.execute(select(settings)).first()
-    customs = convert(row, Customs, from_attributes=True) if row else Customs()
+    customs = convert(row, NoticeSettings, from_attributes=True) if row else NoticeSettings()
     if row and row.days_unchosen:
-        return replace(customs, document_days=Customs().document_days)
+        return replace(customs, document_days=NoticeSettings().document_days)
     return customs
 
 
@@ -156,7 +156,7 @@ def draft_of(
     connection: Connection, session: int, meeting: Meeting, today: date, language: str
 ) -> Summons | None:
     """Return the notice as it would go out today; None while the session has no date."""
-    events, customs = events_of(meeting), customs_of(connection)
+    events, customs = events_of(meeting), load_notice_settings(connection)
     if not events:
         return None
     typed, opening = load_details(connection, session, meeting), events[0].day
@@ -178,20 +178,20 @@ def draft_of(
     )
 
 
-def issues_where(connection: Connection, *conditions: ColumnElement[bool]) -> list[Issue]:
+def issues_where(connection: Connection, *conditions: ColumnElement[bool]) -> list[SentNotice]:
     """Return the sent notices that meet the conditions, the latest session first.
 
     Items that have become secret since they were sent are masked.
     """
     rows = connection.execute(select(issues).where(*conditions).order_by(issues.c.session.desc()))
-    results = [convert(row, Issue, from_attributes=True) for row in rows]
+    results = [convert(row, SentNotice, from_attributes=True) for row in rows]
     return [
         replace(issue, summons=issue.summons.masked(on_paper(connection, issue.session)))
         for issue in results
     ]
 
 
-def issue_of(connection: Connection, session: int) -> Issue | None:
+def issue_of(connection: Connection, session: int) -> SentNotice | None:
     """Return the notice that was sent for a session, or None."""
     return next(iter(issues_where(connection, issues.c.session == session)), None)
 

@@ -15,7 +15,7 @@ from hub.meeting.personnel.sheets import SheetKind
 from hub.meeting.rules.day_count import day_of
 from hub.meeting.rules.time_limits import usual_days
 from hub.meeting.votes.effective_results import results_of
-from office.convening.queries import customs_of
+from office.convening.queries import load_notice_settings
 from office.convening.rules import events_of
 from office.deadlines.calculator import Deadlines
 from office.deadlines.rules import Due, Rule, rule_on
@@ -74,7 +74,7 @@ def todos(connection: Connection, request: PageRequest, context: SessionContext)
 
 def notice_due(connection: Connection, meeting: Meeting, opening: date) -> Due:
     """Return the last day to convene. By default no session needs longer than a regular one."""
-    deadlines, days = Deadlines(connection), customs_of(connection).notice_days
+    deadlines, days = Deadlines(connection), load_notice_settings(connection).notice_days
     if _is_regular(meeting):
         return _by_setting(deadlines, "session_notice", days, opening)
     special = deadlines.before("special_session_notice", opening)
@@ -88,7 +88,7 @@ def documents_due(connection: Connection, meeting: Meeting, opening: date) -> Du
 
     The law's period applies to regular sessions, but one that the council chose applies to all.
     """
-    deadlines, days = Deadlines(connection), customs_of(connection).document_days
+    deadlines, days = Deadlines(connection), load_notice_settings(connection).document_days
     if _is_regular(meeting):
         return _by_setting(deadlines, "session_documents", days, opening)
     special = deadlines.before("special_session_documents", opening)

@@ -15,7 +15,7 @@ from hub.web.requests import PageRequest, Upload
 from office.convening.forms import CustomsForm
 from office.convening.paper import check_template, usual_template
 from office.convening.placeholders import NAMES
-from office.convening.queries import customs_of
+from office.convening.queries import load_notice_settings
 from office.convening.tables import settings
 from office.kit.changes import Change, change
 from office.kit.download import download, make_file
@@ -30,7 +30,7 @@ def index(
     request: PageRequest, form: CustomsForm | None = None, refusal: UserError | None = None
 ) -> Response:
     with request.site.office.connect() as connection:
-        customs = customs_of(connection)
+        customs = load_notice_settings(connection)
     form = form or CustomsForm(request.user.language, None, asdict(customs))
     values: dict[str, Any] = {
         "customs": customs,
@@ -45,7 +45,9 @@ def index(
 
 def save(request: PageRequest) -> Response:
     with change(request.site.office, request.acting_user, request.now) as tx:
-        form = CustomsForm(request.user.language, request.form, asdict(customs_of(tx.connection)))
+        form = CustomsForm(
+            request.user.language, request.form, asdict(load_notice_settings(tx.connection))
+        )
         if form.accepted():
             _save_settings(tx, form.data)
             return request.redirect(f"{PATH}?saved")
@@ -55,7 +57,7 @@ def save(request: PageRequest) -> Response:
 def template(request: PageRequest) -> Response:
     """Download the template in use, so that it can be changed in Word."""
     with request.site.office.connect() as connection:
-        customs = customs_of(connection)
+        customs = load_notice_settings(connection)
     if customs.template:
         return send_file(request, customs.template, customs.template_name)
     result = make_file(usual_template, request.site.auth.settings.language)
@@ -93,6 +95,6 @@ def _store_template(request: PageRequest, upload: Upload | None) -> Mapping[str,
 def _save_settings(tx: Change, values: Mapping[str, object]) -> None:
     """Change these settings and keep the others."""
     row = msgspec.to_builtins(
-        {**asdict(customs_of(tx.connection)), **values, "days_unchosen": None}
+        {**asdict(load_notice_settings(tx.connection)), **values, "days_unchosen": None}
     )
     tx.update_or_insert(settings, {}, **row)

@@ -9,12 +9,12 @@ from office.outgoing.operations import State
 if TYPE_CHECKING:
     from sqlalchemy import Connection
 
-    from office.convening.queries import Issue
+    from office.convening.queries import SentNotice
 
 SIGNED_NAME = "giay-trieu-tap-da-ky.pdf"
 
 
-def signed_file(connection: Connection, issue: Issue) -> str | None:
+def signed_file(connection: Connection, issue: SentNotice) -> str | None:
     """Return the digest of the notice's issued PDF, or None if delegates must not get one.
 
     They must not if it is withheld, or says something other than `issue` does.

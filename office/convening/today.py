@@ -11,7 +11,7 @@ from hub.meeting.kinds import Stage
 from hub.web.requests import PageRequest
 from office.convening import mail, queries, session_deadlines
 from office.convening.delegate_views import current_for, has_begun
-from office.convening.queries import Issue
+from office.convening.queries import SentNotice
 from office.convening.rules import events_of
 from office.convening.tables import notices
 from office.convening.views import draft
@@ -71,7 +71,7 @@ def _sending_todos(
 
 
 def _follow_up_todos(
-    connection: Connection, request: PageRequest, context: SessionContext, issue: Issue
+    connection: Connection, request: PageRequest, context: SessionContext, issue: SentNotice
 ) -> Iterator[Todo]:
     """Yield to-dos for a sent notice that has changed, missed somebody, or lacks replies."""
     today, settings = request.today, request.site.auth.settings

@@ -130,7 +130,7 @@ def register(request: PageRequest) -> Response:
             _require_sendable(tx.connection, request, context, summons)
             registration.refuse_blanks(request.user.language, summons.blanks)
             proposed = queries.load_details(tx.connection, context.number, context.meeting)
-            mail.keep_details(tx, context.number, proposed)
+            mail.store_details(tx, context.number, proposed)
             paper = registration.enter(tx, context.number, summons)
     except UserError as error:
         return index(request, error)
@@ -165,7 +165,7 @@ def save_details(request: PageRequest) -> Response:
         form = _details_form(tx.connection, request, context)
         if form.accepted():
             typed = stored | form.data
-            mail.keep_details(tx, context.number, typed)
+            mail.store_details(tx, context.number, typed)
             registration.update_signer(tx, context.number, typed["signer"])
             return request.redirect(f"{context.path}/convening")
     return render(request, "convening/details.html", held=context, form=form)
@@ -249,7 +249,7 @@ def copies(request: PageRequest) -> Response:
 def _delivery(
     connection: Connection,
     request: PageRequest,
-    issue: queries.Issue | None,
+    issue: queries.SentNotice | None,
     roster: Sequence[Delegate],
 ) -> Delivery:
     """Return how far a notice's letters have reached the delegates. With no `issue`, none have."""
@@ -296,7 +296,7 @@ def _before_sending(
     connection: Connection, request: PageRequest, context: SessionContext, summons: Summons
 ) -> dict[str, object]:
     """Return the template's values for checking a notice: documents, excerpt and deadlines."""
-    customs, today = queries.customs_of(connection), request.today
+    customs, today = queries.load_notice_settings(connection), request.today
     language, opening = request.site.auth.settings.language, summons.first_day
     values = values_of(summons, language, None)
     due = documents_due(connection, context.meeting, opening).day

@@ -54,7 +54,7 @@ AFTER_NUMBERING = ("w:cols", "w:formProt", "w:vAlign", "w:noEndnote", "w:titlePg
 SIDES = ("top", "left", "bottom", "right", "insideH", "insideV")
 
 
-def checked(template: bytes, language: str) -> list[str]:
+def check_docx(template: bytes, language: str) -> list[str]:
     """Check a template and return its first paragraphs. A UserError says what must be mended."""
     document = _open_template(template)
     if any(next(part.iter(*TRACKED), None) is not None for part in _parts(document)):

@@ -13,7 +13,7 @@ from office.deleting.related import withdraw
 from office.invitations.access import get_unopened
 from office.invitations.notifications import announce_cancellation
 from office.invitations.paths import MEETINGS
-from office.invitations.queries import following
+from office.invitations.queries import later_in_series
 from office.kit.changes import change
 from office.kit.rendering import render
 from office.kit.tables.cells import tidy
@@ -25,7 +25,7 @@ MAX_REASON = 300
 def confirm(request: PageRequest) -> Response:
     """Ask for the reason for cancelling, and whether it applies to the rest of the series."""
     context = get_unopened(request)
-    later = following(request, context.number)
+    later = later_in_series(request, context.number)
     return render(request, "invitations/cancel.html", edited=context, later=later, most=MAX_REASON)
 
 
@@ -33,7 +33,7 @@ def cancel(request: PageRequest) -> Response:
     """Notify the invitees, then delete the meeting and, if asked, its later repeats."""
     numbers = [get_unopened(request).number]
     if request.form.get("scope") == "following":
-        numbers += [announcement.session for announcement in following(request, numbers[0])]
+        numbers += [announcement.session for announcement in later_in_series(request, numbers[0])]
     reason = within(tidy(request.form.get("reason", "")), MAX_REASON)
     key = command_id(request)
     # This meeting's journal goes last, so that its page is still there after a failure.

@@ -159,7 +159,7 @@ def may_appraise(host: Host | None, roles: frozenset[Role]) -> bool:
 
 def readable(reader: Reader) -> ColumnElement[bool]:
     """Return the condition on `SHELF` that a version is issued to the reader."""
-    return and_(versions.c.state == State.ISSUED, _addressed(reader), in_the_open(reader))
+    return and_(versions.c.state == State.ISSUED, _addressed(reader), not_withheld(reader))
 
 
 @cached_sql
@@ -178,7 +178,7 @@ def to_appraise(reader: Reader) -> ColumnElement[bool]:
         IN_FILE,
         documents.c.to_all | _is_recipient(reader),
         documents.c.session.not_in(reader.deleted),
-        in_the_open(reader),
+        not_withheld(reader),
     )
 
 
@@ -205,7 +205,7 @@ def readable_in_meeting(reader: Reader) -> ColumnElement[bool]:
 
 def withdrawn_from(reader: Reader) -> ColumnElement[bool]:
     """Return the condition on `SHELF` that the reader may know why a version was withdrawn."""
-    return and_(versions.c.state == State.WITHDRAWN, _addressed(reader), in_the_open(reader))
+    return and_(versions.c.state == State.WITHDRAWN, _addressed(reader), not_withheld(reader))
 
 
 @cached_sql
@@ -216,7 +216,7 @@ def findable(reader: Reader) -> ColumnElement[bool]:
     """
     is_organizer = reader.roles & KEEPERS
     if is_organizer and not reader.private:
-        return in_the_open(reader)
+        return not_withheld(reader)
     if not (is_organizer or reader.sessions_as(KEEPERS | APPROVERS)):
         return readable_in_meeting(reader)
     submitted = versions.c.state.in_((State.SUBMITTED, State.APPROVED))
@@ -224,7 +224,7 @@ def findable(reader: Reader) -> ColumnElement[bool]:
     organizes: ColumnElement[bool] = documents.c.session.in_(reader.sessions_as(KEEPERS))
     if is_organizer:
         organizes |= documents.c.session.not_in(reader.private)
-    return or_(readable_in_meeting(reader), and_(to_approve | organizes, in_the_open(reader)))
+    return or_(readable_in_meeting(reader), and_(to_approve | organizes, not_withheld(reader)))
 
 
 def once_issued(reader: Reader, or_if: ColumnElement[bool]) -> ColumnElement[bool]:
@@ -317,7 +317,7 @@ def _is_recipient(reader: Reader) -> ColumnElement[bool]:
     )
 
 
-def in_the_open(reader: Reader) -> ColumnElement[bool]:
+def not_withheld(reader: Reader) -> ColumnElement[bool]:
     """Return the condition on `SHELF` that neither secrecy nor a closed sitting withholds it."""
     on_paper = exists().where(
         paper_items.c.session == documents.c.session, paper_items.c.item == documents.c.item
@@ -329,7 +329,7 @@ def in_the_open(reader: Reader) -> ColumnElement[bool]:
     return and_(renditions.c.state != "erased", ~on_paper, ~closed)
 
 
-def secrets_of(connection: Connection, session: int) -> str:
+def secret_items_marker(connection: Connection, session: int) -> str:
     """Return a string that changes whenever a session's set of secret items does."""
     marked = select(paper_items.c.id).filter_by(session=session).order_by(paper_items.c.id)
     return " ".join(map(str, connection.scalars(marked)))

@@ -10,7 +10,7 @@ from sqlalchemy import select
 from hub.meeting.agenda.purposes import plain, same_draft
 from hub.meeting.state.vote_state import VoteText
 from hub.meeting.votes.texts import text_items, texts_are_fixed
-from office.documents.access import KEEPERS, SHELF, Reader, in_the_open
+from office.documents.access import KEEPERS, SHELF, Reader, not_withheld
 from office.documents.rules import Kind, State, item_behind_closed_doors
 from office.documents.tables import documents, openings, recipients, versions
 from office.kit.database.records import Record, fetch_all
@@ -28,7 +28,7 @@ _EVER_ISSUED = (
     select(*versions.c["id", "document", "number", "state", "issued_at"])
     .add_columns(*documents.c["item", "kind", "title", "to_all"])
     .select_from(SHELF)
-    .where(versions.c.issued_at.is_not(None), in_the_open(Reader(person="", roles=frozenset())))
+    .where(versions.c.issued_at.is_not(None), not_withheld(Reader(person="", roles=frozenset())))
     .order_by(versions.c.document, versions.c.number)
 )
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from db.engine import chunked
-from office.documents.access import IN_FILE, Reader, in_the_open, select_versions
+from office.documents.access import IN_FILE, Reader, not_withheld, select_versions
 from office.documents.rules import Kind, State, item_behind_closed_doors
 from office.documents.tables import VersionDetails, documents, versions
 from office.draft_board.queries import IS_OPEN, IS_WANTED, load_drafts
@@ -53,7 +53,7 @@ def announce(tx: Change) -> None:
         for draft in load_drafts(tx.connection, IS_WANTED & here):
             request = draft.owed[Duty.FILE].request
             if request and (request.is_open or request.is_done):
-                task = store.read(tx.connection, request.task.id)
+                task = store.get_task(tx.connection, request.task.id)
                 notify_lead(tx.connection, task, "draft_board.notice_appraised", tx.now)
 
 
@@ -97,7 +97,7 @@ def _load_documents(request: PageRequest) -> dict[int, tuple[str, VersionDetails
         )
         if duty == Duty.APPRAISAL:  # a task that is done stays so when the committee changes
             of_draft = of_draft.where(IS_OPEN, drafts.c.committee == role.body.body)
-        query = select_versions(HANDED_TO[duty] & in_the_open(outsider) & of_draft.exists())
+        query = select_versions(HANDED_TO[duty] & not_withheld(outsider) & of_draft.exists())
         return {
             version.document: (f"{visitor.home}/appraisals/{version.document}", version)
             for version in fetch_all(connection, VersionDetails, query.order_by(versions.c.id))

@@ -18,7 +18,7 @@ from office.official.prose import CELLS
 from office.outgoing.operations import State
 from office.outgoing.series import NOTICE
 from office.outgoing.tables import OutgoingPaper, outgoing
-from office.paperwork.drafts import Draft as Paper
+from office.paperwork.drafts import PaperDraft as Paper
 from office.paperwork.drafts import say
 from office.paperwork.paper import load_paper
 from office.paperwork.secrecy import withhold_paper

@@ -19,7 +19,7 @@ from office.paperwork.drafts import say
 from office.record.life.draft_items import DRAFT_ITEM, KEY
 from office.record.life.rules import DraftState
 from office.record.life.tables import drafts, entered
-from office.record.resolutions.store import row_of
+from office.record.resolutions.store import find_resolution
 from office.tasks.operations import NewTask, reassign
 from office.tasks.requests import request_origin, request_work, withdraw_requests
 
@@ -179,6 +179,6 @@ def _refuse_adopted(connection: Connection, draft: BoardDraft) -> None:
     """Raise UserError if the council has already adopted the draft."""
     if draft.row.session is None:
         return
-    resolution = row_of(connection, draft.row.session, draft.row.item)
+    resolution = find_resolution(connection, draft.row.session, draft.row.item)
     if resolution and resolution.basis:
         raise UserError("draft_board.adopted")

@@ -15,7 +15,7 @@ from hub.clock import localtime
 from hub.errors import UserError
 from office.exchange.axis_list import FETCH, LONGEST_NAME, NOT_IN_DIRECTORY, FetchArgs, search
 from office.exchange.levels import ALL_COMMUNES
-from office.exchange.operations import hindrance
+from office.exchange.operations import why_not_sendable
 from office.exchange.organs.directory import Directory
 from office.exchange.organs.forms import OrganForm
 from office.exchange.organs.slice import ORGANS
@@ -73,7 +73,7 @@ def _chosen_paper(connection: Connection, request: PageRequest) -> OutgoingPaper
     if "paper" not in request.query:
         return None
     paper = or_404(find_paper(connection, parse_id(request.query["paper"]), ~hidden(request)))
-    if hindered := hindrance(connection, paper):
+    if hindered := why_not_sendable(connection, paper):
         raise hindered
     return paper
 

@@ -43,7 +43,7 @@ from office.kit.database.records import fetch_all
 from office.kit.files.tables import attachments
 from office.outgoing.errata import is_needless_erratum
 from office.outgoing.operations import State
-from office.outgoing.queries import IN_THE_OPEN, ON_SECRET_ITEM
+from office.outgoing.queries import NOT_ABOUT_LETTER, ON_SECRET_ITEM
 from office.outgoing.recipients import Delivery, recipients_of
 from office.outgoing.tables import OutgoingPaper, outgoing
 from office.registers.books import count_of
@@ -78,7 +78,7 @@ class Plan(Struct):
     unreachable: dict[str, str] = {}  # as `to`, for bodies that are not on this exchange
 
 
-def hindrance(connection: Connection, paper: OutgoingPaper) -> UserError | None:
+def why_not_sendable(connection: Connection, paper: OutgoingPaper) -> UserError | None:
     """Return why a paper may not be sent over the axis, or None if it may."""
     if is_needless_erratum(connection, paper.id):
         return UserError("outgoing.erratum_needless")
@@ -91,7 +91,7 @@ def _secrecy_refusal(connection: Connection, paper: OutgoingPaper) -> UserError 
     own = outgoing.c.id == paper.id
     if paper.title == NO_NAME or count_of(connection, outgoing, own, ON_SECRET_ITEM):
         return UserError("exchange.secret")
-    if not count_of(connection, outgoing, own, IN_THE_OPEN):
+    if not count_of(connection, outgoing, own, NOT_ABOUT_LETTER):
         return UserError("exchange.sealed")
     return None
 
@@ -235,7 +235,7 @@ def update(
 
 def _require_sendable(tx: Change, paper: OutgoingPaper) -> None:
     """Refuse a paper that may not be sent."""
-    if hindered := hindrance(tx.connection, paper):
+    if hindered := why_not_sendable(tx.connection, paper):
         raise hindered
 
 

@@ -70,7 +70,7 @@ def load_offer(connection: Connection, request: PageRequest, row: Row[Any]) -> d
 def offer(connection: Connection, request: PageRequest, paper: OutgoingPaper) -> dict[str, Any]:
     """Return the values that the macro `sending` needs to offer and follow a paper's sending."""
     settings, sent = request.site.auth.settings, copies_of(connection, paper.id)
-    hindered, plan = operations.hindrance(connection, paper), operations.Plan()
+    hindered, plan = operations.why_not_sendable(connection, paper), operations.Plan()
     language = request.user.language
     if settings.exchanges and not hindered:
         today = localtime(request.now).date()

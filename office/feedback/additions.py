@@ -48,19 +48,19 @@ def add(tx: Change, case_id: int, words: str, digests: tuple[str, ...] = ()) -> 
         remark = ""
     if not (remark or new_photos):
         return
-    check_room(connection, case_id)
+    check_can_add(connection, case_id)
     if remark:
         first = reporters.update().filter_by(feedback=case_id, decides=True)
         connection.execute(first.values(said=f"{report_text}\n{remark}" if report_text else remark))
     add_photos(tx, case_id, new_photos)
     store.add_step(tx, case_id, Step.ADDED if remark else Step.PHOTO_ADDED)
-    if is_emergency(remark) and store.read(connection, case_id).state == State.RECEIVED:
+    if is_emergency(remark) and store.get_case(connection, case_id).state == State.RECEIVED:
         dispatch.set_urgent(tx, case_id, urgent=True)
 
 
-def check_room(connection: Connection, case_id: int) -> None:
+def check_can_add(connection: Connection, case_id: int) -> None:
     """Refuse an addition if the case has ended or already has the most that are allowed."""
-    if store.read(connection, case_id).state not in OPEN:
+    if store.get_case(connection, case_id).state not in OPEN:
         raise UserError("feedback.closed_to_additions")
     remarks = count_steps(connection, case_id)
     if remarks + count_steps(connection, case_id, Step.PHOTO_ADDED) >= MOST_ADDITIONS:

@@ -28,7 +28,7 @@ _ENDED = State.ANSWERED, State.DECLINED
 
 def ask_extension(tx: Change, case_id: int, until: date, reason: str) -> None:
     """Record the lead's request for a later deadline, which the centre then decides."""
-    case = store.read(tx.connection, case_id)
+    case = store.get_case(tx.connection, case_id)
     check_state(case, State.HANDLING)
     check_extension(until, case.due, store.today_of(tx), pending=bool(case.asked_due))
     store.take_step(tx, case_id, Step.EXTENSION_ASKED, reason, until, asked_due=until)
@@ -39,7 +39,7 @@ def decide_extension(tx: Change, case_id: int, *, granted: bool, why: str = "") 
 
     The original deadline stays, so no statistic changes.
     """
-    until = store.read(tx.connection, case_id).asked_due
+    until = store.get_case(tx.connection, case_id).asked_due
     if until is None:
         raise UserError("feedback.moved_on")
     step = Step.EXTENDED if granted else Step.EXTENSION_REFUSED
@@ -50,7 +50,7 @@ def decide_extension(tx: Change, case_id: int, *, granted: bool, why: str = "") 
 
 def draft(tx: Change, case_id: int, text: str, *, team: str = "", declines: bool = False) -> int:
     """Add a draft of the lead's answer and return its id. Photos are added before it is sent."""
-    case = store.read(tx.connection, case_id)
+    case = store.get_case(tx.connection, case_id)
     content = {"text": text, "team": team, "declines": declines, "day": store.today_of(tx)}
     author = {"owner": tx.by.actor, "body": case.body, "unit": case.unit}
     return int(tx.insert(answers, feedback=case_id, state=AnswerState.DRAFT, **content, **author))
@@ -63,7 +63,7 @@ def send(tx: Change, answer_id: int, *, on_paper: bool = False) -> None:
     reopened case do not apply to that clerk.
     """
     draft_answer, today = store.get_answer(tx.connection, answer_id), store.today_of(tx)
-    case = store.read(tx.connection, draft_answer.feedback)
+    case = store.get_case(tx.connection, draft_answer.feedback)
     check_state(case, State.HANDLING)
     if (draft_answer.state, draft_answer.body) != (AnswerState.DRAFT, case.body):
         raise UserError("feedback.moved_on")
@@ -105,7 +105,7 @@ def publish(tx: Change, case_id: int) -> None:
 
 def confirm(tx: Change, case_id: int, rating: int | None = None) -> None:
     """Record the verdict "solved". The caller has checked that the reporter gave it."""
-    _check_awaits_verdict(store.read(tx.connection, case_id), State.ANSWERED)
+    _check_awaits_verdict(store.get_case(tx.connection, case_id), State.ANSWERED)
     store.take_step(tx, case_id, Step.CONFIRMED, verdict=Verdict.SOLVED, proven=True, rating=rating)
 
 
@@ -115,7 +115,7 @@ def object_to(tx: Change, case_id: int, ground: str, words: str) -> None:
     A second objection is only shown beside the answer. `ground` is one of our own keys. The
     reporter's `words` stay out of the change log.
     """
-    case, today = store.read(tx.connection, case_id), store.today_of(tx)
+    case, today = store.get_case(tx.connection, case_id), store.today_of(tx)
     _check_awaits_verdict(case, *_ENDED)
     first_reporter = reporters.update().filter_by(feedback=case_id, decides=True)
     tx.connection.execute(first_reporter.values(objection=clean_input(words)))
@@ -141,7 +141,7 @@ def last_answer(connection: Connection, case_id: int, state: AnswerState) -> Cas
 
 def _answer_under_review(tx: Change, case_id: int) -> CaseAnswer:
     """Return the answer that waits for review. Refuse if the case is not under review."""
-    check_state(store.read(tx.connection, case_id), State.REVIEWING)
+    check_state(store.get_case(tx.connection, case_id), State.REVIEWING)
     answer = last_answer(tx.connection, case_id, AnswerState.SENT)
     assert answer is not None  # a case is under review only after an answer was sent
     return answer

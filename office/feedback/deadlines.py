@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from office.deadlines.rules import Due
 
 
-class Timing:
+class CaseDeadlines:
     """Calculates the deadlines of cases. It loads the limits once, so reuse it for many cases."""
 
     def __init__(self, connection: Connection) -> None:

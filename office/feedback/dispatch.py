@@ -10,7 +10,7 @@ from hub.clock import localtime
 from hub.errors import UserError
 from office.deadlines.rules import Rule, stretch
 from office.feedback import notifications, store
-from office.feedback.deadlines import Timing
+from office.feedback.deadlines import CaseDeadlines
 from office.feedback.intake import clean_input
 from office.feedback.rules import OPEN, Reason, State, Step, check_state, days_late
 from office.feedback.tables import FeedbackCase, reporters, steps
@@ -28,9 +28,9 @@ _NO_WAIT = {"stopped_on": None, "asked_due": None}
 def route(tx: Change, case_id: int, lead: Body, *, urgent: bool = False, person: str = "") -> None:
     """Assign a screened report to its lead body. Its deadline counts from the day of receipt."""
     set_urgent(tx, case_id, urgent=urgent)
-    case = store.read(tx.connection, case_id)
+    case = store.get_case(tx.connection, case_id)
     check_state(case, State.RECEIVED)
-    start, timing = case.received_on, Timing(tx.connection)
+    start, timing = case.received_on, CaseDeadlines(tx.connection)
     due = timing.due(start, case.kind, lead.unit, urgent=urgent).day
     if store.has_step(tx.connection, case_id, Step.RESUMED) and not urgent:
         due = max(due, case.first_due)  # the days of a question stay granted
@@ -46,11 +46,11 @@ def route(tx: Change, case_id: int, lead: Body, *, urgent: bool = False, person:
 
 def set_urgent(tx: Change, case_id: int, *, urgent: bool) -> None:
     """Set or clear the urgency of a report that has no lead yet, and recalculate its deadline."""
-    case = store.read(tx.connection, case_id)
+    case = store.get_case(tx.connection, case_id)
     check_state(case, State.RECEIVED)
     if case.urgent == urgent:
         return
-    timing = Timing(tx.connection)
+    timing = CaseDeadlines(tx.connection)
     first_due = due = timing.due(case.received_on, case.kind, urgent=urgent).day
     if store.has_step(tx.connection, case_id, Step.HANDED_BACK):
         first_due, due = _retained_deadlines(case, due, urgent=urgent)
@@ -87,7 +87,7 @@ def _after_wait(deadlines: Deadlines, due: date, stopped: date, resumed: date) -
 
 def pass_on(tx: Change, case_id: int, lead: Body, reason: str, person: str = "") -> None:
     """Give a case to another lead body or person. Its deadline does not change."""
-    check_state(store.read(tx.connection, case_id), State.HANDLING, State.ASKING)
+    check_state(store.get_case(tx.connection, case_id), State.HANDLING, State.ASKING)
     case = store.take_step(
         tx, case_id, Step.PASSED_ON, reason, **lead._asdict(), person=person, asked_due=None
     )
@@ -96,7 +96,7 @@ def pass_on(tx: Change, case_id: int, lead: Body, reason: str, person: str = "")
 
 def return_case(tx: Change, case_id: int, reason: str) -> None:
     """Hand a case back to the centre as not the lead's. Its deadline does not change."""
-    case = store.read(tx.connection, case_id)
+    case = store.get_case(tx.connection, case_id)
     check_state(case, State.HANDLING)
     if case.reopened_on:
         raise UserError("feedback.answered_before")
@@ -106,7 +106,7 @@ def return_case(tx: Change, case_id: int, reason: str) -> None:
 
 def reject(tx: Change, case_id: int, reason: Reason, where_to: str) -> None:
     """Close an open case unhandled. `where_to` tells the reporter where to turn instead."""
-    check_state(store.read(tx.connection, case_id), *OPEN)
+    check_state(store.get_case(tx.connection, case_id), *OPEN)
     values = {"state": State.REJECTED, "reason": reason, "remark": where_to, "public": False}
     store.take_step(tx, case_id, Step.REJECTED, where_to, **values, **_NO_WAIT)
 
@@ -116,7 +116,7 @@ def merge(tx: Change, case_id: int, into: int) -> None:
 
     Its code then leads to the other case, and only that case's reporter gives the verdict.
     """
-    case, main = store.read(tx.connection, case_id), store.read(tx.connection, into)
+    case, main = store.get_case(tx.connection, case_id), store.get_case(tx.connection, into)
     check_state(case, *OPEN)
     check_state(main, *OPEN)
     if case_id == into or (case.state != State.RECEIVED and main.first_due > case.first_due):
@@ -131,7 +131,7 @@ def ask(tx: Change, case_id: int, question: str) -> None:
 
     Only one question is allowed for each case.
     """
-    case, today = store.read(tx.connection, case_id), store.today_of(tx)
+    case, today = store.get_case(tx.connection, case_id), store.today_of(tx)
     check_state(case, State.RECEIVED, State.HANDLING)
     if store.has_step(tx.connection, case_id, Step.ASKED):
         raise UserError("feedback.asked_already")
@@ -144,9 +144,9 @@ def resume(tx: Change, case_id: int, reply: str) -> None:
 
     The working days of the wait are added to the deadlines.
     """
-    case, today = store.read(tx.connection, case_id), store.today_of(tx)
+    case, today = store.get_case(tx.connection, case_id), store.today_of(tx)
     check_state(case, State.ASKING)
-    deadlines, stopped = Timing(tx.connection).deadlines, case.stopped_on or today
+    deadlines, stopped = CaseDeadlines(tx.connection).deadlines, case.stopped_on or today
     later = {
         "first_due": _after_wait(deadlines, case.first_due, stopped, today),
         "due": _after_wait(deadlines, case.due, stopped, today),

@@ -49,7 +49,7 @@ def zalo_recipient(reporter: int) -> str:
     return f"{ZALO_PREFIX}{reporter}"
 
 
-def reporter_by(connection: Connection, key: str) -> Reporter | None:
+def find_reporter_by_key(connection: Connection, key: str) -> Reporter | None:
     """Return the reporter whose phone holds this key."""
     row = connection.execute(_BY_KEY, {"key": digest_of(key)}).first()
     return None if row is None else Reporter.from_row(row)
@@ -61,7 +61,7 @@ def seal_contact(key: Key, contact: Contact) -> bytes | None:
     return None if contact == Contact() else key.seal(line + b" " * (-len(line) % BLOCK))
 
 
-def unsealed(key: Key, contact: bytes) -> Contact:
+def unseal_contact(key: Key, contact: bytes) -> Contact:
     """Decrypt a contact. Raise UserError if it was encrypted with another key."""
     try:
         return json.decode(key.unseal(contact), type=Contact)
@@ -77,7 +77,7 @@ def contact_of(connection: Connection, settings: Settings, reporter: Reporter) -
     if reporter.sender:
         writer = Identities(connection, settings).one(reporter.sender).writer or Writer()
         return Contact(name=writer.name, phone=writer.phone, email=writer.email)
-    return unsealed(key_of(settings), reporter.contact) if reporter.contact else Contact()
+    return unseal_contact(key_of(settings), reporter.contact) if reporter.contact else Contact()
 
 
 def has_contact(reporter: Reporter) -> bool:

@@ -12,7 +12,7 @@ from sqlalchemy import bindparam, select
 from hub.auth.audit import ActingUser
 from office.feedback import identity, store
 from office.feedback.cues import is_emergency
-from office.feedback.deadlines import Timing
+from office.feedback.deadlines import CaseDeadlines
 from office.feedback.identity import Contact
 from office.feedback.rules import OPEN, Channel, State, Step, check_state, with_check_digit
 from office.feedback.tables import FeedbackCase, cases, photos, reporters, steps
@@ -58,24 +58,26 @@ class Report(Struct, frozen=True, kw_only=True):
     code: str = ""  # from a counter's block
 
 
-def receive(tx: Change, seal: Key, report: Report, timing: Timing | None = None) -> FeedbackCase:
+def receive(
+    tx: Change, seal: Key, report: Report, timing: CaseDeadlines | None = None
+) -> FeedbackCase:
     """Store a report and return its case. A report whose key is known gets its earlier case."""
     return receive_all(tx, seal, [report], timing)[0]
 
 
 def receive_all(
-    tx: Change, seal: Key, reports: Sequence[Report], timing: Timing | None = None
+    tx: Change, seal: Key, reports: Sequence[Report], timing: CaseDeadlines | None = None
 ) -> list[FeedbackCase]:
     """Store reports as `receive` does, with no more statements than one report takes."""
     keys = [digest_of(entry.key) for entry in reports]
     existing = tx.connection.execute(_BY_KEYS, {"keys": keys}).all()
-    by_key = {key: store.read(tx.connection, case) for key, case in existing}
+    by_key = {key: store.get_case(tx.connection, case) for key, case in existing}
     new: dict[str, Report] = {}
     for key, report in zip(keys, reports, strict=True):
         if key not in by_key:
             new.setdefault(key, report)
     if new:
-        opened = _open_cases(tx, list(new.values()), timing or Timing(tx.connection))
+        opened = _open_cases(tx, list(new.values()), timing or CaseDeadlines(tx.connection))
         by_key |= zip(new, opened, strict=True)
         _add_reporters(
             tx, seal, [(by_key[key].id, entry) for key, entry in new.items()], decides=True
@@ -83,7 +85,7 @@ def receive_all(
     return [by_key[key] for key in keys]
 
 
-def _open_cases(tx: Change, reports: list[Report], timing: Timing) -> list[FeedbackCase]:
+def _open_cases(tx: Change, reports: list[Report], timing: CaseDeadlines) -> list[FeedbackCase]:
     """Insert a case and its first step for each report, and return the cases in that order."""
     drawn = new_codes(tx.connection, sum(not report.code for report in reports))
     codes, today = [report.code or drawn.pop() for report in reports], store.today_of(tx)
@@ -113,13 +115,13 @@ def _case_values(report: Report, code: str) -> dict[str, object]:
 
 def join(tx: Change, seal: Key, case_id: int, report: Report) -> FeedbackCase:
     """Add another person's report of the same problem to an open case, and return the case."""
-    if existing := identity.reporter_by(tx.connection, report.key):
-        return store.read(tx.connection, existing.feedback)
-    case = store.read(tx.connection, case_id)
+    if existing := identity.find_reporter_by_key(tx.connection, report.key):
+        return store.get_case(tx.connection, existing.feedback)
+    case = store.get_case(tx.connection, case_id)
     check_state(case, *OPEN)
     _add_reporters(tx, seal, [(case_id, report)], decides=False)
     store.amend(tx, case_id, people=case.people + 1)
-    return store.read(tx.connection, case_id)
+    return store.get_case(tx.connection, case_id)
 
 
 def new_case(code: str) -> dict[str, object]:

@@ -45,10 +45,14 @@ def key_in(raw_value: str) -> str:
     return raw_value.rpartition("#k=")[2].strip(" .\t\r\n")
 
 
-def holder(connection: Connection, seal: Key, case_id: int, raw_value: str) -> Reporter | None:
+def find_key_holder(
+    connection: Connection, seal: Key, case_id: int, raw_value: str
+) -> Reporter | None:
     """Return this case's reporter who owns a phone's key, a link's key or a whole link, or None."""
     key = key_in(raw_value)
-    reporter = identity.reporter_by(connection, key) or _reporter_by_link_key(connection, seal, key)
+    reporter = identity.find_reporter_by_key(connection, key) or _reporter_by_link_key(
+        connection, seal, key
+    )
     return reporter if reporter and reporter.feedback == case_id else None
 
 

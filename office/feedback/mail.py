@@ -40,7 +40,7 @@ def link_note(connection: Connection, id: int, now: int) -> str:
     The line says why, and what to do instead.
     """
     link = connection.execute(select(links).filter_by(id=id)).one()
-    case = store.read(connection, link.feedback)
+    case = store.get_case(connection, link.feedback)
     if case.state == State.ANSWERED or not why_cannot_answer(
         connection, case, holder_name(link), now
     ):
@@ -63,7 +63,7 @@ def _send(job: Job, mail: Row[Any]) -> None:
         if not (active := LINKS.active(connection, links.c.id == mail.link)):
             raise UserError("assignments.mail_outdated")
         link = active[0]
-        case = store.read(connection, link.feedback)
+        case = store.get_case(connection, link.feedback)
         note = link_note(connection, link.id, job.now)
     if _is_done(case, mail.key):
         raise UserError("assignments.mail_outdated")

@@ -135,7 +135,7 @@ def main_case(connection: Connection, case: FeedbackCase) -> FeedbackCase:
     seen = set()
     while case.same_as and case.id not in seen:
         seen.add(case.id)
-        case = store.read(connection, case.same_as)
+        case = store.get_case(connection, case.same_as)
     return case
 
 

@@ -44,7 +44,7 @@ def overdue(today: date) -> ColumnElement[bool]:
     return IS_OPEN & (cases.c.first_due < func.coalesce(cases.c.stopped_on, today))
 
 
-def read(connection: Connection, id: int) -> FeedbackCase:
+def get_case(connection: Connection, id: int) -> FeedbackCase:
     """Return a case, or raise NotFound. The caller checks the user's rights."""
     return get_or_404(connection, FeedbackCase, id)
 
@@ -75,7 +75,7 @@ def list_reporters(
     return fetch_all(connection, Reporter, query.limit(limit))
 
 
-def by_code(connection: Connection, raw_value: str) -> FeedbackCase | None:
+def find_by_code(connection: Connection, raw_value: str) -> FeedbackCase | None:
     """Return the case with a look-up code as somebody typed it, or None."""
     return fetch_first(connection, FeedbackCase, select(cases).filter_by(code=code_in(raw_value)))
 
@@ -110,7 +110,7 @@ def amend(tx: Change, case_id: int, /, **values: Any) -> None:
 
     A lead body that loses the case also loses its links to it.
     """
-    before = read(tx.connection, case_id).as_dict()
+    before = get_case(tx.connection, case_id).as_dict()
     after = before | values
     tx.update(cases, case_id, **values, **derived_values(cases, after))
     reassigned = (after["body"], after["unit"]) != (before["body"], before["unit"])
@@ -123,7 +123,7 @@ def take_step(
 ) -> FeedbackCase:
     """Update a case, add the step to its history, and return the updated case."""
     amend(tx, case_id, **values, last_step=step, moved_on=today_of(tx))
-    case = read(tx.connection, case_id)
+    case = get_case(tx.connection, case_id)
     payload = {"actor": tx.by.actor, "body": case.body, "text": text, "day": day}
     tx.insert(steps, feedback=case_id, at=tx.now, step=step, **payload)
     return case

@@ -42,7 +42,7 @@ class SerialField(TextField):
         raise Invalid(self, "incoming.serial_unreadable")
 
 
-class Arrival(Form):
+class ArrivalForm(Form):
     """Checks that a paper did not arrive in the future, or before its own date."""
 
     today: date | None = None
@@ -56,7 +56,7 @@ class Arrival(Form):
             raise Invalid(field, "incoming.dated_later")
 
 
-class PaperForm(Arrival):
+class PaperForm(ArrivalForm):
     sender = TextField("incoming.sender", required=True, width=6)
     notation = NotationField("incoming.notation")
     dated = DateField("incoming.dated")
@@ -79,7 +79,7 @@ class PaperForm(Arrival):
             raise Invalid(field, "incoming.other_year", year=(stored or today).year)
 
 
-class BookForm(Arrival):
+class BookForm(ArrivalForm):
     """A line of a book that was kept in a spreadsheet or in Word."""
 
     serial = SerialField("incoming.serial", required=True)

@@ -72,7 +72,7 @@ def _initial_values(
     values["guests"] = tuple(guest.person for guest in guests if not guest.represents)
     with request.site.office.connect() as connection:
         announcement = queries.get_announcement(connection, model.number)
-    if announcement and announcement.series and not queries.following(request, model.number):
+    if announcement and announcement.series and not queries.later_in_series(request, model.number):
         assert announcement.usual_day is not None  # it is stored together with `series`
         day = occurrence(announcement.usual_day, Repeat(announcement.repeat), 1)
         values |= {"day": day, "repeat": announcement.repeat, "holidays": announcement.holidays}
@@ -136,7 +136,7 @@ def _handle(request: PageRequest, form: MeetingForm, context: SessionContext | N
         form=form,
         sent=request.form,
         edited=context,
-        later=queries.following(request, context.number) if context else (),
+        later=queries.later_in_series(request, context.number) if context else (),
         refusal=refusal,
         carried=carried,
         occurrences=occurrences,

@@ -141,7 +141,7 @@ def edited_occurrences(
         draft = _with_series_name(draft, form, first or current.usual_day)
     occurrences = [Occurrence(draft, first, context)]
     step = 0
-    for announcement in queries.following(request, context.number):
+    for announcement in queries.later_in_series(request, context.number):
         assert announcement.usual_day is not None  # it is in the same series
         usual = None
         day = datetime.fromisoformat(announcement.starts).date()

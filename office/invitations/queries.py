@@ -99,7 +99,7 @@ def invitees(meeting: Meeting) -> list[str]:
     ]
 
 
-def following(request: PageRequest, number: int) -> list[Announcement]:
+def later_in_series(request: PageRequest, number: int) -> list[Announcement]:
     """Return the later, unopened meetings of a series that the user may change."""
     with request.site.office.connect() as connection:
         current = get_announcement(connection, number)

@@ -176,7 +176,7 @@ def members_changed(request: PageRequest, outline: Outline) -> bool:
 def refresh(request: PageRequest) -> Response:
     """Reload the members of a meeting and of its later repeats, and invite those who are new."""
     first = get_unopened(request).number
-    numbers = [first, *(row.session for row in queries.following(request, first))]
+    numbers = [first, *(row.session for row in queries.later_in_series(request, first))]
     for number in numbers:
         update_meeting(request.site, request.session.person, number)
     meetings = load_meetings(request, numbers)

@@ -21,7 +21,7 @@ GREY = 90
 HAIR = 0.1  # millimetres by which two measures of one line may differ
 
 
-class Paper(FPDF):
+class A4PdfWriter(FPDF):
     """A4 portrait, in millimetres. `mark` is printed at the foot of every page."""
 
     def __init__(self, language: str, title: str, now: int, mark: str = "") -> None:

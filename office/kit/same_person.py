@@ -32,7 +32,7 @@ def format_birth(born: str | None) -> str:
     return "/".join(reversed((born or "").split("-")))
 
 
-def spelt(name: str) -> str:
+def comparable_name(name: str) -> str:
     """Return a name as it is compared: `Hoà` is `HÒA`, but `Hùng` is not `Hưng`."""
     words = unicodedata.normalize("NFD", name.casefold()).split()
     return " ".join(_TONE.sub("", word) + "".join(_TONE.findall(word)) for word in words)
@@ -49,4 +49,4 @@ def same_name(first: str, second: str) -> bool:
 def _bare(name: str) -> str:
     """Return a name as it is compared, without punctuation or an honorific."""
     words = re.findall(r"\w+", unicodedata.normalize("NFC", name.casefold()))
-    return spelt(_HONORIFIC.sub("", " ".join(words)))
+    return comparable_name(_HONORIFIC.sub("", " ".join(words)))

@@ -83,7 +83,7 @@ def _number(raw_value: str) -> str:
 def _give_back(tx: Change, request: PageRequest) -> None:
     """Return a disputed petition's answer to its body, quoting what the voters say."""
     petition = parse_id(request.form.get("petition", ""))
-    row = require(actor_of(request), EVALUATE, store.read(tx.connection, petition))
+    row = require(actor_of(request), EVALUATE, store.load_petition(tx.connection, petition))
     thread = next(iter(lone_threads(tx.connection, [petition])), None)
     if not (thread and thread.disputed):
         raise UserError("petitions.moved_on")

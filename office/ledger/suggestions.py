@@ -126,7 +126,7 @@ def ends_of(connection: Connection, link: Link) -> Ends:
         raise UserError("ledger.gone")
     if link.petition:
         assert isinstance(spoken, AskedQuestion)  # loaded as one above
-        other = store.read(connection, link.petition)
+        other = store.load_petition(connection, link.petition)
         left, right = _question_wording(spoken), analyze_text(other.text)
     else:
         other = resolution_of(connection, link.resolution)

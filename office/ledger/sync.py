@@ -14,7 +14,7 @@ from hub.errors import UserError
 from hub.meeting.base import SECOND
 from hub.meeting.state.question_state import QuestionStage
 from hub.record.sketch import council_journals
-from office.documents.access import secrets_of
+from office.documents.access import secret_items_marker
 from office.kit.changes import change
 from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind
@@ -74,7 +74,7 @@ def follow(office: Engine, settings: Settings) -> set[int]:
 
 def _filter_key(connection: Connection, session: int) -> str:
     """Return a key that changes whenever other parts of a session must be left out."""
-    return f"{FILTER_VERSION}:{secrets_of(connection, session)}"
+    return f"{FILTER_VERSION}:{secret_items_marker(connection, session)}"
 
 
 def _has_news(journals: Connection, office: Connection, session: int, after: int) -> bool:

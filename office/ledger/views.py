@@ -167,7 +167,7 @@ def _disputed_task(request: PageRequest, results: list[Thread]) -> Work | None:
         works = (
             work
             for work in disputed
-            if decides(connection, actor, store.read(connection, work.id), request.today)
+            if decides(connection, actor, store.get_task(connection, work.id), request.today)
         )
         return next(works, None)
 

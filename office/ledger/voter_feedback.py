@@ -9,7 +9,7 @@ from hub.errors import NotFound, UserError
 from office.kit.formats import parse_id
 from office.kit.rights import Policy, actor_of, require
 from office.kit.rights.groups import GROUPS, OFFICE
-from office.ledger.work import hear, work_for
+from office.ledger.work import store_feedback, work_for
 from office.petitions.evaluation.forms import ConfirmationForm
 from office.petitions.rules import has_number
 from office.tasks import notifications, operations, store
@@ -27,7 +27,9 @@ LONGEST_PLACE = 120
 def save_feedback(tx: Change, request: PageRequest) -> None:
     """Save a place's feedback on a task. Refuse the task's own body, and telephone numbers."""
     actor = actor_of(request)
-    task = require(actor, HEAR, store.read(tx.connection, parse_id(request.form.get("task", ""))))
+    task = require(
+        actor, HEAR, store.get_task(tx.connection, parse_id(request.form.get("task", "")))
+    )
     if task.unit in {post.unit for post in actor.posts}:
         raise UserError("ledger.own_task")
     form, place = (
@@ -38,7 +40,7 @@ def save_feedback(tx: Change, request: PageRequest) -> None:
         raise UserError("ledger.word_incomplete")
     if has_number(f"{place}; {form.data['remark']}"):
         raise UserError("ledger.word_personal")
-    hear(
+    store_feedback(
         tx,
         task.id,
         request.today,
@@ -50,7 +52,7 @@ def save_feedback(tx: Change, request: PageRequest) -> None:
 
 def reopen(tx: Change, request: PageRequest) -> None:
     """Mark a disputed task as unsatisfactory, quoting what the voters say."""
-    task = store.read(tx.connection, parse_id(request.form.get("task", "")))
+    task = store.get_task(tx.connection, parse_id(request.form.get("task", "")))
     if not decides(tx.connection, actor_of(request), task, request.today):
         raise NotFound
     work = next(
@@ -69,5 +71,5 @@ def reopen(tx: Change, request: PageRequest) -> None:
 
 def notify_undone(tx: Change, task: int) -> None:
     """Tell a task's body that its return was undone, so that it does not start again."""
-    row, reason = store.read(tx.connection, task), text("vi", "ledger.return_undone")
+    row, reason = store.get_task(tx.connection, task), text("vi", "ledger.return_undone")
     notifications.notify_lead(tx.connection, row, "tasks.notice_changed", tx.now, reason=reason)

@@ -65,7 +65,9 @@ def last_reports(connection: Connection, ids: Collection[int]) -> dict[int, Task
     return {report.task: report for report in ordered}
 
 
-def hear(tx: Change, task: int, today: date, *, place: str, word: str, remark: str) -> None:
+def store_feedback(
+    tx: Change, task: int, today: date, *, place: str, word: str, remark: str
+) -> None:
     """Store a place's feedback on a task, in place of what it said before."""
     values = {"place": place, "word": word, "remark": remark, "day": today}
     for row in fetch_all(tx.connection, TaskFeedback, select(words).filter_by(task=task)):

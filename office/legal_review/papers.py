@@ -27,7 +27,7 @@ from office.library.permissions import READ
 from office.outgoing.issuers import get_issuer
 from office.outgoing.series import issuing_units
 from office.outgoing.tables import OutgoingPaper
-from office.paperwork.drafts import Draft
+from office.paperwork.drafts import PaperDraft
 from office.paperwork.secrecy import withhold_paper
 from office.tasks.requests import withdraw_requests
 
@@ -40,7 +40,7 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 
-def finding_draft(request: PageRequest, key: str) -> Draft | None:
+def finding_draft(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the text and facts of a finding's paper, or None if the user may not read it."""
     finding = _find_readable(request, key)
     if finding is None:
@@ -58,7 +58,7 @@ def finding_draft(request: PageRequest, key: str) -> Draft | None:
     ]
     period = say("working_days" if limit.working else "days", count=limit.days)
     closing = say("paper_answer", issuer=act.issuer, reviewer=reviewer.name, period=period)
-    return Draft(
+    return PaperDraft(
         type="conclusion",
         title=say("paper_title", act=cite(act)),
         issuer=row.reviewer,
@@ -71,7 +71,7 @@ def finding_draft(request: PageRequest, key: str) -> Draft | None:
     )
 
 
-def submission_draft(request: PageRequest, key: str) -> Draft | None:
+def submission_draft(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the submission with the key `finding-session`, or None if the user may not read it.
 
     Law 121/2025, Art. 28: the council considers an act at its Standing Committee's request.
@@ -92,7 +92,7 @@ def submission_draft(request: PageRequest, key: str) -> Draft | None:
     # Art. 29(1): it annuls a commune's resolution, but may also suspend a decision.
     proposal = say("propose_repeal" if act.kind == "resolution" else "propose_suspension")
     is_due = finding.state not in FINISHED and agenda.council_placement(request.site, finding)
-    return Draft(
+    return PaperDraft(
         type="submission",
         title=say("submission_title", act=cite(act)),
         facts="\n".join(facts),

@@ -68,7 +68,7 @@ def issued(tx: Change, paper: Row[Any]) -> None:
     stored = fetch_first(tx.connection, LetterStep, select(steps).filter_by(paper=paper.id))
     if not (stored and (requests := take_requests(tx.connection, papers.subject_of(stored.id)))):
         return
-    course = papers.load_course(tx.connection, store.read(tx.connection, stored.letter))
+    course = papers.load_course(tx.connection, store.get_letter(tx.connection, stored.letter))
     first = papers.first_of(course, next(step for step in course if step.id == stored.id))
     if not _is_last(course, first):
         raise UserError("paperwork.request_overtaken")

@@ -17,7 +17,7 @@ from office.kit.hooks import Dependent
 from office.kit.jobs import Job, JobKind
 from office.kit.subjects import Subject
 from office.letters import store
-from office.letters.operations import Step
+from office.letters.operations import NewStep
 from office.letters.progress import STATE_WITHOUT, VOID, deciding_step, steps_of
 from office.letters.rules import Act, State
 from office.letters.tables import letters, steps
@@ -67,14 +67,14 @@ def _return_to_clerk(tx: Change, letter: int) -> None:
     last = deciding_step(taken)
     if last is None or last.paper_state not in VOID:
         return
-    stored, state = store.read(tx.connection, letter), STATE_WITHOUT[last.act]
+    stored, state = store.get_letter(tx.connection, letter), STATE_WITHOUT[last.act]
     start = max([stored.received, *(step.day for step in taken if step.act == Act.ANSWER)])
     values = store.limit(tx.connection, stored.kind, state, start)
     if state == State.RECEIVED:
         values |= {"outcome": "", "body": ""}
     store.amend(tx, letter, state=state, **values)
     reason = text(LANGUAGES[0], f"letters.void_{last.paper_state}")
-    step = structs.asdict(Step(act=Act.REOPEN, day=localtime(tx.now).date(), text=reason))
+    step = structs.asdict(NewStep(act=Act.REOPEN, day=localtime(tx.now).date(), text=reason))
     tx.insert(steps, **step, letter=letter, owner=tx.by.actor, due=values["due"])
 
 

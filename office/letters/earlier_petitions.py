@@ -43,7 +43,7 @@ RECALLED = (
 
 def with_parents(connection: Connection, petition: int) -> set[int]:
     """Return a petition and those that it was split from."""
-    parent = store.read(connection, petition).parent
+    parent = store.load_petition(connection, petition).parent
     return {petition, *(with_parents(connection, parent) if parent else ())}
 
 
@@ -67,12 +67,12 @@ def recall_to_letter(tx: Change, petition: int, letter: int | None) -> None:
 
     `letter` is the denouncer's letter that it becomes, or None if it is only erased.
     """
-    stored = store.read(tx.connection, petition)
+    stored = store.load_petition(tx.connection, petition)
     if stored.state == State.SPLIT:
         for part in lineage.family(tx.connection, petition).parts:
             recall_to_letter(tx, part.id, letter)
         return
-    head = store.read(tx.connection, stored.merged_into or petition)
+    head = store.load_petition(tx.connection, stored.merged_into or petition)
     if head.state == State.MOVED:
         return
     if stored.merged_into:
@@ -84,7 +84,7 @@ def recall_to_letter(tx: Change, petition: int, letter: int | None) -> None:
 
 def has_words(connection: Connection, petition: int) -> bool:
     """Return whether the register still has the text of a petition, or of a part of it."""
-    if store.read(connection, petition).text != text(LANGUAGES[0], "triage.struck"):
+    if store.load_petition(connection, petition).text != text(LANGUAGES[0], "triage.struck"):
         return True
     parts = connection.scalars(select(petitions.c.id).filter_by(parent=petition)).all()
     return any(has_words(connection, part) for part in parts)
@@ -96,7 +96,7 @@ def seal_petitions(tx: Change, settings: Settings, letter: int) -> set[str]:
     The mark of an imported line stays, so that the same file does not bring it back.
     """
     connection, struck = tx.connection, text(LANGUAGES[0], "triage.struck")
-    behind = [store.read(connection, id) for id in petitions_behind(connection, letter)]
+    behind = [store.load_petition(connection, id) for id in petitions_behind(connection, letter)]
     if not behind:
         return set()
     ids = _with_rejoined_parts(connection, {petition.id for petition in behind})

@@ -81,7 +81,7 @@ def edit(request: PageRequest) -> Response:
 
 def _edit_form(request: PageRequest, connection: Connection) -> LetterForm:
     letter = store.get_requested_letter(connection, request, KEEP)
-    earlier = store.read(connection, letter.earlier).code if letter.earlier else ""
+    earlier = store.get_letter(connection, letter.earlier).code if letter.earlier else ""
     form = LetterForm(
         request.user.language, request.form or None, letter.as_dict() | {"earlier": earlier}
     )

@@ -54,7 +54,7 @@ def to_letters(request: PageRequest) -> Response:
         letter = run_idempotent(request, partial(_move, request, form.data))
         return request.redirect(f"{letters.PATH}/{letter}")
     with request.site.office.connect() as connection:
-        petition = queue.open_row(connection, request)
+        petition = queue.get_unsent_petition(connection, request)
         merged = family(connection, petition.id).merged
         sent = connection.scalar(select(declined.c.body).filter_by(petition=petition.id).limit(1))
     if not request.form:  # no kind is proposed, so that a second Enter moves nothing
@@ -66,7 +66,10 @@ def to_letters(request: PageRequest) -> Response:
 
 def _move(request: PageRequest, data: dict[str, Any], tx: Change) -> int:
     """Register a petition as a letter, close the petition, and return the letter's id."""
-    petition, settings = queue.open_row(tx.connection, request), request.site.auth.settings
+    petition, settings = (
+        queue.get_unsent_petition(tx.connection, request),
+        request.site.auth.settings,
+    )
     identities = Identities(tx.connection, settings)
     typed = Writer(name=data["name"], address=data["address"], phone=data["phone"])
     sender = _known_sender(tx, settings, petition.id)

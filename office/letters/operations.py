@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from office.kit.database.rows import Values
 
 
-class Step(Struct, frozen=True, kw_only=True):
+class NewStep(Struct, frozen=True, kw_only=True):
     """What somebody does with a letter. Its texts have been through `Identities.scrub`."""
 
     act: Act
@@ -42,25 +42,25 @@ class Step(Struct, frozen=True, kw_only=True):
     signer: str = ""
 
 
-def take(tx: Change, letter_id: int, step: Step) -> int:
+def take(tx: Change, letter_id: int, step: NewStep) -> int:
     """Take a step, draft its paper if it has one, and return the step's id."""
-    letter = store.read(tx.connection, letter_id)
+    letter = store.get_letter(tx.connection, letter_id)
     return _apply(tx, letter, step, _consequences(tx, letter, step), with_paper=step.act in SERIES)
 
 
-def record_earlier(tx: Change, letter_id: int, step: Step, due: date | None = None) -> int:
+def record_earlier(tx: Change, letter_id: int, step: NewStep, due: date | None = None) -> int:
     """Record a step that was taken outside the program. It drafts no paper.
 
     `due` is the deadline that was set then, if it is known.
     """
-    letter = store.read(tx.connection, letter_id)
+    letter = store.get_letter(tx.connection, letter_id)
     values = _consequences(tx, letter, step)
     if due and due != values["due"]:
         values |= store.stated_limit(step.day, due)
     return _apply(tx, letter, step, values, with_paper=False)
 
 
-def _apply(tx: Change, letter: Letter, step: Step, values: Values, *, with_paper: bool) -> int:
+def _apply(tx: Change, letter: Letter, step: NewStep, values: Values, *, with_paper: bool) -> int:
     """Write `values` to the letter, store the step, and return the step's id."""
     store.amend(tx, letter.id, **values, backlog=False)
     step = structs.replace(step, body=step.body or values.get("body", letter.body))
@@ -85,7 +85,9 @@ def correct(tx: Change, id: int) -> int:
     changed = {"subject": subject, "recipients": list(issued.recipients), "note": _note()}
     paper = outgoing.enter(tx, copied | changed, tx.by.actor)
     signed = {"capacity": old.capacity, "signer": old.signer}
-    step = Step(act=Act.CORRECT, day=localtime(tx.now).date(), notation=issued.notation, **signed)
+    step = NewStep(
+        act=Act.CORRECT, day=localtime(tx.now).date(), notation=issued.notation, **signed
+    )
     values = structs.asdict(step) | {"letter": old.letter, "owner": tx.by.actor, "paper": paper}
     new = int(tx.insert(steps, **values, due=None))
     edits = texts.stored_text(connection, subject_of(id))
@@ -94,7 +96,7 @@ def correct(tx: Change, id: int) -> int:
     return new
 
 
-def _consequences(tx: Change, letter: Letter, step: Step) -> Values:
+def _consequences(tx: Change, letter: Letter, step: NewStep) -> Values:
     """Return the columns of the letter that a step changes. Refuse a step that is not open."""
     state = state_after(letter, step.act)
     values: Values = {"state": state}
@@ -144,7 +146,7 @@ def _resumed_limit(connection: Connection, letter: Letter, day: date) -> Values:
     }
 
 
-def _enter_paper(tx: Change, letter: Letter, step: Step) -> int:
+def _enter_paper(tx: Change, letter: Letter, step: NewStep) -> int:
     """Enter a step's paper in the outgoing register, which never gets the writer's name."""
     paper = {
         "subject": f"letter:{letter.id}",

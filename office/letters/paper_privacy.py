@@ -52,7 +52,10 @@ def save_edits(
 
     The outgoing register keeps the proposed title, which gives only the letter's number.
     """
-    letter, identities = store.read(tx.connection, letter_id), Identities(tx.connection, settings)
+    letter, identities = (
+        store.get_letter(tx.connection, letter_id),
+        Identities(tx.connection, settings),
+    )
     course = papers.load_course(tx.connection, letter)
     step = next(step for step in course if step.id == step_id)
     first, proposed = papers.first_of(course, step), proposed_lines(letter, course, step)

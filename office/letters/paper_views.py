@@ -31,7 +31,7 @@ from office.official.files import MAKERS
 from office.official.finishing import finish
 from office.outgoing.operations import CORRECTION
 from office.outgoing.tables import outgoing
-from office.paperwork.drafts import Draft, Entered, own_issuer, say
+from office.paperwork.drafts import Entered, PaperDraft, own_issuer, say
 from office.paperwork.paper import build_paper
 from office.paperwork.store import rewritten_blocks, stored_text
 from office.privacy.redaction import restore_name
@@ -54,7 +54,7 @@ class _LetterWithStep(Letter, frozen=True):
     step: int
 
 
-def load_draft(request: PageRequest, key: str) -> Draft | None:
+def load_draft(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the draft of the paper whose step has the id `key`, if the user may read it."""
     id = parse_id(key)
     query = select(letters).join(steps).where(steps.c.id == id, steps.c.paper.is_not(None))
@@ -71,7 +71,7 @@ def _draft(
     letter: Letter,
     id: int,
     addressed: bool = False,
-) -> Draft:
+) -> PaperDraft:
     """Return the draft of a step's paper, editable if the user handles letters."""
     settings, language = request.site.auth.settings, request.user.language
     draft = _read_only_draft(
@@ -104,7 +104,7 @@ def _read_only_draft(
     letter: Letter,
     id: int,
     addressed: bool = False,
-) -> Draft:
+) -> PaperDraft:
     """Build the draft of the paper of step `id`, with placeholders for the writer.
 
     `addressed` is true for the copy that names even a protected writer.
@@ -127,7 +127,7 @@ def _read_only_draft(
     )
     is_addressed = shown.protected and first.act in TO_WRITER
 
-    def reword(values: Mapping[str, str]) -> Draft:
+    def reword(values: Mapping[str, str]) -> PaperDraft:
         with office.connect() as reading:
             other = amending.amended(reading, first, values)
         facts, words = words_for(course, structs.replace(step, body=other.body, due=other.due))
@@ -136,7 +136,7 @@ def _read_only_draft(
         fields = amending.fields_of(course, other)
         return replace(draft, facts=facts, text=words, recipients=recipients, fields=fields)
 
-    draft = Draft(
+    draft = PaperDraft(
         type=papers.SERIES[first.act],
         title=papers.proposed_title(first, letter.code),
         issuer=own_issuer(),

@@ -14,7 +14,7 @@ from office.kit.redaction import redact_rows
 from office.letters import store
 from office.letters.identity import Identities, release_writers
 from office.letters.rules import PROTECTED, Eligibility, awaits_signature
-from office.letters.scans import LETTER, StoredScan, named
+from office.letters.scans import LETTER, StoredScan, find_by_prefix
 from office.letters.tables import Letter, letters, scans, statements
 from office.letters.traces import erase_edits
 
@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
 def erase_unfiled(tx: Change, settings: Settings, letter_id: int) -> str:
     """Erase what the law allows of a letter, and return the key that explains what is kept."""
-    letter = store.read(tx.connection, letter_id)
+    letter = store.get_letter(tx.connection, letter_id)
     if is_kept(tx.connection, letter):
         return "letters.kept_filed"
     Identities(tx.connection, settings).erase(letter.writer)
@@ -65,7 +65,7 @@ def erase_statement(tx: Change, reporter: int) -> list[str]:
 def erase_files(tx: Change, settings: Settings, letter: Letter, prefix: str) -> None:
     """Erase what one sender added to somebody else's letter, unless that is a record."""
     if not _is_official_record(letter) and (
-        files := named(tx.connection, settings, letter.id, prefix)
+        files := find_by_prefix(tx.connection, settings, letter.id, prefix)
     ):
         _erase_scans(tx, files)
 

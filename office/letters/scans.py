@@ -114,11 +114,11 @@ def add(request: PageRequest, owner: ScanOwner = LETTER) -> Response:
     if not all(detect_type(BytesIO(entry.content)) for entry in request.uploads):
         raise UserError("files.unknown_type")
     for upload in request.uploads:
-        keep(request.site, request.acting_user, id, upload.name, upload.content, owner)
+        attach_upload(request.site, request.acting_user, id, upload.name, upload.content, owner)
     return request.redirect(f"{owner.path}/{id}#scans")
 
 
-def keep(
+def attach_upload(
     site: Site,
     acting_user: ActingUser,
     id: int,
@@ -171,7 +171,9 @@ def attach(
     )
 
 
-def named(connection: Connection, settings: Settings, letter: int, prefix: str) -> list[StoredScan]:
+def find_by_prefix(
+    connection: Connection, settings: Settings, letter: int, prefix: str
+) -> list[StoredScan]:
     """Return a letter's scans whose names begin with a prefix."""
     key, rows = key_of(settings), fetch_all(connection, StoredScan, LETTER.files(letter))
     return [scan for scan in rows if _name(key, scan).startswith(prefix)]

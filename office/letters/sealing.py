@@ -35,7 +35,7 @@ OVERWRITE = JobKind(
 
 def letter_entered(tx: Change, settings: Settings, letter: int) -> None:
     """Queue a letter for sealing. Call this when a form has made it or given it its class."""
-    has_summary = store.read(tx.connection, letter).kind in PROTECTED
+    has_summary = store.get_letter(tx.connection, letter).kind in PROTECTED
     tx.connection.execute(to_seal.delete().filter_by(id=letter))
     tx.connection.execute(to_seal.insert().values(id=letter, has_summary=has_summary))
     seal_queued(tx, settings)

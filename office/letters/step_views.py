@@ -131,7 +131,7 @@ def _defaults(connection: Connection, letter: Letter, action: Act) -> dict[str, 
     return {
         "capacity": signed.capacity if signed else text(LANGUAGES[0], "letters.usual_capacity"),
         "signer": signed.signer if signed else "",
-        "body": store.read(connection, letter.earlier).body if letter.earlier else "",
+        "body": store.get_letter(connection, letter.earlier).body if letter.earlier else "",
         "text": answer.text if answer and action == Act.TELL else "",
     }
 
@@ -146,7 +146,7 @@ def _take(request: PageRequest, tx: Change, form: StepForm) -> int:
         values["body"] = Directory(tx.connection).body(values["body"])["body"]
     values.setdefault("day", form.today)
     due = values.pop("due", None)
-    taken = operations.Step(act=_act(request), **values)
+    taken = operations.NewStep(act=_act(request), **values)
     if _is_earlier(request):
         operations.record_earlier(tx, letter.id, taken, due)
     else:

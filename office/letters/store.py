@@ -112,7 +112,7 @@ def protect_family(connection: Connection, identities: Identities, letter: int) 
             identities.protect(writer)
 
 
-def read(connection: Connection, letter: int) -> Letter:
+def get_letter(connection: Connection, letter: int) -> Letter:
     """Return the letter with this id, or raise NotFound."""
     return get_or_404(connection, Letter, letter)
 
@@ -128,12 +128,12 @@ def find_by_step(connection: Connection, *conditions: ColumnElement[bool]) -> Le
 
 def get_requested_letter(connection: Connection, request: PageRequest, action: Policy) -> Letter:
     """Return the letter whose id is in the URL, or raise NotFound if the user lacks the right."""
-    return require(actor_of(request), action, read(connection, parse_id(request.path["id"])))
+    return require(actor_of(request), action, get_letter(connection, parse_id(request.path["id"])))
 
 
 def amend(tx: Change, letter: int, /, **values: Any) -> None:
     """Update a letter's columns, and recompute those that are derived from them."""
-    updated = read(tx.connection, letter).as_dict() | values
+    updated = get_letter(tx.connection, letter).as_dict() | values
     tx.update(letters, letter, **values, **_derived(updated))
 
 

@@ -88,9 +88,9 @@ def _store(tx: Change, key: str, reading: _Reading) -> None:
         store_text(tx.connection, key, reading.sections)
         tx.touch(entered, id)  # cached pages follow
     store_part_dates(tx, key, parsed.part_dates)
-    for id, number, places in _without_origins(tx.connection, key):
+    for link, number, places in _without_origins(tx.connection, key):
         if origins := reading.origins.get((number, places)):
-            tx.update(links, id, origins=origins)
+            tx.update(links, link, origins=origins)
     propose_missed(tx, key, parsed)
     add_last_days(tx, key, parsed)
     store_questions(tx, key, parsed.questions)

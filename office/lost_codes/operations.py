@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from hub.settings import Settings
     from office.kit.changes import Change
     from office.lost_codes.search import Match
-    from office.submissions.subjects import Subject
+    from office.submissions.subjects import RequestSubject
 
 # The contact field that must have matched for each way of checking an identity.
 PROVES = {
@@ -63,12 +63,12 @@ def reissue(tx: Change, settings: Settings, match: Match, check: IdentityCheck) 
     tell_sender(tx.connection, settings, subject.id, tx.now, REISSUED)
 
 
-def code_or_link(connection: Connection, settings: Settings, subject: Subject) -> str:
+def code_or_link(connection: Connection, settings: Settings, subject: RequestSubject) -> str:
     """Return a submission's current code, or a reporter's current link."""
     if subject.kind == subjects.SUBMISSION:
         return current_code(connection, settings, subject.id)
     reporter = cases.get_reporter(connection, subject.id)
-    return link_url(settings, cases.read(connection, reporter.feedback).code, reporter)
+    return link_url(settings, cases.get_case(connection, reporter.feedback).code, reporter)
 
 
 def _replace_key(tx: Change, **reporter: object) -> str:

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.lost_codes.search import Match
-    from office.submissions.subjects import Subject
+    from office.submissions.subjects import RequestSubject
 
 
 def others_of(request: PageRequest, name: str) -> list[Match] | None:
@@ -40,7 +40,7 @@ def others_of(request: PageRequest, name: str) -> list[Match] | None:
     return [match for match in others if not match.protected_writer] or None
 
 
-def _may_be_protected(connection: Connection, subject: Subject) -> bool:
+def _may_be_protected(connection: Connection, subject: RequestSubject) -> bool:
     """Return whether a subject is protected, or is a report that has become a letter."""
     if subject.kind == subjects.SUBMISSION:
         return queries.is_protected(connection, subject.id)
@@ -48,7 +48,7 @@ def _may_be_protected(connection: Connection, subject: Subject) -> bool:
     return bool(follow_case(connection, case).letters)
 
 
-def _submitted_as(connection: Connection, subject: Subject) -> list[str]:
+def _submitted_as(connection: Connection, subject: RequestSubject) -> list[str]:
     """Return the submissions from which a report was made.
 
     Erasing a report's first reporter also erases the submission that it was made from.

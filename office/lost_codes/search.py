@@ -26,13 +26,13 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from hub.settings import Settings
-    from office.submissions.subjects import Subject
+    from office.submissions.subjects import RequestSubject
 
 
 class Match(NamedTuple):
     """A submission or a reporter whose contact agrees with the one searched for."""
 
-    subject: Subject
+    subject: RequestSubject
     at: int
     fields: list[str]  # those that agree
     protected_writer: int | None

@@ -16,7 +16,7 @@ from office.news import markup
 from office.news.photos import read_photos
 from office.news.public import PAGES, Article, photo_path
 from office.news.tables import ArticleDraft, State, drafts
-from office.publishing.editions import Draft
+from office.publishing.editions import EditionDraft
 from office.publishing.kinds import Offer
 from office.publishing.status import PublicationStatus, list_heads
 
@@ -82,10 +82,10 @@ def article_of(connection: Connection, draft: ArticleDraft) -> Article:
     )
 
 
-def edition_of(draft: ArticleDraft, article: Article) -> Draft:
+def edition_of(draft: ArticleDraft, article: Article) -> EditionDraft:
     """Return what publishing stores of an article, with the items and files that it uses."""
     session = draft.session  # only a sitting's report has one, and agenda items
-    return Draft(
+    return EditionDraft(
         title=draft.title,
         day=localtime(draft.updated_at).date(),
         content=article,

@@ -12,7 +12,7 @@ from hub.meeting.kinds import Convener
 from hub.meeting.sitting.session import Plan
 from hub.meeting.state.meeting import Session, Sitting
 from hub.web.requests import PageRequest
-from office.convening.mail import keep_details
+from office.convening.mail import store_details
 from office.convening.queries import load_details
 from office.convening.rules import signer_fields
 from office.kit.changes import change
@@ -63,7 +63,7 @@ def create(request: PageRequest) -> Response:
     meeting = request.site.sessions.meeting(number)
     with change(request.site.office, request.acting_user, request.now) as tx:
         signer = signer_fields(form.chairs[form.signer.data])
-        keep_details(tx, number, load_details(tx.connection, number, meeting) | signer)
+        store_details(tx, number, load_details(tx.connection, number, meeting) | signer)
     path = f"/office/sessions/{number}?saved"
     if not proposal.sessions:
         path = guide_or(request.site.auth, request.user.roles, path)

@@ -9,7 +9,7 @@ from db.engine import write
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.settings import Settings
-from office.convening.queries import customs_of
+from office.convening.queries import load_notice_settings
 from office.deadlines.calculator import Deadlines
 from office.kit.council.profile import module_on
 from office.kit.jobs import Job, JobKind
@@ -39,7 +39,7 @@ def remind(connection: Connection, settings: Settings, inquiry: Inquiry, now: in
 def remind_when_due(job: Job) -> None:
     """Send the reminders that are due, for written decisions and for opinion forms."""
     with write(job.office) as connection:
-        days = customs_of(connection).reminder_days
+        days = load_notice_settings(connection).reminder_days
         remind_members(connection, job, days)
         if not module_on("opinions"):
             return

@@ -23,7 +23,7 @@ from office.kit.notices.readers import able_to_sign_in
 from office.outgoing.errata import NEEDLESS_ERRATA
 from office.outgoing.operations import State
 from office.outgoing.own_people import OwnPeople
-from office.outgoing.queries import IN_THE_OPEN, ON_SECRET_ITEM, known, not_withheld
+from office.outgoing.queries import NOT_ABOUT_LETTER, ON_SECRET_ITEM, known, not_withheld
 from office.outgoing.reached import note_sent
 from office.outgoing.recipients import Delivery, recipients_of
 from office.outgoing.series import DELEGATION, EXTRACT, MINUTES, SUMMONS
@@ -54,13 +54,13 @@ class Reach(NamedTuple):
     lines: list[str]
 
 
-def may_follow(connection: Connection, paper: int) -> bool:
+def may_send_automatically(connection: Connection, paper: int) -> bool:
     """Return whether a paper may go to its recipients without the clerk sending it.
 
     A correction may only if the paper that it corrects may too.
     """
     query = select(outgoing.c.subject).filter_by(id=paper).where(*not_withheld())
-    query = query.where(outgoing.c.pdf.is_not(None), IN_THE_OPEN, ~ON_SECRET_ITEM)
+    query = query.where(outgoing.c.pdf.is_not(None), NOT_ABOUT_LETTER, ~ON_SECRET_ITEM)
     query = query.where(outgoing.c.id.not_in(NEEDLESS_ERRATA))
     is_deliverable_kind = outgoing.c.kind.not_in(EXCLUDED_KINDS) & ~outgoing.c.series.startswith(
         f"{DELEGATION}/"
@@ -68,7 +68,7 @@ def may_follow(connection: Connection, paper: int) -> bool:
     if (subject := connection.scalar(query.where(is_deliverable_kind))) is None:
         return False
     corrected = _CORRECTION.match(subject)
-    return not corrected or may_follow(connection, int(corrected[1]))
+    return not corrected or may_send_automatically(connection, int(corrected[1]))
 
 
 def find_reach(
@@ -80,7 +80,7 @@ def find_reach(
     its addressees has a member who can sign in.
     """
     reach = Reach(set(), [])
-    if not may_follow(connection, paper):
+    if not may_send_automatically(connection, paper):
         return reach
     council = OwnPeople(connection, now)
     addressees_by_line = {line: council.meant_by(line) for line in lines}
@@ -121,7 +121,7 @@ def on_issued(tx: Change, row: Row[Any]) -> None:
 
 def queue_delivery(tx: Change, paper: OutgoingPaper) -> None:
     """Have a job deliver an issued paper, if it is still owed to any of the council's people."""
-    if may_follow(tx.connection, paper.id):
+    if may_send_automatically(tx.connection, paper.id):
         council = OwnPeople(tx.connection, tx.now)
         if any(map(council.meant_by, _unsent_ids(tx.connection, paper.id))):
             enqueue(tx.connection, DELIVER, PaperArgs(paper.id))
@@ -160,7 +160,7 @@ def download(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         was_notified = has_notice(connection, request.session.person, OWN_PAPER.format(id=id))
         paper = find_paper(connection, id, *conditions)
-        if not (was_notified and paper and may_follow(connection, id)):
+        if not (was_notified and paper and may_send_automatically(connection, id)):
             raise NotFound
     assert paper.pdf, "may_follow requires a PDF"
     return send_file(request, paper.pdf, f"{paper.notation.replace('/', '-')}.pdf", inline=True)

@@ -40,7 +40,7 @@ NUMBERS = f"{OUT}/numbers"
 IN_USE = (outgoing.c.number > 0) & (outgoing.c.state != State.ANNULLED)
 
 
-def go_on_from(tx: Change, series: str, year: int, last: int) -> None:
+def continue_series_from(tx: Change, series: str, year: int, last: int) -> None:
     """Record the last number that a series had in a year before this register took over."""
     if id := tx.connection.scalar(select(starts.c.id).filter_by(series=series, year=year)):
         tx.update(starts, id, last=last)
@@ -79,7 +79,7 @@ def save_starts(tx: Change, request: PageRequest, among: Iterable[str]) -> None:
             select(outgoing.c.id).filter_by(**this_series).where(IN_USE).limit(1)
         ):
             raise UserError("outgoing.series_in_use")
-        go_on_from(tx, series, request.today.year, last)
+        continue_series_from(tx, series, request.today.year, last)
 
 
 def numbers(request: PageRequest) -> Response:
@@ -95,7 +95,9 @@ def numbers(request: PageRequest) -> Response:
         return form
 
     def save(tx: Change, form: StartForm) -> int:
-        go_on_from(tx, series_of(form.body.data, form.type.data), today.year, form.last.data)
+        continue_series_from(
+            tx, series_of(form.body.data, form.type.data), today.year, form.last.data
+        )
         return 1
 
     if save_form(request, read, save):

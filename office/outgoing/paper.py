@@ -24,7 +24,7 @@ from office.outgoing.in_accounts import queue_delivery
 from office.outgoing.numbers import save_starts
 from office.outgoing.operations import State
 from office.outgoing.queries import (
-    IN_THE_OPEN,
+    NOT_ABOUT_LETTER,
     at_same_step,
     get_paper,
     heading_of,
@@ -57,7 +57,7 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 FILES = Attachments(
-    outgoing, OUT, OVERSEE, KEEP, RECEIVE, lambda request: ~hidden(request), IN_THE_OPEN
+    outgoing, OUT, OVERSEE, KEEP, RECEIVE, lambda request: ~hidden(request), NOT_ABOUT_LETTER
 )
 
 

@@ -41,7 +41,7 @@ if TYPE_CHECKING:
 
 # Matches papers that are not about a citizen's letter. The scan of one that is may name a
 # denouncer, so the letter's page stores it sealed.
-IN_THE_OPEN = ~(
+NOT_ABOUT_LETTER = ~(
     outgoing.c.subject.startswith("letter:") | outgoing.c.link.startswith("/office/letters/")
 )
 _SECRET = "resolution:" + cast(paper_items.c.session, Text) + ":" + paper_items.c.item

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from office.kit.registry import delivery_channel
-from office.outgoing.in_accounts import find_reach, may_follow
+from office.outgoing.in_accounts import find_reach, may_send_automatically
 from office.outgoing.ink import is_trial
 from office.outgoing.reached import note_sent
 from office.outgoing.recipients import Delivery, addressees, recipients_of
@@ -43,7 +43,7 @@ def find_routes(request: PageRequest, row: Row[Any]) -> Routes:
         by_channel = (
             channel.reaches(connection, settings, row, lines, request.now) if channel else []
         )
-        is_unrestricted = may_follow(connection, paper.id)
+        is_unrestricted = may_send_automatically(connection, paper.id)
     is_private = paper.session in request.site.sessions.schedule().private
     by_hand = {
         place: line for place, line in enumerate(lines) if line not in (*in_accounts, *by_channel)

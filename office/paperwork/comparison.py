@@ -19,7 +19,7 @@ from office.official.inline_styles import display_block
 from office.official.marks import format_mark, plain_text
 from office.paperwork.facts import RecordLine, Rule, facts_in
 from office.paperwork.pairing import between, likeness, similar_pairs
-from office.paperwork.rewording import Severity, gives_work, judge, kinds_named, tells_of_a_count
+from office.paperwork.rewording import Severity, gives_work, judge, kinds_named, states_a_count
 from office.paperwork.tokens import NEGATIONS, NUMBERING, find_run, keys_of, people_in, tokenize
 
 if TYPE_CHECKING:
@@ -301,7 +301,7 @@ class Comparison:
         protected = (line for line in (*self.unchanged, *self.record) if line.rule is not Rule.TEXT)
         for line in protected:
             repeats = likeness(words, set(keys_of(line.text))) >= SECOND_VERSION
-            if repeats or (line.rule is Rule.COUNT and tells_of_a_count(written)):
+            if repeats or (line.rule is Rule.COUNT and states_a_count(written)):
                 return Severity.UNCLEAR
         return Severity.WORDING
 

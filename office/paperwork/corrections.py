@@ -32,7 +32,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
-    from office.paperwork.drafts import Draft
+    from office.paperwork.drafts import PaperDraft
     from office.paperwork.store import Edition
 
 CORRECTED = (
@@ -46,7 +46,7 @@ _CLOSING = re.compile(
 )
 
 
-def load_correction(request: PageRequest, key: str) -> Draft | None:
+def load_correction(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the draft of the correction of edition `key`, or None if nobody has begun one.
 
     It is the corrected paper's own draft, which also goes to that paper's recipients.

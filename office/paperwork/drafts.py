@@ -61,7 +61,7 @@ class Entered(Struct, frozen=True):
     printed: Callable[[Official], Official] | None = None  # fills in what its files show this user
 
 
-class Draft(Struct, frozen=True, kw_only=True):
+class PaperDraft(Struct, frozen=True, kw_only=True):
     """A paper as the record words it now. Its texts are in the format of `official/prose.py`."""
 
     type: str  # of `TYPE_CODES`; any other is an annex that is written on a page of its own
@@ -78,7 +78,7 @@ class Draft(Struct, frozen=True, kw_only=True):
     quoted: tuple[str, ...] = ()  # the record's values in a text that is not from the catalogue
     fields: tuple[RecordField, ...] = ()  # the values that may change with it
     # Words the draft as it would be with other values of `fields`, by key. It may refuse them.
-    reword: Callable[[Mapping[str, str]], Draft] | None = None
+    reword: Callable[[Mapping[str, str]], PaperDraft] | None = None
     text_gives_tasks: bool = False  # tasks are made from the issued words, so none can be missed
     annexes: tuple[Annex, ...] = ()
     recipients: tuple[str, ...] = ()
@@ -101,10 +101,10 @@ class Draft(Struct, frozen=True, kw_only=True):
 
 
 # Gets the subject without its prefix. Returns None if the user may not read such a paper.
-DraftLoader = Callable[[PageRequest, str], Draft | None]
+DraftLoader = Callable[[PageRequest, str], PaperDraft | None]
 
 
-def load_draft(request: PageRequest, subject: str) -> Draft | None:
+def load_draft(request: PageRequest, subject: str) -> PaperDraft | None:
     """Ask the module that owns a subject for its draft.
 
     Return None if no active module words such papers, or the user may not read this one.

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from office.official.document import Paragraph, Picture
 
 
-def inked(was: str, paragraph: Paragraph) -> list[tuple[str, list[str]]]:
+def marked_runs(was: str, paragraph: Paragraph) -> list[tuple[str, list[str]]]:
     """Split a paragraph into stretches with HTML tags: "b", "i", "u", and "ins" for new words.
 
     Words are new if the earlier text, `was`, does not have them.

@@ -33,8 +33,8 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
     from office.official.document import Block, Official
-    from office.paperwork.paper import Paper
-    from office.paperwork.word import Taken
+    from office.paperwork.paper import AssembledPaper
+    from office.paperwork.word import ChosenChanges
 
 
 class TextForm(Form):
@@ -46,7 +46,7 @@ class TextForm(Form):
     signer = TextField("outgoing.signer", required=True)
 
 
-def _reload(connection: Connection, paper: Paper) -> Paper:
+def _reload(connection: Connection, paper: AssembledPaper) -> AssembledPaper:
     """Return the paper with the edits stored now, or refuse if it was submitted meanwhile."""
     current = build_paper(
         connection, paper.subject, paper.recorded or paper.draft, paper.issuer.council
@@ -56,7 +56,7 @@ def _reload(connection: Connection, paper: Paper) -> Paper:
     return current
 
 
-def _save(tx: Change, paper: Paper, **values: str) -> int:
+def _save(tx: Change, paper: AssembledPaper, **values: str) -> int:
     """Store a paper's edited columns, and return 1.
 
     A value that equals the proposal is stored as empty, so that it keeps following the record.
@@ -132,7 +132,7 @@ def add_recipients(request: PageRequest) -> Response:
 class _PaperTarget(WordTarget):
     """Lets an uploaded Word file change a module's paper."""
 
-    def __init__(self, paper: Paper) -> None:
+    def __init__(self, paper: AssembledPaper) -> None:
         self.paper, self.path = paper, paper.path
 
     def load(self, connection: Connection) -> Official:
@@ -140,19 +140,19 @@ class _PaperTarget(WordTarget):
         printed = self.paper.draft.entered and self.paper.draft.entered.printed
         return printed(self.paper.official) if printed else self.paper.official
 
-    def questioned(self, taken: Taken) -> Iterator[str]:
+    def questioned(self, taken: ChosenChanges) -> Iterator[str]:
         if self.paper.draft.entered:
             return  # the file's names become placeholders only when it is stored
         stored = msgspec.structs.replace(self.paper.stored, **self._values(taken))
         for difference in replace(self.paper, stored=stored).review.questions:
             yield from filter(None, (difference.recorded, difference.written))
 
-    def store(self, tx: Change, taken: Taken) -> None:
+    def store(self, tx: Change, taken: ChosenChanges) -> None:
         stored = self.paper.stored
         former = {"former_title": stored.title, "former_recipients": stored.recipients}
         _save(tx, self.paper, **self._values(taken), **({} if stored.upload else former))
 
-    def _values(self, taken: Taken) -> dict[str, str]:
+    def _values(self, taken: ChosenChanges) -> dict[str, str]:
         """Return the columns to store. Unchanged lines keep what printing fills in them."""
         blocks = self.paper.official.blocks
         note = [block for block in blocks if block not in self.paper.body]  # it is added in print
@@ -162,7 +162,7 @@ class _PaperTarget(WordTarget):
         return upload | {name: value for name, value in details.items() if value}
 
 
-def _encoded(paper: Paper, body: Sequence[Block]) -> str:
+def _encoded(paper: AssembledPaper, body: Sequence[Block]) -> str:
     """Encode a body for storing, with the checksums that let it follow the record.
 
     A paper that names a sealed person stores no checksums of the record's words.

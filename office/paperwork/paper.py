@@ -38,24 +38,26 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.official.document import Block
     from office.outgoing.issuers import Issuer
-    from office.paperwork.drafts import Draft
+    from office.paperwork.drafts import PaperDraft
     from office.paperwork.store import Edition, StoredText
 
 _WORDING = ("title", "facts", "same_facts", "text", "quoted", "fields", "annexes")
 
 
 @dataclass(frozen=True)
-class Paper:
+class AssembledPaper:
     """A paper as it is shown: its module's draft, the stored edits, and its last edition."""
 
     subject: str
-    draft: Draft
+    draft: PaperDraft
     issuer: Issuer
     stored: StoredText
     edition: Edition | None
     replaces: Edition | None  # the issued or annulled paper that this one names
     withheld: bool  # its standing edition mentions a state secret
-    recorded: Draft | None = None  # the record's own, if `draft` has the changes that it asks for
+    recorded: PaperDraft | None = (
+        None  # the record's own, if `draft` has the changes that it asks for
+    )
     first_subject: str = ""  # of the paper that a correction goes back to
     tasks_from: tuple[Block, ...] | None = None  # that paper's body, if tasks were made from it
 
@@ -226,7 +228,7 @@ class Paper:
             origin=origin_name(self.issuer.council, self.first_subject or self.subject),
         )
 
-    def up_to_date(self) -> Paper:
+    def up_to_date(self) -> AssembledPaper:
         """Return the paper as it agrees with the record now, for readers' copies.
 
         An outdated edition gives way to a draft, and so does one whose changes of the record have
@@ -271,7 +273,9 @@ def _enacting_body(issuer: Issuer) -> Paragraph:
     return Paragraph(" ".join(name.split()), Style.CENTRED)
 
 
-def build_paper(connection: Connection, subject: str, draft: Draft, council: str) -> Paper:
+def build_paper(
+    connection: Connection, subject: str, draft: PaperDraft, council: str
+) -> AssembledPaper:
     """Return the paper of a draft. It checks no rights, so a job can call it."""
     if draft.entered:
         edition = store.get_edition(connection, draft.entered.id)
@@ -286,7 +290,7 @@ def build_paper(connection: Connection, subject: str, draft: Draft, council: str
     requested = None if is_issued else _as_requested(draft, decode_answers(stored.answers))
     first = corrections.first_subject(connection, subject)
     gave_tasks = draft.text_gives_tasks and first != subject
-    return Paper(
+    return AssembledPaper(
         subject,
         requested or draft,
         get_issuer(connection, draft.issuer, council),
@@ -300,7 +304,7 @@ def build_paper(connection: Connection, subject: str, draft: Draft, council: str
     )
 
 
-def reworded(draft: Draft, answers: Answers) -> Draft:
+def reworded(draft: PaperDraft, answers: Answers) -> PaperDraft:
     """Return a draft as it reads once its requests are met. Its module may refuse them."""
     requests = answers.pending(draft.fields)
     if not (requests and draft.reword):
@@ -312,7 +316,7 @@ def reworded(draft: Draft, answers: Answers) -> Draft:
     return msgspec.structs.replace(draft, **words, recipients=tuple(recipients))
 
 
-def _as_requested(draft: Draft, answers: Answers) -> Draft | None:
+def _as_requested(draft: PaperDraft, answers: Answers) -> PaperDraft | None:
     """Return a draft with its requests met, or None if it has none.
 
     If its module now refuses them, return the draft marked as not ready to submit.
@@ -324,7 +328,9 @@ def _as_requested(draft: Draft, answers: Answers) -> Draft | None:
     return None if requested is draft else requested
 
 
-def paper_in_force(connection: Connection, subject: str, draft: Draft, council: str) -> Paper:
+def paper_in_force(
+    connection: Connection, subject: str, draft: PaperDraft, council: str
+) -> AssembledPaper:
     """Return a draft's paper, or the last correction of it that was issued."""
     paper = build_paper(connection, subject, draft, council)
     if paper.edition and paper.edition.replaced_by:
@@ -333,7 +339,7 @@ def paper_in_force(connection: Connection, subject: str, draft: Draft, council: 
     return paper
 
 
-def load_paper(request: PageRequest, subject: str) -> Paper | None:
+def load_paper(request: PageRequest, subject: str) -> AssembledPaper | None:
     """Return a paper, or None if this user may not read it."""
     draft = load_draft(request, subject)
     if draft is None:

@@ -106,7 +106,7 @@ def _counts(line: str) -> list[str]:
     ]
 
 
-def tells_of_a_count(line: str) -> bool:
+def states_a_count(line: str) -> bool:
     """Return whether a line seems to state the count or the outcome of a vote."""
     return bool(
         re.search(r"(?i)\d.*tán thành|\d+ phiếu|(?:không|được|đã) thông qua|trúng cử", line)

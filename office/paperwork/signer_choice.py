@@ -14,8 +14,8 @@ from office.paperwork.signers import edition_signers, signers_of, unnamed_head
 if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.official.document import Signer
-    from office.paperwork.drafts import Draft
-    from office.paperwork.paper import Paper
+    from office.paperwork.drafts import PaperDraft
+    from office.paperwork.paper import AssembledPaper
 
 
 class Choice(NamedTuple):
@@ -32,7 +32,7 @@ def read_choice(request: PageRequest) -> Choice:
     return Choice(chosen, other, post if "signer_post" in request.form else None)
 
 
-def choose_signer(request: PageRequest, draft: Draft, choice: Choice) -> Signer:
+def choose_signer(request: PageRequest, draft: PaperDraft, choice: Choice) -> Signer:
     """Return the signer that a form chose or typed."""
     chosen, other, post = choice
     choices = signers_of(request, draft)
@@ -51,7 +51,7 @@ def choose_signer(request: PageRequest, draft: Draft, choice: Choice) -> Signer:
     return _in_place_of(found.signer, other, post or "") if other else found.signer
 
 
-def former_choice(request: PageRequest, paper: Paper) -> Choice:
+def former_choice(request: PageRequest, paper: AssembledPaper) -> Choice:
     """Return the form's defaults: the signer of the last or corrected edition, or the usual one."""
     choices = {key: candidate.signer for key, candidate in signers_of(request, paper.draft).items()}
     edition = paper.edition or paper.replaces

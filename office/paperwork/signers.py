@@ -32,7 +32,7 @@ if TYPE_CHECKING:
     from hub.meeting.state.host_state import Host
     from hub.record.shapes import Export, PersonRecord
     from hub.web.requests import PageRequest
-    from office.paperwork.drafts import Draft
+    from office.paperwork.drafts import PaperDraft
 
 # Who may sign in each signature field, in the order of signing. The usual one comes first.
 Places = dict[str, list[Signer]]
@@ -83,12 +83,12 @@ def _by_order(head: Candidate) -> Candidate:
     return replace(head, signer=replace(head.signer, capacity=capacity))
 
 
-def _bodies(draft: Draft) -> tuple[str, ...]:
+def _bodies(draft: PaperDraft) -> tuple[str, ...]:
     """Return the bodies whose heads may sign a draft."""
     return draft.signed_for or (() if draft.signers else (draft.issuer,))
 
 
-def signers_of(request: PageRequest, draft: Draft) -> dict[str, Candidate]:
+def signers_of(request: PageRequest, draft: PaperDraft) -> dict[str, Candidate]:
     """Return who may sign a draft, by the value that chooses them in a form."""
     candidates = [Candidate(signer) for signer in draft.signers]
     for body in _bodies(draft):
@@ -101,7 +101,7 @@ def signers_of(request: PageRequest, draft: Draft) -> dict[str, Candidate]:
     return choices
 
 
-def unnamed_head(request: PageRequest, draft: Draft) -> Signer:
+def unnamed_head(request: PageRequest, draft: PaperDraft) -> Signer:
     """Return the head who signs a draft, where the roster names nobody."""
     with request.site.office.connect() as connection:
         issuer = get_issuer(connection, _bodies(draft)[0], request.site.council())

@@ -44,7 +44,7 @@ SLICE = Slice(
         "cells_of": cells_of,
         "describe_request": review.describe_request,
         "diff_words": diff_words,
-        "inked": drawing.inked,
+        "inked": drawing.marked_runs,
         "picture_url": drawing.picture_url,
     },
     today=journal_queue.today,

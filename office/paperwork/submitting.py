@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
     from hub.settings import Settings
     from office.kit.changes import Change
-    from office.paperwork.paper import Paper
+    from office.paperwork.paper import AssembledPaper
 
 
 class Typeset(Struct, frozen=True):
@@ -108,13 +108,13 @@ def submit_typeset(
     return submit(tx, submission, tx.by.actor)
 
 
-def signed_by(paper: Paper, signer: Signer, mark: str, now: int) -> Official:
+def signed_by(paper: AssembledPaper, signer: Signer, mark: str, now: int) -> Official:
     """Return a draft's paper as it is typeset, with its signers and the mark of its pages."""
     signers = (*paper.draft.cosigners, signer)
     return replace(finish(paper.official), signers=signers, mark=mark, made_at=now)
 
 
-def submit_paper(tx: Change, paper: Paper, files: Typeset) -> int:
+def submit_paper(tx: Change, paper: AssembledPaper, files: Typeset) -> int:
     """Submit a draft's paper, keep its words, and tell its module. Return its edition's id."""
     edition = submit_typeset(tx, files, paper.subject, paper.path, session=paper.draft.session)
     words = {"submitted_facts": paper.facts, "submitted_text": paper.text}

@@ -45,10 +45,10 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
     from office.official.document import Block, Official
-    from office.paperwork.paper import Paper
+    from office.paperwork.paper import AssembledPaper
 
 
-def get_paper(request: PageRequest, *, to_edit: bool = False) -> Paper:
+def get_paper(request: PageRequest, *, to_edit: bool = False) -> AssembledPaper:
     """Return the paper in the path, or raise NotFound if the user may not read or edit it."""
     subject = Subject(request.path["kind"], request.path["key"])
     paper = or_404(load_paper(request, str(subject)))
@@ -90,7 +90,7 @@ def _known_bodies(request: PageRequest) -> list[str]:
         return known_bodies(connection, request.today)
 
 
-def _shown(request: PageRequest, paper: Paper) -> Official:
+def _shown(request: PageRequest, paper: AssembledPaper) -> Official:
     """Return the document that a paper's page shows.
 
     A withheld one has no words. If the words were not stored, they are read from its file.
@@ -102,7 +102,7 @@ def _shown(request: PageRequest, paper: Paper) -> Official:
     return (paper.up_to_date() if paper.only_entered else paper).official
 
 
-def _filed_blocks(request: PageRequest, paper: Paper) -> tuple[Block, ...]:
+def _filed_blocks(request: PageRequest, paper: AssembledPaper) -> tuple[Block, ...]:
     """Return the body of an edition whose words were kept only in its files."""
     if paper.edition and paper.edition.docx and not (paper.words_kept or paper.withheld):
         with suppress(UserError):  # a lost file must not block the page that annuls its number
@@ -111,12 +111,12 @@ def _filed_blocks(request: PageRequest, paper: Paper) -> tuple[Block, ...]:
     return ()
 
 
-def _filed_text(request: PageRequest, paper: Paper) -> str:
+def _filed_text(request: PageRequest, paper: AssembledPaper) -> str:
     """Return the text from an edition's file, if the paper has no facts and no stored text."""
     return "" if paper.facts or paper.stored.text else words_of(_filed_blocks(request, paper))
 
 
-def unlisted_bodies(request: PageRequest, paper: Paper) -> list[str]:
+def unlisted_bodies(request: PageRequest, paper: AssembledPaper) -> list[str]:
     """Return the bodies that the editable words name, and that are not among the recipients."""
     words = words_of(paper.body) if paper.upload else paper.text
     with request.site.office.connect() as connection:
@@ -175,7 +175,7 @@ def submit(request: PageRequest) -> Response:
     return request.redirect(paper.path)
 
 
-def _require_submittable(request: PageRequest, paper: Paper) -> None:
+def _require_submittable(request: PageRequest, paper: AssembledPaper) -> None:
     """Raise `UserError` unless a paper is ready to submit, and reads as the user saw it."""
     if paper.locked or paper.draft.entered:
         raise UserError("outgoing.already_submitted")

@@ -48,7 +48,7 @@ MOST_FIELDS = MOST_CHANGES + 10  # of the preview's form
 LONGEST_TITLE = 1000
 
 
-class Taken(NamedTuple):
+class ChosenChanges(NamedTuple):
     """The changes that were chosen, and what they make of the paper."""
 
     changes: list[FileChange]  # of the body
@@ -70,7 +70,7 @@ class WordTarget(ABC):
         """Read the paper as its DOCX is now, or refuse if it cannot be changed."""
 
     @abstractmethod
-    def store(self, tx: Change, taken: Taken) -> None:
+    def store(self, tx: Change, taken: ChosenChanges) -> None:
         """Change the paper that `load` has just read."""
 
     def prepare(self, connection: Connection, returned: ReturnedBody) -> ReturnedBody:
@@ -81,7 +81,7 @@ class WordTarget(ABC):
         """Return the catalogue key of why a change cannot be taken, if it cannot."""
         return ""
 
-    def questioned(self, taken: Taken) -> Iterable[str]:
+    def questioned(self, taken: ChosenChanges) -> Iterable[str]:
         """Return the recorded and written lines that would need an answer after these changes."""
         return ()
 
@@ -277,7 +277,7 @@ def _chosen(
             raise UserError("paperwork.clash_open")
 
 
-def _taken(official: Official, changes: Sequence[FileChange]) -> Taken:
+def _taken(official: Official, changes: Sequence[FileChange]) -> ChosenChanges:
     """Apply the chosen changes, and return the paper's new body, title and recipients."""
     body = [change for change in changes if change.part == "body"]
     details = {
@@ -285,4 +285,4 @@ def _taken(official: Official, changes: Sequence[FileChange]) -> Taken:
     }
     title = within(one_line(details.get("title", "")), LONGEST_TITLE)
     names = parse_list(details.get("recipients", "").splitlines())
-    return Taken(body, apply_changes(official.blocks, body), title, "\n".join(names))
+    return ChosenChanges(body, apply_changes(official.blocks, body), title, "\n".join(names))

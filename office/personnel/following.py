@@ -20,7 +20,7 @@ from office.kit.changes import Stale, change_within, revisions
 from office.kit.database.tables import changed_rows
 from office.kit.rights.tables import post
 from office.personnel import roster
-from office.personnel.queries import Business
+from office.personnel.queries import PersonnelBusiness
 from office.personnel.rules import Action, Decision, read_decisions
 
 SOURCES = ("unit", "post", "roster_mandate", "personnel_answer")
@@ -54,7 +54,7 @@ class ResultFollower:
             self._seen[number] = state
 
 
-def lacking(site: Site, business: Business, *, by_administrator: bool) -> list[Decision]:
+def lacking(site: Site, business: PersonnelBusiness, *, by_administrator: bool) -> list[Decision]:
     """Return the decisions that the roster lacks and that this user may enter.
 
     Only an administrator may give a post to the Office's staff.
@@ -76,7 +76,7 @@ def enter_standing(
 ) -> None:
     """Enter the results of a session that the roster lacks."""
     with write(site.office) as connection:
-        business = Business(connection, number, meeting)
+        business = PersonnelBusiness(connection, number, meeting)
         for decision in lacking(site, business, by_administrator=by_administrator):
             roster.enter(connection, user, site.now(), number, decision)
 
@@ -84,16 +84,20 @@ def enter_standing(
 def take_back_fallen(site: Site, user: ActingUser, number: int, meeting: Meeting) -> None:
     """Undo what fallen results have entered, unless somebody has changed those posts since."""
     with site.office.connect() as connection:
-        fallen = Business(connection, number, meeting).wrongly_entered
+        fallen = PersonnelBusiness(connection, number, meeting).wrongly_entered
     for decision in reversed(fallen):
         with suppress(Stale), write(site.office) as connection:
-            business = Business(connection, number, meeting)
+            business = PersonnelBusiness(connection, number, meeting)
             if decision in business.wrongly_entered:
                 _take_back(connection, user, site.now(), business, decision)
 
 
 def _take_back(
-    connection: Connection, user: ActingUser, now: int, business: Business, fallen: Decision
+    connection: Connection,
+    user: ActingUser,
+    now: int,
+    business: PersonnelBusiness,
+    fallen: Decision,
 ) -> None:
     """Undo one decision. Those that were entered with it, or on top of it, are entered again."""
     by_change: dict[int, list[Decision]] = {}

@@ -20,7 +20,7 @@ from office.paperwork.drafts import say
 from office.paperwork.secrecy import erase_papers
 from office.paperwork.store import erase_texts
 from office.personnel.papers import build_resolution
-from office.personnel.queries import SUBJECT, Business, matter_key
+from office.personnel.queries import SUBJECT, PersonnelBusiness, matter_key
 from office.personnel.rules import Decision
 from office.personnel.tables import filings
 
@@ -32,7 +32,7 @@ class EraseArgs(Struct, frozen=True):
 
 
 def file_resolution(
-    request: PageRequest, business: Business, decisions: Sequence[Decision], item: str
+    request: PageRequest, business: PersonnelBusiness, decisions: Sequence[Decision], item: str
 ) -> None:
     """Typeset the draft resolution on these decisions, and file it in an item's dossier.
 

@@ -13,7 +13,7 @@ from office.official.document import Official, Signer
 from office.official.prose import blocks_of
 from office.official.texts import dated, place_of
 from office.paperwork.drafts import say
-from office.personnel.queries import Business, RatificationRequest
+from office.personnel.queries import PersonnelBusiness, RatificationRequest
 from office.personnel.rules import Action, Decision, read_decisions
 from office.roster.rules import parse_term
 
@@ -93,7 +93,7 @@ def request_title(request: RatificationRequest) -> str:
     return say("personnel.request_title", subject=request_subject(request)).strip()
 
 
-def request_facts(business: Business, request: RatificationRequest) -> str:
+def request_facts(business: PersonnelBusiness, request: RatificationRequest) -> str:
     """Return a request's fixed part: its addressee, grounds, session and results."""
     session = business.meeting.session
     lines = [say("personnel.request_to", authority=request.authority), *_bases(session)]
@@ -101,7 +101,7 @@ def request_facts(business: Business, request: RatificationRequest) -> str:
     return "\n".join(filter(None, (*lines, request_results(business, request))))
 
 
-def request_results(business: Business, request: RatificationRequest) -> str:
+def request_results(business: PersonnelBusiness, request: RatificationRequest) -> str:
     """Return the lines that say who was elected or relieved, and by which count."""
     lines = []
     for number, decision in enumerate(request.decisions, 1):
@@ -121,7 +121,7 @@ def request_results(business: Business, request: RatificationRequest) -> str:
     return "\n".join(lines)
 
 
-def request_text(business: Business, request: RatificationRequest) -> str:
+def request_text(business: PersonnelBusiness, request: RatificationRequest) -> str:
     """Return a request's editable part: what it asks, and what is enclosed."""
     council = council_of(business.meeting.session)
     asking = say("personnel.request_asking", council=council, authority=request.authority)
@@ -132,7 +132,7 @@ def request_text(business: Business, request: RatificationRequest) -> str:
     return f"{asking}\n{say('personnel.request_enclosed')}"
 
 
-def _unconfirmed_posts(business: Business, request: RatificationRequest) -> list[str]:
+def _unconfirmed_posts(business: PersonnelBusiness, request: RatificationRequest) -> list[str]:
     """Return a request's posts whose election no resolution has confirmed."""
     owed = {(each.election, post.name) for each, post, _ in without_resolution(business.meeting)}
     posts = (

@@ -118,7 +118,7 @@ def matter_key(item: str) -> str:
     return fingerprint_of(item)
 
 
-class Business:
+class PersonnelBusiness:
     """A session's personnel business, as its page, its papers and the to-dos show it.
 
     What was decided in a closed sitting or under a secret item is left out.

@@ -20,7 +20,7 @@ from hub.meeting.rules.thresholds import TWO_THIRDS_OF_TOTAL, passes
 from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.votes.effective_results import results_of
 from hub.meeting.votes.votes import frozen_of, sheet_of, tally_of_sheet
-from office.kit.same_person import Evidence, compare_births, spelt
+from office.kit.same_person import Evidence, comparable_name, compare_births
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -144,7 +144,7 @@ def find_person(meeting: Meeting, name: str, born: str = "") -> Person | None:
     Somebody with another date of birth is a namesake.
     """
     people = told_apart(meeting).values()
-    named = (person for person in people if spelt(person.name) == spelt(name))
+    named = (person for person in people if comparable_name(person.name) == comparable_name(name))
     matches = [
         candidate
         for candidate in named

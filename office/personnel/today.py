@@ -16,7 +16,7 @@ from office.kit.today import Todo
 from office.paperwork.drafts import paper_path
 from office.personnel.following import lacking
 from office.personnel.papers import request_subject
-from office.personnel.queries import Business, Matter
+from office.personnel.queries import Matter, PersonnelBusiness
 from office.personnel.roster import Update
 from office.personnel.rules import Decision, files_for, read_decisions
 from office.roster.permissions import KEEPERS
@@ -30,7 +30,9 @@ def page_path(session: int) -> str:
     return f"/office/sessions/{session}/personnel"
 
 
-def _todo(request: PageRequest, business: Business, key: str, anchor: str) -> partial[Todo]:
+def _todo(
+    request: PageRequest, business: PersonnelBusiness, key: str, anchor: str
+) -> partial[Todo]:
     """Return a maker of the to-do `key`, which links to an anchor of the personnel page."""
     t = partial(text, request.user.language)
     return partial(
@@ -42,7 +44,7 @@ def _todo(request: PageRequest, business: Business, key: str, anchor: str) -> pa
     )
 
 
-def proposed(request: PageRequest, business: Business) -> list[Decision]:
+def proposed(request: PageRequest, business: PersonnelBusiness) -> list[Decision]:
     """Return the decisions that wait for this user to enter them in the roster."""
     if not request.user.may(KEEPERS) or business.wrongly_entered:
         return []
@@ -54,7 +56,7 @@ def proposed(request: PageRequest, business: Business) -> list[Decision]:
     )
 
 
-def next_steps(request: PageRequest, business: Business) -> Iterator[Todo]:
+def next_steps(request: PageRequest, business: PersonnelBusiness) -> Iterator[Todo]:
     """Yield this user's steps: resolutions, then the roster, then requests for ratification.
 
     The roster comes before the requests, because it names who signs them.
@@ -71,7 +73,9 @@ def next_steps(request: PageRequest, business: Business) -> Iterator[Todo]:
         yield from _ratification_steps(request, business, matter)
 
 
-def _resolution_steps(request: PageRequest, business: Business, matter: Matter) -> Iterator[Todo]:
+def _resolution_steps(
+    request: PageRequest, business: PersonnelBusiness, matter: Matter
+) -> Iterator[Todo]:
     """Yield the next step for a matter's resolution: to draft it, redraft it, or vote on it."""
     is_open = business.meeting.session.stage is not Stage.CLOSED
     anchor = f"m{matter.key}"
@@ -84,7 +88,9 @@ def _resolution_steps(request: PageRequest, business: Business, matter: Matter) 
         yield _todo(request, business, "vote", anchor)()
 
 
-def _ratification_steps(request: PageRequest, business: Business, matter: Matter) -> Iterator[Todo]:
+def _ratification_steps(
+    request: PageRequest, business: PersonnelBusiness, matter: Matter
+) -> Iterator[Todo]:
     """Yield the next step for each of a matter's requests for ratification."""
     for ratification in matter.requests:
         todo = partial(_todo, request, business, anchor=f"m{matter.key}")
@@ -126,7 +132,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     for number, meeting in _recent_sessions(request):
         if read_decisions(meeting)[0]:
             with request.site.office.connect() as connection:
-                business = Business(connection, number, meeting)
+                business = PersonnelBusiness(connection, number, meeting)
             yield from next_steps(request, business)
 
 
@@ -139,7 +145,7 @@ def checklist(request: PageRequest, context: SessionContext) -> Iterator[Checkli
     if not (announced or read_decisions(meeting)[0]):
         return
     with request.site.office.connect() as connection:
-        business = Business(connection, context.number, meeting)
+        business = PersonnelBusiness(connection, context.number, meeting)
     if not business.matters:
         return
     t = partial(text, request.user.language)

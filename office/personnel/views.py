@@ -28,10 +28,10 @@ from office.kit.rendering import render
 from office.kit.roles import ORGANIZERS, RECORD_KEEPERS, RECORD_READERS
 from office.kit.shortcuts import or_404
 from office.official.files import official_docx
-from office.paperwork.drafts import Draft, say
+from office.paperwork.drafts import PaperDraft, say
 from office.personnel import following, papers, roster
 from office.personnel.operations import file_resolution
-from office.personnel.queries import SUBJECT, Business, Matter
+from office.personnel.queries import SUBJECT, Matter, PersonnelBusiness
 from office.personnel.rules import Decision
 from office.personnel.tables import HeldPart, answers, entries, held_parts
 from office.personnel.today import next_steps, page_path, proposed
@@ -39,7 +39,7 @@ from office.roster.permissions import KEEPERS
 from office.session.access import SessionContext, get_session, run_commands
 
 READERS = RECORD_READERS | ORGANIZERS
-Handler = Callable[[PageRequest, SessionContext, Business], None]
+Handler = Callable[[PageRequest, SessionContext, PersonnelBusiness], None]
 
 
 class AnswerForm(Form):
@@ -57,11 +57,11 @@ class AnswerForm(Form):
             raise Invalid(field, "personnel.answer_day_wrong", day=field.format(self.first))
 
 
-def load(request: PageRequest) -> tuple[SessionContext, Business]:
+def load(request: PageRequest) -> tuple[SessionContext, PersonnelBusiness]:
     """Return the session in the path with its personnel business."""
     context = get_session(request)
     with request.site.office.connect() as connection:
-        return context, Business(connection, context.number, context.meeting)
+        return context, PersonnelBusiness(connection, context.number, context.meeting)
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
@@ -105,13 +105,13 @@ def page_action(handler: Handler) -> Callable[[PageRequest], Response]:
     return post
 
 
-def _get_matter(request: PageRequest, business: Business) -> Matter:
+def _get_matter(request: PageRequest, business: PersonnelBusiness) -> Matter:
     matters = (matter for matter in business.matters if matter.key == request.path["matter"])
     return or_404(next(matters, None))
 
 
 @page_action
-def save_parts(request: PageRequest, context: SessionContext, business: Business) -> None:
+def save_parts(request: PageRequest, context: SessionContext, business: PersonnelBusiness) -> None:
     """Save which parts of a personnel file the office holds outside the dossier."""
     matter = _get_matter(request, business)
     offered = {part.name for part in matter.parts}
@@ -132,7 +132,7 @@ def save_parts(request: PageRequest, context: SessionContext, business: Business
 
 
 @page_action
-def file_draft(request: PageRequest, context: SessionContext, business: Business) -> None:
+def file_draft(request: PageRequest, context: SessionContext, business: PersonnelBusiness) -> None:
     """File the draft resolution on the ticked decisions under the chosen item."""
     matter = _get_matter(request, business)
     ticked = set(request.form_lists.get("decision", ()))
@@ -154,7 +154,9 @@ def download_draft(request: PageRequest) -> Response:
 
 
 @page_action
-def prepare_vote(request: PageRequest, context: SessionContext, business: Business) -> None:
+def prepare_vote(
+    request: PageRequest, context: SessionContext, business: PersonnelBusiness
+) -> None:
     """Put a filed draft before the hall. After an election, the desk offers this by itself."""
     filings = _get_matter(request, business).filings
     filing = next((filed for filed in filings if filed.item.id == request.form.get("item")), None)
@@ -169,7 +171,9 @@ def prepare_vote(request: PageRequest, context: SessionContext, business: Busine
 
 
 @page_action
-def update_roster(request: PageRequest, context: SessionContext, business: Business) -> None:
+def update_roster(
+    request: PageRequest, context: SessionContext, business: PersonnelBusiness
+) -> None:
     """Bring the roster in line with the results, where the hub has not done so by itself.
 
     With `by_hand`, note that the clerk has undone the fallen results in the roster.
@@ -179,7 +183,7 @@ def update_roster(request: PageRequest, context: SessionContext, business: Busin
     following.enter_standing(*arguments, by_administrator=Role.ADMINISTRATOR in request.user.roles)
 
     def forget_fallen(tx: Change) -> bool:
-        current = Business(tx.connection, context.number, context.meeting)
+        current = PersonnelBusiness(tx.connection, context.number, context.meeting)
         keys = [decision.key for decision in current.wrongly_entered]
         if keys and "by_hand" not in request.form:
             raise UserError("personnel.roster_moved_on")
@@ -234,7 +238,7 @@ def _day_in(iso: str) -> date | None:
 def _save_answer(
     request: PageRequest,
     context: SessionContext,
-    business: Business,
+    business: PersonnelBusiness,
     decision: Decision,
     form: AnswerForm,
 ) -> None:
@@ -262,7 +266,7 @@ def _save_answer(
     run_idempotent(request, work)
 
 
-def load_request(request: PageRequest, key: str) -> Draft | None:
+def load_request(request: PageRequest, key: str) -> PaperDraft | None:
     """Draft the request for ratification with this key, if the user may read it."""
     number = parse_id(key.partition("-")[0])
     roles = request.user.roles_in(number)
@@ -270,7 +274,7 @@ def load_request(request: PageRequest, key: str) -> Draft | None:
         return None
     meeting = request.site.sessions.meeting(number)
     with request.site.office.connect() as connection:
-        business = Business(connection, number, meeting)
+        business = PersonnelBusiness(connection, number, meeting)
     requests = (ratification for matter in business.matters for ratification in matter.requests)
     found = next(
         (ratification for ratification in requests if ratification.subject == f"{SUBJECT}:{key}"),
@@ -279,7 +283,7 @@ def load_request(request: PageRequest, key: str) -> Draft | None:
     if found is None:
         return None
     facts = papers.request_facts(business, found)
-    return Draft(
+    return PaperDraft(
         type="submission",
         title=papers.request_title(found),
         facts=facts,

@@ -55,14 +55,14 @@ def add(tx: Change, *, text: str, received: date, source: str, **more: Any) -> i
     return int(tx.insert(petitions, **row | derived_values(petitions, row)))
 
 
-def read(connection: Connection, petition: int) -> Petition:
+def load_petition(connection: Connection, petition: int) -> Petition:
     """Return a petition, or raise NotFound. The caller checks the user's rights."""
     return get_or_404(connection, Petition, petition)
 
 
 def amend(tx: Change, petition: int, /, **values: Any) -> None:
     """Update a petition's columns, and the columns derived from them."""
-    row = read(tx.connection, petition)
+    row = load_petition(tx.connection, petition)
     tx.update(petitions, petition, **values, **derived_values(petitions, row.as_dict() | values))
 
 
@@ -71,7 +71,7 @@ def move(tx: Change, petition: int, state: State, /, **values: Any) -> None:
 
     An archived petition becomes an ordinary imported one.
     """
-    row = read(tx.connection, petition)
+    row = load_petition(tx.connection, petition)
     check_step(row.state, state)
     if row.source == Source.ARCHIVE:
         values["source"] = Source.FILE
@@ -91,15 +91,15 @@ def overdue(today: date) -> ColumnElement[bool]:
 
 def get_petition(connection: Connection, request: PageRequest, action: Policy) -> Petition:
     """Return the petition that the URL names, or raise NotFound if the user lacks the right."""
-    row = read(connection, parse_id(request.path["id"]))
+    row = load_petition(connection, parse_id(request.path["id"]))
     require(actor_of(request), action, row)
     return row
 
 
 def read_head(connection: Connection, petition: int) -> Petition:
     """Return the petition that this one was merged into, or else the petition itself."""
-    row = read(connection, petition)
-    return read(connection, row.merged_into) if row.merged_into else row
+    row = load_petition(connection, petition)
+    return load_petition(connection, row.merged_into) if row.merged_into else row
 
 
 def list_petitions(connection: Connection, *conditions: ColumnElement[bool]) -> list[Petition]:

@@ -29,7 +29,7 @@ communes = Table(
 )
 
 
-class Commune(Record, frozen=True):
+class StoredCommune(Record, frozen=True):
     """A commune, ward or special zone."""
 
     stored_in = communes

@@ -24,7 +24,7 @@ from office.paperwork.secrecy import IS_WITHHELD
 from office.proceedings.papers import (
     IS_IN_FORCE,
     MeetingEdition,
-    Paper,
+    MeetingPaperKey,
     editions_of,
     find_edition,
     latest,
@@ -47,7 +47,7 @@ APPRAISED = (
 )
 
 
-class Target(NamedTuple):
+class AppraisalTarget(NamedTuple):
     """An item of a council's session that a committee can appraise."""
 
     plenary: int  # the session's number
@@ -56,12 +56,12 @@ class Target(NamedTuple):
     title: str
 
 
-def target_key(target: Target | AppraisalLink) -> str:
+def target_key(target: AppraisalTarget | AppraisalLink) -> str:
     """Return the value that chooses a council's item in a form: `session:item`."""
     return str(PartKey(target.plenary, target.draft))
 
 
-def list_targets(site: Site, connection: Connection, session: int) -> dict[str, Target]:
+def list_targets(site: Site, connection: Connection, session: int) -> dict[str, AppraisalTarget]:
     """Return the items of the council's coming and linked sessions by `session:item`."""
     schedule = site.sessions.schedule()
     outlines = schedule.outlines
@@ -81,7 +81,7 @@ def list_targets(site: Site, connection: Connection, session: int) -> dict[str, 
     }
 
 
-def _targets_in(site: Site, connection: Connection, plenary: int) -> list[Target]:
+def _targets_in(site: Site, connection: Connection, plenary: int) -> list[AppraisalTarget]:
     """Return a session's items that can be appraised, first those with a draft resolution."""
     meeting = site.sessions.meeting(plenary, OPEN_SECONDS)
     query = select(documents.c.item).filter_by(session=plenary, kind=rules.Kind.DRAFT_RESOLUTION)
@@ -92,10 +92,10 @@ def _targets_in(site: Site, connection: Connection, plenary: int) -> list[Target
         if item.id in drafts or item.kind in APPRAISED
     ]
     items.sort(key=lambda item: -1 if item.id in drafts else APPRAISED.index(item.kind))
-    return [Target(plenary, item.id, meeting.session.name, item.title) for item in items]
+    return [AppraisalTarget(plenary, item.id, meeting.session.name, item.title) for item in items]
 
 
-def target_of(site: Site, connection: Connection, paper: Paper) -> Target | None:
+def target_of(site: Site, connection: Connection, paper: MeetingPaperKey) -> AppraisalTarget | None:
     """Return the council's item that a report appraises, or None if it is linked to none."""
     link = targets_of(connection, paper.session).get(paper.item)
     if link is None:
@@ -103,7 +103,7 @@ def target_of(site: Site, connection: Connection, paper: Paper) -> Target | None
     return list_targets(site, connection, paper.session).get(target_key(link))
 
 
-def cite_submissions(connection: Connection, paper: Paper) -> str:
+def cite_submissions(connection: Connection, paper: MeetingPaperKey) -> str:
     """Return a citation of the numbered submissions in the dossier of the appraised item."""
     in_dossier = (documents.c.session == paper.session) & (documents.c.item == paper.item)
     if target := targets_of(connection, paper.session).get(paper.item):
@@ -123,7 +123,7 @@ def cite_submissions(connection: Connection, paper: Paper) -> str:
     return "; ".join(citations.values())
 
 
-def list_submitters(connection: Connection, paper: Paper) -> list[str]:
+def list_submitters(connection: Connection, paper: MeetingPaperKey) -> list[str]:
     """Return the bodies that submitted the appraised item, since they get the report too."""
     if not (target := targets_of(connection, paper.session).get(paper.item)):
         return []
@@ -136,7 +136,7 @@ def list_submitters(connection: Connection, paper: Paper) -> list[str]:
 
 
 def set_target(
-    tx: Change, paper: Paper, target: Target | None, *, opens_file: bool = False
+    tx: Change, paper: MeetingPaperKey, target: AppraisalTarget | None, *, opens_file: bool = False
 ) -> None:
     """Link a report to the council's item that it appraises, or with None unlink it.
 

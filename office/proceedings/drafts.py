@@ -36,7 +36,14 @@ from office.paperwork.word_body import current_body, decode_body, encode_body
 from office.petitions.directory import Directory, body_key
 from office.proceedings import corrections
 from office.proceedings.appraisals import cite_submissions, list_submitters
-from office.proceedings.papers import TYPES, Kind, MeetingEdition, Paper, editions_of, latest
+from office.proceedings.papers import (
+    TYPES,
+    Kind,
+    MeetingEdition,
+    MeetingPaperKey,
+    editions_of,
+    latest,
+)
 from office.proceedings.review import body_of, note_fields, record_lines, requested_notes
 from office.proceedings.tables import LineEdit, duties, editions, edits
 from office.proceedings.wording import (
@@ -56,10 +63,10 @@ BINDING = {Kind.CONCLUSIONS: NoteKind.CONCLUSION, Kind.HEARING: NoteKind.PROMISE
 
 
 @dataclass
-class Draft:
+class MeetingPaperDraft:
     """A meeting's paper as it reads now: the record's wording with the clerk's edits."""
 
-    paper: Paper
+    paper: MeetingPaperKey
     account: Account
     host: Host
     issuer: Issuer
@@ -266,12 +273,12 @@ def _content(lines: Sequence[Line]) -> list[str]:
 
 def load_draft(
     connection: Connection,
-    paper: Paper,
+    paper: MeetingPaperKey,
     account: Account,
     about: str = "",
     *,
     correct: bool = False,
-) -> Draft:
+) -> MeetingPaperDraft:
     """Draft a paper from a meeting's account and the stored edits.
 
     `about` is the title of the council's item that it appraises. With `correct`, an issued paper
@@ -322,7 +329,7 @@ def load_draft(
     )
     changed = {edit.key: edit for edit in line_edits}
     originals = {line.key: line for line in lines if line.text or line.hint or line.key in changed}
-    return Draft(
+    return MeetingPaperDraft(
         paper=paper,
         account=account,
         host=host,
@@ -345,7 +352,7 @@ def load_draft(
     )
 
 
-def _duties(paper: Paper, account: Account) -> list[Note]:
+def _duties(paper: MeetingPaperKey, account: Account) -> list[Note]:
     """Return the conclusions and promises that a paper of this kind puts into force."""
     kinds = (NoteKind.CONCLUSION, BINDING[paper.kind]) if paper.kind in BINDING else ()
     return [
@@ -355,7 +362,7 @@ def _duties(paper: Paper, account: Account) -> list[Note]:
     ]
 
 
-def save_line(tx: Change, draft: Draft, key: str, words: str | None) -> None:
+def save_line(tx: Change, draft: MeetingPaperDraft, key: str, words: str | None) -> None:
     """Store a clerk's words for a line, or with None restore the record's words."""
     paper = draft.paper
     line = or_404(draft.originals.get(key))
@@ -376,7 +383,7 @@ def save_line(tx: Change, draft: Draft, key: str, words: str | None) -> None:
         tx.connection.execute(edits.insert().values(**line_id, **values, text=words))
 
 
-def submit_draft(tx: Change, draft: Draft, files: Typeset) -> int:
+def submit_draft(tx: Change, draft: MeetingPaperDraft, files: Typeset) -> int:
     """Lock a draft, send it to its signers, and return the new edition's id."""
     paper = draft.paper
     if draft.locked:

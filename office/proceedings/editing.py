@@ -15,32 +15,32 @@ from office.official.marks import plain_text
 from office.paperwork.answers import NEW_TASK, Answers, FieldKey
 from office.paperwork.review import Review
 from office.paperwork.store import store_text
-from office.paperwork.word import Taken, WordTarget
+from office.paperwork.word import ChosenChanges, WordTarget
 from office.paperwork.word_body import encode_body, follow_record
 from office.proceedings.corrections import PREFIX
-from office.proceedings.drafts import Draft, save_line
+from office.proceedings.drafts import MeetingPaperDraft, save_line
 from office.proceedings.review import paragraphs_of, require_consistent_terms
 from office.proceedings.wording import Line
 
-Loader = Callable[[Connection], Draft]
+Loader = Callable[[Connection], MeetingPaperDraft]
 
 
 class MeetingWordTarget(WordTarget):
     """Lets an uploaded Word file change a meeting's paper."""
 
-    def __init__(self, draft: Draft, load: Loader, now: int) -> None:
+    def __init__(self, draft: MeetingPaperDraft, load: Loader, now: int) -> None:
         self.draft, self.path, self._load, self._now = draft, draft.path, load, now
 
     def load(self, connection: Connection) -> Official:
         self.draft = _require_unlocked(self._load(connection))
         return self.draft.official({}, self.draft.recipients, self._now)
 
-    def questioned(self, taken: Taken) -> Iterator[str]:
+    def questioned(self, taken: ChosenChanges) -> Iterator[str]:
         changed = dataclasses.replace(self.draft, upload=ReturnedBody(taken.blocks, []))
         for difference in changed.review.questions:
             yield from filter(None, (difference.recorded, difference.written))
 
-    def store(self, tx: Change, taken: Taken) -> None:
+    def store(self, tx: Change, taken: ChosenChanges) -> None:
         if taken.title:
             save_line(tx, self.draft, "title", taken.title)
         values = {"recipients": taken.recipients} if taken.recipients else {}
@@ -48,7 +48,7 @@ class MeetingWordTarget(WordTarget):
         store_text(tx.connection, self.draft.subject, upload=upload, **values)
 
 
-def _require_unlocked(draft: Draft) -> Draft:
+def _require_unlocked(draft: MeetingPaperDraft) -> MeetingPaperDraft:
     """Return the draft, or raise `UserError` if it was submitted."""
     if draft.locked:
         raise UserError("proceedings.locked")
@@ -81,7 +81,7 @@ def settle(tx: Change, request: PageRequest, load: Loader) -> None:
         store_text(tx.connection, before.subject, recipients="\n".join(names))
 
 
-def _restore_lines(tx: Change, draft: Draft, ids: Collection[str]) -> None:
+def _restore_lines(tx: Change, draft: MeetingPaperDraft, ids: Collection[str]) -> None:
     """Put the record's paragraphs back into the lines that were edited on the page."""
     differences = [
         found for found in draft.review.differences if found.id in ids and found.part == "body"

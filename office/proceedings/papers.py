@@ -58,7 +58,7 @@ TYPES = {
 }
 
 
-class Paper(NamedTuple):
+class MeetingPaperKey(NamedTuple):
     """Identifies a paper.
 
     A meeting has one of each kind, but one appraisal report for each `item`.
@@ -109,9 +109,9 @@ class MeetingEdition(OutgoingPaper, frozen=True):
     withheld: bool
 
     @property
-    def paper(self) -> Paper:
+    def paper(self) -> MeetingPaperKey:
         """The paper of which this is an edition."""
-        return Paper(self.session, Kind(self.paper_kind), self.item)
+        return MeetingPaperKey(self.session, Kind(self.paper_kind), self.item)
 
 
 def find_edition(connection: Connection, *conditions: ColumnElement[bool]) -> MeetingEdition | None:
@@ -164,7 +164,7 @@ def targets_of(connection: Connection, session: int) -> dict[str, AppraisalLink]
     return {link.item: link for link in linked}
 
 
-def editions_of(connection: Connection, paper: Paper) -> Sequence[MeetingEdition]:
+def editions_of(connection: Connection, paper: MeetingPaperKey) -> Sequence[MeetingEdition]:
     """Return all editions of a paper, the oldest first."""
     return list_editions(
         connection,
@@ -181,7 +181,7 @@ def latest(history: Sequence[MeetingEdition], *states: State) -> MeetingEdition 
 
 def last_editions(
     connection: Connection, session: int, preferred: Sequence[State]
-) -> dict[Paper, MeetingEdition]:
+) -> dict[MeetingPaperKey, MeetingEdition]:
     """Return each paper's last edition in a `preferred` state, or else its last of any state."""
     submitted = list_editions(connection, outgoing.c.session == session)
     submitted.sort(key=lambda edition: (edition.state in preferred, edition.id))
@@ -190,7 +190,7 @@ def last_editions(
 
 def list_papers(
     connection: Connection, session: int, meeting: Meeting, *, manages: bool = True
-) -> dict[Paper, MeetingEdition | None]:
+) -> dict[MeetingPaperKey, MeetingEdition | None]:
     """Return a meeting's papers, each with its last edition.
 
     A meeting without a body has none. A user who only reads gets the issued edition while its
@@ -201,13 +201,13 @@ def list_papers(
         return {}
     linked = targets_of(connection, session)
     papers = [
-        Paper(session, Kind.APPRAISAL, item.id)
+        MeetingPaperKey(session, Kind.APPRAISAL, item.id)
         for item in appraisable_items(connection, session, meeting)
         if item.id in linked or host.purpose is MeetingPurpose.APPRAISAL
     ]
     kinds = {note.kind for note in without_any_closed_period(meeting).notes.values()}
     if host.purpose is MeetingPurpose.HEARING or NoteKind.PROMISE in kinds:
-        papers.append(Paper(session, Kind.HEARING))
-    papers += [Paper(session, Kind.CONCLUSIONS), Paper(session, Kind.MINUTES)]
+        papers.append(MeetingPaperKey(session, Kind.HEARING))
+    papers += [MeetingPaperKey(session, Kind.CONCLUSIONS), MeetingPaperKey(session, Kind.MINUTES)]
     preferred = STANDING if manages else (State.ISSUED,)
     return {**dict.fromkeys(papers), **last_editions(connection, session, preferred)}

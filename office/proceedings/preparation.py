@@ -20,7 +20,7 @@ from office.meetings.rules import GUEST_ROLES, names_body
 from office.official.texts import dated
 from office.outgoing.issuers import issuer_of
 from office.outgoing.operations import State
-from office.paperwork.drafts import Draft, say
+from office.paperwork.drafts import PaperDraft, say
 from office.paperwork.store import last_editions
 from office.proceedings.papers import open_items
 from office.proceedings.tables import Survey, surveys
@@ -62,7 +62,7 @@ def due_papers(connection: Connection, session: int, outline: Outline) -> Iterat
         yield DuePaper(survey_subject(survey.id), due, survey)
 
 
-def load_plan(request: PageRequest, key: str) -> Draft | None:
+def load_plan(request: PageRequest, key: str) -> PaperDraft | None:
     """Draft the plan of the hearing numbered `key`, or return None if the user may not read it."""
     session = parse_id(key)
     subject = plan_subject(session)
@@ -84,7 +84,7 @@ def load_plan(request: PageRequest, key: str) -> Draft | None:
         matters="\n".join(f"{number}. {title}" for number, title in enumerate(matters, 1)),
     )
     members = [say("proceedings.text_to_members", body=body.name) for body in host.bodies]
-    return Draft(
+    return PaperDraft(
         type="plan",
         title=say("proceedings.plan_title", day=dated(starts.date())),
         issuer=issuer_of(host.bodies[0], "").key,
@@ -102,7 +102,7 @@ def load_plan(request: PageRequest, key: str) -> Draft | None:
     )
 
 
-def load_notice(request: PageRequest, key: str) -> Draft | None:
+def load_notice(request: PageRequest, key: str) -> PaperDraft | None:
     """Draft the notice of the survey with id `key`, or return None if the user may not read it."""
     with request.site.office.connect() as connection:
         survey = fetch_first(connection, Survey, select(surveys).filter_by(id=parse_id(key)))
@@ -125,7 +125,7 @@ def load_notice(request: PageRequest, key: str) -> Draft | None:
         hosts=_bullet_list(hosts),
         members=_bullet_list(survey.members.splitlines()),
     )
-    return Draft(
+    return PaperDraft(
         type="notice",
         title=say("proceedings.notice_title", day=dated(survey.day)),
         issuer=issuer_of(host.bodies[0], "").key,

@@ -17,7 +17,7 @@ from office.paperwork.secrecy import files_of, withhold_editions, withhold_paper
 from office.paperwork.store import erase_texts
 from office.proceedings.appraisals import withdraw_copy
 from office.proceedings.issuing import withdraw
-from office.proceedings.papers import Kind, MeetingEdition, Paper, list_editions
+from office.proceedings.papers import Kind, MeetingEdition, MeetingPaperKey, list_editions
 from office.proceedings.preparation import plan_subject
 from office.proceedings.tables import AppraisalLink, duties, editions, edits, targets
 from office.tasks.giving.secrecy import forget
@@ -41,8 +41,8 @@ def _forget_items(tx: Change, session: int, items: Collection[str]) -> None:
     withhold_paper(tx, plan_subject(session))  # a hearing's plan names every item
     connection.execute(edits.delete().filter_by(session=session).where(edits.c.item.in_(items)))
     submitted = list_editions(connection, outgoing.c.session == session)
-    affected = [Paper(session, kind) for kind in Kind]
-    affected += [Paper(session, Kind.APPRAISAL, item) for item in items]
+    affected = [MeetingPaperKey(session, kind) for kind in Kind]
+    affected += [MeetingPaperKey(session, Kind.APPRAISAL, item) for item in items]
     corrections = [paper.subject_after(edition.id) for paper in affected for edition in submitted]
     erase_texts(tx, [*(paper.subject for paper in affected), *corrections])  # as finished in Word
     ids = [edition.id for edition in submitted]

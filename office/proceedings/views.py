@@ -42,14 +42,14 @@ from office.proceedings import agenda, appraisals, papers
 from office.proceedings.corrections import lines_of
 from office.proceedings.drafts import (
     BINDING,
-    Draft,
+    MeetingPaperDraft,
     load_draft,
     save_line,
     subject_of,
     submit_draft,
 )
 from office.proceedings.editing import MeetingWordTarget, settle
-from office.proceedings.papers import Kind, MeetingEdition, Paper
+from office.proceedings.papers import Kind, MeetingEdition, MeetingPaperKey
 from office.record.account import Account
 from office.record.loader import account_for
 from office.record.minutes.paper import recipients_in
@@ -66,22 +66,24 @@ FILE_READERS = READERS | GUEST_ROLES
 class DraftSource(NamedTuple):
     """What a draft is made from. It is read before a change begins, because that takes time."""
 
-    paper: Paper
+    paper: MeetingPaperKey
     account: Account
-    target: appraisals.Target | None
+    target: appraisals.AppraisalTarget | None
     correct: bool
 
-    def draft(self, connection: Connection) -> Draft:
+    def draft(self, connection: Connection) -> MeetingPaperDraft:
         about = self.target.title if self.target else ""
         return load_draft(connection, self.paper, self.account, about, correct=self.correct)
 
 
-def _may_read(roles: frozenset[Role], paper: Paper) -> bool:
+def _may_read(roles: frozenset[Role], paper: MeetingPaperKey) -> bool:
     """Return whether these roles may read a paper. Guests may read all but the minutes."""
     return bool(roles & (READERS if paper.kind is Kind.MINUTES else FILE_READERS))
 
 
-def _get_paper(request: PageRequest) -> tuple[SessionContext, Paper, MeetingEdition | None]:
+def _get_paper(
+    request: PageRequest,
+) -> tuple[SessionContext, MeetingPaperKey, MeetingEdition | None]:
     """Return the meeting, paper and last edition in the path, or raise NotFound.
 
     A paper that the user may not read is not found.
@@ -98,7 +100,9 @@ def _get_paper(request: PageRequest) -> tuple[SessionContext, Paper, MeetingEdit
     return context, paper, listed[paper]
 
 
-def _get_source(request: PageRequest, context: SessionContext, paper: Paper) -> DraftSource:
+def _get_source(
+    request: PageRequest, context: SessionContext, paper: MeetingPaperKey
+) -> DraftSource:
     """Load what a paper is drafted from. Refuse all but managers, and a meeting yet to begin."""
     if not context.roles & MANAGERS:
         raise UserError("doors.not_allowed")
@@ -112,7 +116,7 @@ def _get_source(request: PageRequest, context: SessionContext, paper: Paper) -> 
 
 def _submitted_drafts(
     request: PageRequest, connection: Connection, source: DraftSource
-) -> Iterator[Draft]:
+) -> Iterator[MeetingPaperDraft]:
     """Yield the meeting's other papers that were submitted, which an edited note cannot change."""
     for paper, edition in papers.last_editions(connection, source.paper.session, STANDING).items():
         if paper != source.paper and edition.state in STANDING and not edition.withheld:
@@ -120,7 +124,7 @@ def _submitted_drafts(
             yield DraftSource(paper, source.account, target, correct=False).draft(connection)
 
 
-def _read_draft(request: PageRequest, source: DraftSource) -> Draft:
+def _read_draft(request: PageRequest, source: DraftSource) -> MeetingPaperDraft:
     with request.site.office.connect() as connection:
         return source.draft(connection)
 
@@ -177,7 +181,7 @@ def link_drafts(request: PageRequest) -> Response:
             if chosen and chosen not in offered:
                 raise UserError("unknown_item")
             if chosen is not None:
-                paper = Paper(context.number, Kind.APPRAISAL, item.id)
+                paper = MeetingPaperKey(context.number, Kind.APPRAISAL, item.id)
                 target = offered.get(chosen)
                 opens_file = bool(target and target.plenary in kept)
                 appraisals.set_target(tx, paper, target, opens_file=opens_file)
@@ -258,7 +262,7 @@ def paper_page(request: PageRequest, row: Row[Any]) -> str | None:
     return paper.link if is_shown and may_see(request.site, request.user, paper.link) else None
 
 
-def _choices(draft: Draft, language: str) -> dict[str, dict[str, str]]:
+def _choices(draft: MeetingPaperDraft, language: str) -> dict[str, dict[str, str]]:
     """Return the options of the page's lists, by field."""
     account = draft.account
     return {

@@ -17,7 +17,7 @@ from office.kit.formats import format_days_off
 from office.meetings.rules import GUEST_ROLES
 from office.official.document import Style
 from office.official.texts import lower_first
-from office.proceedings.papers import Kind, Paper
+from office.proceedings.papers import Kind, MeetingPaperKey
 from office.proceedings.results import Result, are_related, results_in
 from office.record.account import Account, substitutes_at
 from office.record.drafting import boxes, floor, sittings, votes
@@ -147,7 +147,7 @@ class Writer:
             "council": account.export.session.council,
         }
 
-    def lines(self, paper: Paper, draft: str = "", submissions: str = "") -> list[Line]:
+    def lines(self, paper: MeetingPaperKey, draft: str = "", submissions: str = "") -> list[Line]:
         """Return a paper's title, then its body. `draft` is the title of what is appraised."""
         if paper.kind is Kind.APPRAISAL:
             return list(self._appraisal(self.account.items[paper.item], draft, submissions))

@@ -10,7 +10,7 @@ from office.kit.council import store
 from office.kit.council.profile import CouncilLevel, Profile
 from office.kit.database.records import fetch_all
 from office.kit.derived_columns import derived_values
-from office.places.tables import Commune, communes
+from office.places.tables import StoredCommune, communes
 from office.profile import rules
 from office.profile.queries import modules_with_data
 from office.roster.bodies import add_default_bodies
@@ -47,7 +47,7 @@ def _list_as_place(tx: Change, old: Profile, new: Profile) -> None:
     current = select(communes).where(communes.c.last_day.is_(None))
     listed = {
         (commune.kind, commune.name): commune
-        for commune in fetch_all(tx.connection, Commune, current)
+        for commune in fetch_all(tx.connection, StoredCommune, current)
     }
     if (new.level, new.short_name) in listed:
         return

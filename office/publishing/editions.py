@@ -56,7 +56,7 @@ class State(StrEnum):
     ERASED = auto()
 
 
-class Draft(Struct, frozen=True, kw_only=True):
+class EditionDraft(Struct, frozen=True, kw_only=True):
     """The content from which an edition is made, with the sources that it rests on.
 
     The edition is erased if one of its items or renditions becomes secret.
@@ -205,13 +205,13 @@ def _is_public(table: FromClause, now: int | ColumnElement[int]) -> ColumnElemen
     return (table.c.state == State.PUBLISHED) & (table.c.shows_at <= now)
 
 
-def publish(tx: Change, kind: str, key: str, draft: Draft, shows_at: int = 0) -> int:
+def publish(tx: Change, kind: str, key: str, draft: EditionDraft, shows_at: int = 0) -> int:
     """Make a draft public, now or from an hour on, and return its version."""
     return publish_all(tx, kind, {key: draft}, shows_at)[key]
 
 
 def publish_all(
-    tx: Change, kind: str, drafts: Mapping[str, Draft], shows_at: int = 0
+    tx: Change, kind: str, drafts: Mapping[str, EditionDraft], shows_at: int = 0
 ) -> dict[str, int]:
     """Publish drafts by key, in a few statements for each 500, and return their versions.
 
@@ -246,14 +246,14 @@ def _drop_unseen(tx: Change, which: ColumnElement[bool]) -> Sequence[EditionHead
     return fetch_all(tx.connection, EditionHead, query)
 
 
-def prepare(connection: Connection, kind: str, key: str, draft: Draft) -> EditionHead:
+def prepare(connection: Connection, kind: str, key: str, draft: EditionDraft) -> EditionHead:
     """Keep a draft that nobody outside sees, in place of an earlier one; return its head."""
     remove(connection, prepared(kind, key))
     row = _values(kind, key, draft) | {"version": 0, "state": State.PREPARED, "shows_at": 0}
     return _insert(connection, [row], {key: draft})[0]
 
 
-def _values(kind: str, key: str, draft: Draft) -> dict[str, object]:
+def _values(kind: str, key: str, draft: EditionDraft) -> dict[str, object]:
     """Return the column values that store a draft."""
     return {
         "kind": kind,
@@ -268,7 +268,7 @@ def _values(kind: str, key: str, draft: Draft) -> dict[str, object]:
 
 
 def _insert(
-    connection: Connection, rows: list[dict[str, object]], drafts: Mapping[str, Draft]
+    connection: Connection, rows: list[dict[str, object]], drafts: Mapping[str, EditionDraft]
 ) -> list[EditionHead]:
     """Store editions with their drafts' files, and return their heads."""
     if not rows:

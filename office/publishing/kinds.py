@@ -10,7 +10,7 @@ from sqlalchemy import Connection
 from hub.web.requests import PageRequest
 from office.kit.fingerprints import fingerprint_of
 from office.privacy.detection import flagged_kinds
-from office.publishing.editions import Draft, kind_on
+from office.publishing.editions import EditionDraft, kind_on
 from office.publishing.outcomes.public_texts import apply_edits, free_texts, read_edits
 
 # One a line, in the overview's order: a module that has a `KIND`.
@@ -31,7 +31,9 @@ class Offer(Struct, frozen=True, kw_only=True):
     key: str  # letters, digits and hyphens
     title: str
     path: str  # on the portal
-    draft: Draft | None = None  # the overview previews it, publishes it and sees when it changes
+    draft: EditionDraft | None = (
+        None  # the overview previews it, publishes it and sees when it changes
+    )
     page: str = ""  # in place of a draft: the office's page on which it is published
     behind: bool = False  # without a draft: what is public is known to be out of date
     source: object = None  # the draft's content before the clerk's edits
@@ -85,7 +87,8 @@ Thing = TypeVar("Thing", bound=HasPath)
 
 
 def make_offers(
-    read: Callable[[Connection, PageRequest], Iterable[Thing]], draft_of: Callable[[Thing], Draft]
+    read: Callable[[Connection, PageRequest], Iterable[Thing]],
+    draft_of: Callable[[Thing], EditionDraft],
 ) -> Callable[[PageRequest], list[Offer]]:
     """Return a kind's `offers` function, which offers each thing that `read` yields.
 

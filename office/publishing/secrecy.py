@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from office.kit.changes import Change
-    from office.publishing.editions import Draft
+    from office.publishing.editions import EditionDraft
 
 _ERASED = select(renditions.c.id).filter_by(state="erased")
 
@@ -40,7 +40,7 @@ def on_erased(tx: Change) -> None:
     _erase(tx, [id for id, sources in rows if not secret.isdisjoint(sources)])
 
 
-def refuse_secrets(connection: Connection, *drafts: Draft) -> None:
+def refuse_secrets(connection: Connection, *drafts: EditionDraft) -> None:
     """Refuse drafts that were made just before something in them became a secret."""
     marks = map(tuple, connection.execute(select(*paper_items.c["session", "item"])))
     sources = (source for draft in drafts for source in (*draft.items, *draft.renditions))

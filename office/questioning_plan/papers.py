@@ -19,7 +19,7 @@ from office.kit.rights.groups import LEADERS, OFFICE
 from office.kit.roles import RECORD_KEEPERS
 from office.official.texts import dated
 from office.outgoing import series
-from office.paperwork.drafts import Draft
+from office.paperwork.drafts import PaperDraft
 from office.paperwork.session_names import full_name
 from office.petitions.store import COUNTED
 from office.petitions.tables import petitions
@@ -53,7 +53,7 @@ def is_council_session(request: PageRequest, session: int) -> bool:
     return known and is_councils(schedule, session)
 
 
-def _load(step: Step, request: PageRequest, key: str) -> Draft | None:
+def _load(step: Step, request: PageRequest, key: str) -> PaperDraft | None:
     """Draft a step's paper for the session numbered `key`, if the user may read it."""
     session = parse_id(key)
     if key != str(session) or not is_council_session(request, session):
@@ -63,7 +63,7 @@ def _load(step: Step, request: PageRequest, key: str) -> Draft | None:
     meeting = request.site.sessions.meeting(session, FORM_TIMEOUT)
     with request.site.office.connect() as connection:
         topics = Topics(connection, session, meeting)
-        blank = Draft(
+        blank = PaperDraft(
             type=series.LETTER,
             title=say(f"title_{step}", session=full_name(meeting.session)),
             issuer=series.OFFICE,
@@ -92,7 +92,7 @@ def _opens(topics: Topics) -> str:
     return say("opens", session=topics.name, day=dated(topics.opening)) if topics.opening else ""
 
 
-def _call(connection: Connection, topics: Topics, today: date, blank: Draft) -> Draft:
+def _call(connection: Connection, topics: Topics, today: date, blank: PaperDraft) -> PaperDraft:
     """Word the letter that calls for topics."""
     form = standing_form(connection, get_plan(connection, topics.session).proposal_form, today)
     day = localtime(form.deadline).date() if form else last_day_to_propose(topics, today)
@@ -109,7 +109,9 @@ def _call(connection: Connection, topics: Topics, today: date, blank: Draft) -> 
     )
 
 
-def _compilation(connection: Connection, topics: Topics, today: date, blank: Draft) -> Draft:
+def _compilation(
+    connection: Connection, topics: Topics, today: date, blank: PaperDraft
+) -> PaperDraft:
     """Word the report that lists the proposed topics."""
     form = standing_form(connection, get_plan(connection, topics.session).proposal_form, today)
     proposals = list_proposals(connection, topics.session, form)
@@ -138,7 +140,7 @@ def _petitions(connection: Connection, topics: Topics, today: date) -> str:
     return say("petition_fields", fields=fields) if fields else say("no_petitions")
 
 
-def _request(connection: Connection, topics: Topics, today: date, blank: Draft) -> Draft:
+def _request(connection: Connection, topics: Topics, today: date, blank: PaperDraft) -> PaperDraft:
     """Word the letter that asks the respondents for their reports."""
     offices = tuple(dict.fromkeys(map(topics.office_of, topics.respondents)))
     due = topics.require_due(Step.REPORTS).day
@@ -156,7 +158,9 @@ def _request(connection: Connection, topics: Topics, today: date, blank: Draft) 
     )
 
 
-def _programme(connection: Connection, topics: Topics, today: date, blank: Draft) -> Draft:
+def _programme(
+    connection: Connection, topics: Topics, today: date, blank: PaperDraft
+) -> PaperDraft:
     """Word the programme of the questioning."""
     offices = dict.fromkeys(map(topics.office_of, topics.respondents))
     venue = topics.meeting.session.venue
@@ -188,7 +192,7 @@ def _sittings(topics: Topics) -> Iterator[str]:
             yield say("programme_sitting", when=", ".join(filter(None, (hours, day))))
 
 
-WRITERS: dict[Step, Callable[[Connection, Topics, date, Draft], Draft]] = {
+WRITERS: dict[Step, Callable[[Connection, Topics, date, PaperDraft], PaperDraft]] = {
     Step.CALL: _call,
     Step.COMPILE: _compilation,
     Step.REPORTS: _request,

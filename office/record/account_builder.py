@@ -61,7 +61,7 @@ OF_THE_SITTING = frozenset(
 OF_ITEMS = frozenset({"ItemStarted", "ItemFinished", "ItemDropped"})
 
 
-class Teller:
+class AccountBuilder:
     """Collects a journal's events, in order, and then builds the session's account."""
 
     def __init__(self) -> None:

@@ -12,7 +12,7 @@ from office.official.document import DOTS, Paragraph, Table
 from office.record.account import SheetWords
 from office.session.paper.minutes import minutes_of
 from office.session.paper.rounds import heading_of
-from office.session.paper.sheet_minutes import Record
+from office.session.paper.sheet_minutes import CountingRecord
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -49,7 +49,7 @@ def _sheet_words(meeting: Meeting, vote: Vote, language: str) -> SheetWords:
     title = heading_of(meeting, vote, language)
     if vote.sheet_result is None or vote.stage is not VoteStage.DECLARED:
         return SheetWords(title=title)
-    record = Record(meeting, vote, language, counts=False)
+    record = CountingRecord(meeting, vote, language, counts=False)
     ended = zip(record.sheet.lines, as_told(vote, vote.sheet_result.outcomes), strict=True)
     return SheetWords(
         title=title,
@@ -62,7 +62,7 @@ def _sheet_words(meeting: Meeting, vote: Vote, language: str) -> SheetWords:
 def _filled_blocks(meeting: Meeting, vote: Vote, language: str) -> Iterator[Counted]:
     """Yield a counting record's blocks, without its blank lines and its closing sentence."""
     if vote.sheet:
-        blocks = Record(meeting, vote, language, counts=False).blocks()
+        blocks = CountingRecord(meeting, vote, language, counts=False).blocks()
     else:
         blocks = minutes_of(meeting, vote, language, counts=False)
     for block in blocks[:-1]:  # the closing sentence is about signing

@@ -15,7 +15,7 @@ from hub.record.replay import VerificationError
 from office.documents.tables import paper_items
 from office.kit.processes import apart
 from office.record.account import Account, Part
-from office.record.account_builder import Teller
+from office.record.account_builder import AccountBuilder
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -115,7 +115,7 @@ def _verify(options: ReadOptions, see: Callable[..., None]) -> VerifiedSession:
 
 def _read(options: ReadOptions) -> Account:
     """Verify a session's journal and build its account."""
-    builder = Teller()
+    builder = AccountBuilder()
     verified = _verify(options, builder.see)
     if options.strict:
         closing = replace(verified.meeting.settings, closed_stops_export=True)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import cache
 from typing import TYPE_CHECKING
 
-from office.kit.pdf import SERIF, Paper
+from office.kit.pdf import SERIF, A4PdfWriter
 from office.kit.tables.cells import format_value
 
 if TYPE_CHECKING:
@@ -44,7 +44,7 @@ class _Sheets:
     """A PDF to which a table's rows are added one by one."""
 
     def __init__(self, book: Export, shares: Sequence[int], language: str, now: int) -> None:
-        self.paper, self._book = Paper(language, book.title, now), book
+        self.paper, self._book = A4PdfWriter(language, book.title, now), book
         self.paper.set_auto_page_break(auto=False)
         self._widths = [WIDTH * share / sum(shares) for share in shares]
         self._wrap = cache(self.paper.broken)  # days, names and senders come again and again

@@ -16,7 +16,7 @@ from db.engine import write
 from hub.errors import UserError
 from office.documents.pipeline import parts
 from office.documents.pipeline.children import start_parser
-from office.documents.pipeline.converter import OFFICE, PHOTOS, Bench, Stamped, convert
+from office.documents.pipeline.converter import OFFICE, PHOTOS, SecretWatermark, Workspace, convert
 from office.documents.pipeline.erasure import FINISH_ERASING, ErasedFiles
 from office.documents.pipeline.traces import NO_NAME, forget_name
 from office.documents.rendering.messages import RenderedPage
@@ -88,8 +88,8 @@ def read_first_page(job: Job, whole: IO[bytes], type: str) -> RenderedPage:
         with open(source.fileno(), "wb", closefd=False) as copy:
             shutil.copyfileobj(whole, copy)
         try:
-            convert(Bench(source, result, child, lambda: job.progress(0, 1)), type, "")
-        except Stamped:
+            convert(Workspace(source, result, child, lambda: job.progress(0, 1)), type, "")
+        except SecretWatermark:
             return RenderedPage(stamped=True)
         return child.ask(RenderedPage, "page", 1, not parts.lacking(parts.OCR))
     return RenderedPage()

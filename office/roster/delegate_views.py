@@ -21,7 +21,7 @@ from office.kit.derived_columns import text_key
 from office.kit.formats import parse_id
 from office.kit.holdings.handover import leave_posts
 from office.kit.rights.tables import HeldPost
-from office.kit.same_person import Evidence, compare_births, format_birth, spelt
+from office.kit.same_person import Evidence, comparable_name, compare_births, format_birth
 from office.kit.shortcuts import or_404
 from office.roster import operations, queries, rules
 from office.roster.accounts import change_roster, close_leavers, known_names, leavers
@@ -126,7 +126,10 @@ def edit(request: PageRequest) -> Response:
     same = text(form.language, "office.match_same", who=" · ".join(filter(None, facts)))
     form.person.choices = {"same": same}
     evidence = compare_births(str(form.born.data or ""), shown.born)
-    if spelt(form.name.data) == spelt(shown.name) and evidence is not Evidence.DIFFERENT:
+    if (
+        comparable_name(form.name.data) == comparable_name(shown.name)
+        and evidence is not Evidence.DIFFERENT
+    ):
         del form["person"]
 
     def work(tx: Change) -> int:

@@ -21,7 +21,7 @@ from hub.web.requests import PageRequest
 from office.kit.database.tables import changed_rows
 from office.kit.holdings import Departure, handover
 from office.kit.holdings.departure import departure_of
-from office.kit.holdings.handover import Listing
+from office.kit.holdings.handover import HoldingLines
 from office.kit.rights import actor
 from office.kit.rights.tables import post
 from office.kit.today import Todo
@@ -61,7 +61,7 @@ class DepartingDelegate(NamedTuple):
     status: str  # the end of a catalogue key, `roster.end_status_…`
     last_day: date | None
     departure: Departure
-    listings: list[Listing]
+    listings: list[HoldingLines]
 
     @property
     def person(self) -> str:

@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
     from hub.settings import Settings
     from office.submissions.data_requests import DataRequest
-    from office.submissions.subjects import Subject
+    from office.submissions.subjects import RequestSubject
 
 COPY_DAYS = 30  # for which a receipt's code opens a released copy
 
@@ -68,7 +68,7 @@ class DataCopy(Struct, frozen=True):
         return or_404(next((file for file in self.files if file.name == name), None))
 
 
-def find_sender(connection: Connection, settings: Settings, subject: Subject) -> Sender:
+def find_sender(connection: Connection, settings: Settings, subject: RequestSubject) -> Sender:
     """Return where the data of a request's subject is stored, and whether it is protected."""
     submission, reporter = submission_and_reporter(connection, subject.kind, subject.id)
     stored = store.get(connection, submission) if submission else None
@@ -131,7 +131,7 @@ def _reporter_facts(connection: Connection, reporter: Reporter) -> Iterator[tupl
     yield from (
         (f"sender_data.{labels.get(name, name)}", getattr(reporter, name)) for name in TYPED
     )
-    case = cases.read(connection, reporter.feedback)
+    case = cases.get_case(connection, reporter.feedback)
     if reporter.decides and case.lat is not None:
         yield "sender_data.position", f"{case.lat:.6f}, {case.lon:.6f}"
 

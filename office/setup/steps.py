@@ -10,7 +10,7 @@ from office.admin.backups.status import BACKUPS_PATH, RECOVERY_PATH
 from office.kit.council.profile import PROFILE_PAGE, current_profile
 from office.roster import queries as roster
 from office.roster.bodies import DEFAULT_KINDS, proposed_heads
-from office.session.start.rules import has_both
+from office.session.start.rules import has_card_and_pin
 
 
 class SetupStep(Struct, frozen=True):
@@ -78,7 +78,9 @@ def _session_steps(request: PageRequest) -> list[SetupStep]:
     path = f"/office/sessions/{schedule.council}"
     meeting = request.site.council_session()
     known = {account.person: account for account in accounts.list_accounts(auth)}
-    cards = [has_both(known, person.id) for person in meeting.people.values() if person.mandate]
+    cards = [
+        has_card_and_pin(known, person.id) for person in meeting.people.values() if person.mandate
+    ]
     held = schedule.last_held() is not None
     if is_desk(request) and not held:
         chair = SetupStep("chair", False, "/sign-in")

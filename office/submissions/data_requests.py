@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from hub.settings import Settings
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
-    from office.submissions.subjects import Subject
+    from office.submissions.subjects import RequestSubject
 
 PATH = "/office/erasure"
 _REMOVED = ("erased_", "masked_")
@@ -139,7 +139,7 @@ def parse_kind(typed: str) -> Kind:
         raise UserError("submissions.unknown_kind") from None
 
 
-def ask(tx: Change, subject: Subject, kind: Kind = Kind.ERASURE, *, in_person: bool) -> int:
+def ask(tx: Change, subject: RequestSubject, kind: Kind = Kind.ERASURE, *, in_person: bool) -> int:
     """Enter a request and return its id. If one of this kind already waits, return that one's."""
     earlier = latest_by_kind(tx.connection, subject.name).get(kind)
     if earlier and earlier.state is State.WAITING:
@@ -197,7 +197,7 @@ def decide(tx: Change, settings: Settings, id: int, state: State, **outcome: obj
     _update_and_notify(tx, settings, data_request, state=state, decided_on=today, **outcome)
 
 
-def withdraw(tx: Change, subject: Subject, kind: Kind) -> None:
+def withdraw(tx: Change, subject: RequestSubject, kind: Kind) -> None:
     """End a subject's waiting request of this kind, if there is one, at the citizen's wish."""
     data_request = latest_by_kind(tx.connection, subject.name).get(kind)
     if data_request and data_request.state is State.WAITING:

@@ -17,14 +17,14 @@ if TYPE_CHECKING:
     from hub.settings import Settings
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
-    from office.submissions.subjects import Subject
+    from office.submissions.subjects import RequestSubject
 
 
 class _RollBack(Exception):
     """Raised to roll back the erasure that a preview has tried."""
 
 
-def preview(request: PageRequest, subject: Subject) -> list[str]:
+def preview(request: PageRequest, subject: RequestSubject) -> list[str]:
     """Return the catalogue keys that say what an erasure would remove and what would stay.
 
     Only the erasure itself knows that, so it is run and rolled back.

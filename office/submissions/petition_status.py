@@ -59,13 +59,13 @@ class PetitionStatus:
         for part in self._split(petition):
             for holder in self._holders(part):
                 parts_by_holder.setdefault(holder, []).append(part)
-        holders = [store.read(self._connection, holder) for holder in parts_by_holder]
+        holders = [store.load_petition(self._connection, holder) for holder in parts_by_holder]
         holders.sort(key=lambda current: current.state == State.EVALUATED)
         return [self._status(current, parts_by_holder[current.id], petition) for current in holders]
 
     def _split(self, petition: int) -> list[Petition]:
         """Return the parts into which a petition was finally split, or else the petition itself."""
-        stored = store.read(self._connection, petition)
+        stored = store.load_petition(self._connection, petition)
         if stored.state != State.SPLIT:
             return [stored]
         parts = select(petitions.c.id).filter_by(parent=petition).order_by(petitions.c.id)

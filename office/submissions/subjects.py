@@ -13,10 +13,10 @@ from sqlalchemy import select
 from hub.clock import localtime
 from hub.errors import UserError
 from office.feedback import identity
-from office.feedback.links import holder
+from office.feedback.links import find_key_holder
 from office.feedback.personal_data import erase_reporter
 from office.feedback.rules import OPEN, code_in
-from office.feedback.store import by_code
+from office.feedback.store import find_by_code
 from office.feedback.tables import Reporter, cases, reporters
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.registry import secrecy_slices
@@ -39,7 +39,7 @@ SUBMISSION, REPORTER = "submission", "reporter"
 _REPORT_LINK = re.compile(r"/feedback/([0-9]+)")
 
 
-class Subject(Struct, frozen=True):
+class RequestSubject(Struct, frozen=True):
     """The submission or the reporter that a request concerns.
 
     It holds nothing that a citizen typed, since that may be a denunciation.
@@ -65,7 +65,7 @@ def name_of(kind: str, id: int) -> str:
     return f"{kind}:{id}"
 
 
-def load(connection: Connection, name: str) -> Subject | None:
+def load(connection: Connection, name: str) -> RequestSubject | None:
     """Return the subject with this name, or None if it no longer exists.
 
     That happens when a report's import was undone, or a track's slice was withdrawn.
@@ -73,7 +73,7 @@ def load(connection: Connection, name: str) -> Subject | None:
     return load_all(connection, [name]).get(name)
 
 
-def load_all(connection: Connection, names: Iterable[str]) -> dict[str, Subject]:
+def load_all(connection: Connection, names: Iterable[str]) -> dict[str, RequestSubject]:
     """Return by name the subjects that still exist."""
     ids = defaultdict(list)
     for parsed in map(ParsedSubject.parse, names):
@@ -91,20 +91,22 @@ def load_all(connection: Connection, names: Iterable[str]) -> dict[str, Subject]
     return {subject.name: subject for subject in found}
 
 
-def find(connection: Connection, settings: Settings, typed: str, *, in_person: bool) -> Subject:
+def find(
+    connection: Connection, settings: Settings, typed: str, *, in_person: bool
+) -> RequestSubject:
     """Return what a receipt's code or a report's link opens.
 
     A report's code is public, so it is enough only if a clerk has checked who asks.
     """
     linked = _REPORT_LINK.search(typed)
     code = code_in(linked[1] if linked else typed)
-    case = by_code(connection, code) if code else None
+    case = find_by_code(connection, code) if code else None
     if case is None:
         subject = load(connection, name_of(SUBMISSION, submission_in(connection, settings, typed)))
         if subject is None:
             raise UserError("submissions.unknown_code")
         return subject
-    reporter = holder(connection, identity.key_of(settings), case.id, typed)
+    reporter = find_key_holder(connection, identity.key_of(settings), case.id, typed)
     if reporter is None and in_person:
         first = select(reporters).filter_by(feedback=case.id, decides=True)
         reporter = fetch_first(connection, Reporter, first.order_by(reporters.c.id))
@@ -113,7 +115,7 @@ def find(connection: Connection, settings: Settings, typed: str, *, in_person: b
     return _of_reporter(reporter, case.state)
 
 
-def erase(tx: Change, settings: Settings, subject: Subject) -> list[str]:
+def erase(tx: Change, settings: Settings, subject: RequestSubject) -> list[str]:
     """Erase a subject, and return the catalogue keys that say what was erased and what stays."""
     hooks = filter(None, (entry.erasing_sender for entry in secrecy_slices()))
     mentions = [key for masking in hooks for key in masking(tx, settings, subject.kind, subject.id)]
@@ -129,9 +131,9 @@ def erase(tx: Change, settings: Settings, subject: Subject) -> list[str]:
     return list(dict.fromkeys([*outcome, *mentions, "submissions.kept_dates"]))
 
 
-def _of_submission(submission: Submission) -> Subject:
+def _of_submission(submission: Submission) -> RequestSubject:
     title = f"{tracks()[submission.track].words}_title"
-    return Subject(
+    return RequestSubject(
         SUBMISSION,
         submission.id,
         title,
@@ -140,6 +142,6 @@ def _of_submission(submission: Submission) -> Subject:
     )
 
 
-def _of_reporter(reporter: Reporter, state: str) -> Subject:
+def _of_reporter(reporter: Reporter, state: str) -> RequestSubject:
     sent_on = localtime(reporter.at).date()
-    return Subject(REPORTER, reporter.id, "submissions.report_title", sent_on, state in OPEN)
+    return RequestSubject(REPORTER, reporter.id, "submissions.report_title", sent_on, state in OPEN)

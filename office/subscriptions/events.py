@@ -32,7 +32,7 @@ from office.publishing.promises.public import promises
 from office.publishing.resolutions.public import resolutions
 from office.publishing.sessions.public import current_delegates, sessions
 from office.publishing.updates import News, joined, short
-from office.subscriptions.subjects import Kind, Subject
+from office.subscriptions.subjects import FollowedSubject, Kind
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
@@ -55,7 +55,7 @@ class Event(NamedTuple):
     path: str
     title: str
     summary: str
-    subjects: tuple[Subject, ...]
+    subjects: tuple[FollowedSubject, ...]
     words: str = ""
 
 
@@ -63,7 +63,7 @@ def _key(*parts: object) -> str:
     return sha256(" ".join(map(str, parts)).encode()).hexdigest()[:32]
 
 
-def _from_news(news: News, subjects: Iterable[Subject], words: str, *more: object) -> Event:
+def _from_news(news: News, subjects: Iterable[FollowedSubject], words: str, *more: object) -> Event:
     """Make an event of a feed's entry. A change in `more` makes it a new event."""
     key = _key(news.path, news.event, *more)
     return Event(key, news.path, news.title, news.summary, tuple(subjects), words)
@@ -91,7 +91,7 @@ class PublicEvents:
         for session in self._sessions:
             yield from self._session(session)
 
-    def present_subject(self, subject: Subject) -> Subject:
+    def present_subject(self, subject: FollowedSubject) -> FollowedSubject:
         """Return a subject, with a merged commune replaced by its successor.
 
         A subscription outlives the merger of its commune.
@@ -99,12 +99,12 @@ class PublicEvents:
         commune = subject.kind == Kind.COMMUNE and self._gazetteer.by_id.get(int(subject.key))
         if not commune:
             return subject
-        return Subject(Kind.COMMUNE, str(self._gazetteer.on(commune, self._today).id))
+        return FollowedSubject(Kind.COMMUNE, str(self._gazetteer.on(commune, self._today).id))
 
-    def _communes(self, *places: str) -> Iterator[Subject]:
+    def _communes(self, *places: str) -> Iterator[FollowedSubject]:
         """Yield the present communes that some addresses name."""
         for commune in filter(None, map(self._commune_in, places)):
-            yield self.present_subject(Subject(Kind.COMMUNE, str(commune.id)))
+            yield self.present_subject(FollowedSubject(Kind.COMMUNE, str(commune.id)))
 
     def _petitions(self) -> Iterator[Event]:
         """Yield each public petition, its later steps and its returned answers."""
@@ -113,9 +113,9 @@ class PublicEvents:
         returned = returned_answers(self._connection)
         for petition in (entry for entry in public if entry.key in statuses):
             codes = {petition.key, *(origin.code for origin in petition.origins)}
-            petition_subjects = tuple(Subject(Kind.PETITION, code) for code in codes)
+            petition_subjects = tuple(FollowedSubject(Kind.PETITION, code) for code in codes)
             places = self._communes(petition.place, *(origin.place for origin in petition.origins))
-            subjects = (*petition_subjects, *places, Subject(Kind.FIELD, petition.field))
+            subjects = (*petition_subjects, *places, FollowedSubject(Kind.FIELD, petition.field))
             yield _from_news(updates.of_petition(petition, self._language), subjects, petition.text)
             status = statuses[petition.key]
             course = PetitionProgress(
@@ -138,8 +138,8 @@ class PublicEvents:
         self,
         course: PetitionProgress,
         index: int,
-        subjects: tuple[Subject, ...],
-        petition_subjects: tuple[Subject, ...],
+        subjects: tuple[FollowedSubject, ...],
+        petition_subjects: tuple[FollowedSubject, ...],
     ) -> Event:
         """Return the event that a petition's answer was returned to its body.
 
@@ -177,10 +177,10 @@ class PublicEvents:
         }
         for promise in promises(self._connection, self._now):
             subjects = (
-                *(Subject(Kind.PETITION, key) for key in promise.petitions),
-                *(Subject(Kind.FIELD, field) for field in promise.fields),
+                *(FollowedSubject(Kind.PETITION, key) for key in promise.petitions),
+                *(FollowedSubject(Kind.FIELD, field) for field in promise.fields),
                 *self._communes(*promise.places),
-                Subject(Kind.DELEGATE, askers.get((promise.session, promise.question), "")),
+                FollowedSubject(Kind.DELEGATE, askers.get((promise.session, promise.question), "")),
             )
             news = updates.of_promise(promise, self._language, self._today)
             yield _from_news(news, subjects, promise.text)
@@ -188,7 +188,7 @@ class PublicEvents:
     def _drafts(self) -> Iterator[Event]:
         """Yield each consultation's opening or closing, its summary and its outcome."""
         for draft in consultations(self._connection, self._now):
-            subjects = (Subject(Kind.DRAFT, str(draft.id)),)
+            subjects = (FollowedSubject(Kind.DRAFT, str(draft.id)),)
             period = "closed" if draft.closes < self._today else "opened"
             closes = format_value(draft.closes)  # in the key, so that an extension is news
             steps = {f"{period} {closes}": self._t(f"subscriptions.draft_{period}", day=closes)}
@@ -205,11 +205,13 @@ class PublicEvents:
             news = updates.of_resolution(resolution, self._language, self._today)
             if resolution.origin and news.at < localtime(resolution.published_at) - RECENT_ACT:
                 continue  # publishing a library must not mail a thousand old acts
-            yield _from_news(news, [Subject(Kind.FIELD, resolution.field)], resolution.title)
+            yield _from_news(
+                news, [FollowedSubject(Kind.FIELD, resolution.field)], resolution.title
+            )
 
     def _articles(self) -> Iterator[Event]:
         for article in articles(self._connection, self._now):
-            subjects = (Subject(Kind.CATEGORY, article.category),)
+            subjects = (FollowedSubject(Kind.CATEGORY, article.category),)
             key = _key("news", article.key)  # its path changes with its title
             words = f"{article.title} {article.summary}"
             yield Event(key, article.path, article.title, short(article.summary), subjects, words)
@@ -225,7 +227,7 @@ class PublicEvents:
             if meeting.day >= self._today:
                 hosts = (delegate.key for delegate in serving if updates.attends(delegate, meeting))
                 subjects = [*self._communes(meeting.place)]
-                subjects += (Subject(Kind.DELEGATE, key) for key in hosts)
+                subjects += (FollowedSubject(Kind.DELEGATE, key) for key in hosts)
                 news = updates.of_meeting(meeting, self._language)
                 plan = meeting.day, meeting.starts, meeting.venue  # a change of these is news
                 yield _from_news(news, subjects, meeting.title, *plan)
@@ -238,14 +240,14 @@ class PublicEvents:
         for stored in fetch_all(self._connection, FeedbackCase, recent):
             if is_open_to(stored, ViewerKind.PUBLIC):
                 case = public_head(stored, self._today, ViewerKind.PUBLIC)
-                place = self.present_subject(Subject(Kind.COMMUNE, str(case.commune or 0)))
+                place = self.present_subject(FollowedSubject(Kind.COMMUNE, str(case.commune or 0)))
                 news = updates.of_case(case, self._language)
                 yield _from_news(news, [place], case.title, case.published_on)
 
     def _session(self, session: Session) -> Iterator[Event]:
         """Yield each delegate's questions, and one line each for their speeches and named votes."""
         for question in session.questions:
-            subjects = (Subject(Kind.DELEGATE, question.delegate),)
+            subjects = (FollowedSubject(Kind.DELEGATE, question.delegate),)
             key = "subscriptions.answered" if question.received else "subscriptions.asked"
             summary = joined(self._t(key, name=question.asker), session.cited_name, session.mark)
             title = question.subject or session.cited_name
@@ -258,7 +260,7 @@ class PublicEvents:
             if choice not in ("absent", "not_voted")
         )
         for delegate in session.delegates:
-            subjects = (Subject(Kind.DELEGATE, delegate.key),)
+            subjects = (FollowedSubject(Kind.DELEGATE, delegate.key),)
             for key, counts in (("subscriptions.spoke", spoke), ("subscriptions.voted", voted)):
                 if count := counts[delegate.key]:
                     title = self._t(key, name=delegate.name, count=count)

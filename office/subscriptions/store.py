@@ -21,7 +21,7 @@ from office.kit.formats import parse_id
 from office.kit.forms.fields import normalize_email
 from office.kit.zalo import consent
 from office.subscriptions import rules
-from office.subscriptions.subjects import Subject
+from office.subscriptions.subjects import FollowedSubject
 from office.subscriptions.tables import Channel, Subscriber, subscribers, subscriptions
 from office.subscriptions.timeline import last_event
 
@@ -43,7 +43,7 @@ IS_CONFIRMED = _HAS_SUBSCRIPTION.where(~PENDING)
 
 class Subscription(NamedTuple):
     id: int
-    subject: Subject
+    subject: FollowedSubject
     since: int | None  # none until it is confirmed
 
 
@@ -52,7 +52,7 @@ class Request(Struct, frozen=True, kw_only=True):
 
     form_key: str
     address: str
-    subjects: Sequence[Subject]
+    subjects: Sequence[FollowedSubject]
     language: str
 
 
@@ -128,7 +128,7 @@ def subscriptions_of(
     result = defaultdict(list)
     for row in connection.execute(query.order_by(subscriptions.c.id)):
         with suppress(ValueError):  # sealed with a key that is lost
-            subject = Subject(row.kind, key.unseal(row.key).decode().rstrip())
+            subject = FollowedSubject(row.kind, key.unseal(row.key).decode().rstrip())
             result[row.subscriber].append(Subscription(row.id, subject, row.since))
     return result
 

@@ -40,7 +40,7 @@ class Kind(StrEnum):
     WORDS = auto()
 
 
-class Subject(NamedTuple):
+class FollowedSubject(NamedTuple):
     """Something that can be followed, such as a petition by its code or some words."""
 
     kind: str
@@ -54,7 +54,7 @@ class Directory:
         self._connection, self._now, self._language = connection, now, language
         self._today = localtime(now).date()
 
-    def find(self, kind: str, key: str) -> Subject:
+    def find(self, kind: str, key: str) -> FollowedSubject:
         """Return the subject that a link or a form names, or raise `UserError`."""
         key = " ".join(within(clean_input(key), 500).split())
         if kind == TOPIC:
@@ -66,16 +66,16 @@ class Directory:
             key = str(commune.id)
         if kind in (Kind.COMMUNE, Kind.DRAFT):
             key = str(parse_id(key))
-        if not self.name(Subject(kind, key)):
+        if not self.name(FollowedSubject(kind, key)):
             raise UserError("subscriptions.no_subject")
-        return Subject(kind, key)
+        return FollowedSubject(kind, key)
 
-    def title(self, subject: Subject) -> str:
+    def title(self, subject: FollowedSubject) -> str:
         """Return the kind and the name, as in `Delegate: Lê Văn An`."""
         kind = text(self._language, f"subscriptions.kind_{subject.kind}")
         return f"{kind}: {self.name(subject) or text(self._language, 'subscriptions.not_public')}"
 
-    def name(self, subject: Subject) -> str:
+    def name(self, subject: FollowedSubject) -> str:
         """Return a subject's name, or "" if it is not public."""
         key = subject.key
         match subject.kind:

@@ -16,7 +16,7 @@ from db.engine import chunked, write
 from hub.catalogue import LANGUAGES
 from office.kit.tables.words import canonical_words, normalize_text
 from office.subscriptions.events import Event, PublicEvents
-from office.subscriptions.subjects import Kind, Subject
+from office.subscriptions.subjects import FollowedSubject, Kind
 from office.subscriptions.tables import events
 
 if TYPE_CHECKING:
@@ -53,7 +53,7 @@ class Timeline:
         self._present = public.present_subject
         self._events = {numbers[event.key]: event for event in public if event.key in numbers}
         self._numbers = sorted(self._events)
-        self._by_subject: dict[Subject, list[int]] = defaultdict(list)
+        self._by_subject: dict[FollowedSubject, list[int]] = defaultdict(list)
         for number in self._numbers:
             for subject in self._events[number].subjects:
                 self._by_subject[subject].append(number)
@@ -72,7 +72,7 @@ class Timeline:
         )
         return [self._events[number] for number in numbers]
 
-    def _find(self, subject: Subject, first: int, last: int) -> list[int]:
+    def _find(self, subject: FollowedSubject, first: int, last: int) -> list[int]:
         """Return the numbers of a subject's events from `first` to `last`."""
         if subject.kind != Kind.WORDS:
             return _within(self._by_subject.get(self._present(subject), []), first, last)

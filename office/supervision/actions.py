@@ -43,7 +43,7 @@ def close(request: PageRequest) -> Response:
         ended = store.load_status(connection, request.today, supervision.id).all_ended
 
     def do(tx: Change, why: str) -> None:
-        if not store.read(tx.connection, supervision.id).closed_on:
+        if not store.load_supervision(tx.connection, supervision.id).closed_on:
             tx.update(supervisions, supervision.id, closed_on=request.today, remark=why)
             hooks.release(tx, supervision.id, why)
 

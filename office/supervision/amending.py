@@ -91,7 +91,7 @@ def issued(tx: Change, paper_row: Row[Any]) -> None:
     subject = Subject.parse(first_subject(tx.connection, paper.subject))
     if subject.kind == "supervision" and (requests := take_requests(tx.connection, paper.subject)):
         id = subject.part_key.id
-        supervision = store.read(tx.connection, id)
+        supervision = store.load_supervision(tx.connection, id)
         store.check_open(supervision)
         names = "\n".join(body.body for body in store.bodies_of(tx.connection, id))
         for name, request in requests.items():

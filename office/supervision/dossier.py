@@ -13,7 +13,7 @@ from hub.catalogue import text
 from office.deadlines.calculator import Deadlines
 from office.kit.tables.cells import format_value
 from office.official.document import Annex
-from office.paperwork.drafts import Draft, Settled, say
+from office.paperwork.drafts import PaperDraft, Settled, say
 from office.paperwork.paper import build_paper
 from office.paperwork.store import stored_text, with_corrections
 from office.supervision import store
@@ -26,7 +26,7 @@ from office.supervision.year.store import programme_citation
 if TYPE_CHECKING:
     from sqlalchemy import Connection
 
-    from office.paperwork.paper import Paper
+    from office.paperwork.paper import AssembledPaper
     from office.supervision.year.tables import ProgrammeProposal
 
 WITH_FACTS = (Kind.PLAN, Kind.NOTICE)
@@ -103,14 +103,14 @@ class Dossier(Struct, frozen=True):
             return "" if self.bodies else "supervision.lacks_bodies"
         return "" if kind in self.written else "supervision.lacks_text"
 
-    def draft(self, connection: Connection, kind: Kind) -> Draft:
+    def draft(self, connection: Connection, kind: Kind) -> PaperDraft:
         """Return a paper's draft as somebody gets it who may only read it."""
         facts, same_facts = self._wordings(connection, kind) if kind in WITH_FACTS else ("", "")
         annexes = []
         if kind is Kind.NOTICE:
             outline = self.paper(connection, Kind.OUTLINE)
             annexes = [Annex(say("outgoing.type_outline"), outline.body)]
-        return Draft(
+        return PaperDraft(
             type=kind.value,
             title=say(f"supervision.heading_{kind}", title=topic_of(self.supervision.title)),
             issuer=paper_issuer(connection, self.supervision, self.papers.get(issued_as(kind))),
@@ -126,7 +126,7 @@ class Dossier(Struct, frozen=True):
             text_gives_tasks=kind in (Kind.CONCLUSION, Kind.OUTLINE),
         )
 
-    def paper(self, connection: Connection, kind: Kind, council: str = "") -> Paper:
+    def paper(self, connection: Connection, kind: Kind, council: str = "") -> AssembledPaper:
         """Return a paper with its stored text."""
         return build_paper(connection, self.subject(kind), self.draft(connection, kind), council)
 

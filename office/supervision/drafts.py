@@ -32,13 +32,13 @@ if TYPE_CHECKING:
     from hub.errors import UserError
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
-    from office.paperwork.drafts import Draft
+    from office.paperwork.drafts import PaperDraft
     from office.supervision.dossier import Dossier
 
 HINTS = {Kind.NOTICE: "supervision.then_notice", Kind.CONCLUSION: "supervision.how_to_conclude"}
 
 
-def load_draft(request: PageRequest, key: str) -> Draft | None:
+def load_draft(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the paper with a key such as `12:plan`, if the user may read it.
 
     Its delegation reads a draft, and everybody inside the council reads an issued paper.
@@ -49,7 +49,7 @@ def load_draft(request: PageRequest, key: str) -> Draft | None:
         is_readable = matches(connection, id, permitted(actor, READ, supervisions))
         if not is_readable or key != str(part_key) or name not in tuple(Kind):
             return None
-        supervision, kind = store.read(connection, id), Kind(name)
+        supervision, kind = store.load_supervision(connection, id), Kind(name)
         dossier = dossier_of(connection, supervision, request.today)
         if not (dossier.is_issued(kind) or matches(connection, id, worked_on_by(actor))):
             return None
@@ -73,7 +73,7 @@ def load_draft(request: PageRequest, key: str) -> Draft | None:
 
 def _reworded(
     request: PageRequest, dossier: Dossier, kind: Kind, values: Mapping[str, str]
-) -> Draft:
+) -> PaperDraft:
     """Return the draft as it would read with other values of the supervision's fields."""
     with request.site.office.connect() as connection:
         other = amended(connection, dossier, values)
@@ -154,4 +154,6 @@ def _submitted(
         raise error
     requests = decode_answers(stored_text(tx.connection, dossier.subject(kind)).answers).requests
     values = {name: asked.value for name, asked in requests.items()}
-    hooks.fix(tx, amended(tx.connection, dossier, values) if values else dossier, kind, edition)
+    hooks.store_words(
+        tx, amended(tx.connection, dossier, values) if values else dossier, kind, edition
+    )

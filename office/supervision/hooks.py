@@ -40,7 +40,7 @@ if TYPE_CHECKING:
     Names = Collection[str] | None  # none: all bodies
 
 
-def fix(tx: Change, dossier: Dossier, kind: Kind, outgoing: int | None) -> None:
+def store_words(tx: Change, dossier: Dossier, kind: Kind, outgoing: int | None) -> None:
     """Store a paper's words as they go out, for the search, the tasks and the portal."""
     for part in (other for other in Kind if issued_as(other) is kind):
         words = words_of(dossier.paper(tx.connection, part).body)
@@ -64,7 +64,7 @@ def note_issue(tx: Change, id: int, kind: Kind, notation: str, day: date, owner:
     reports; the registry only numbers it.
     """
     store.set_paper(tx, id, kind, notation=notation, day=day)
-    supervision = store.read(tx.connection, id)
+    supervision = store.load_supervision(tx.connection, id)
     if kind is Kind.NOTICE and not supervision.closed_on:
         due = supervision.answers_due or Deadlines(tx.connection).due("supervision_answer", day).day
         tx.update(supervisions, id, answers_due=due)
@@ -89,7 +89,10 @@ def ask_bodies(
 
     `days` are the day on which it is given and its deadline.
     """
-    supervision, written = store.read(tx.connection, id), store.papers_of(tx.connection, id)
+    supervision, written = (
+        store.load_supervision(tx.connection, id),
+        store.papers_of(tx.connection, id),
+    )
     origin = Origin(
         source=Source.OUTLINE,
         subject=outline_subject(id),
@@ -133,7 +136,7 @@ def ask_latecomers(tx: Change, id: int, names: Names) -> None:
 
     If the notice's deadline has come, they get the usual time from today.
     """
-    today, due = localtime(tx.now).date(), store.read(tx.connection, id).answers_due
+    today, due = localtime(tx.now).date(), store.load_supervision(tx.connection, id).answers_due
     if due is None or due <= today:
         due = Deadlines(tx.connection).due("supervision_answer", today).day
     ask_bodies(tx, id, (today, due), tx.by.actor, names)

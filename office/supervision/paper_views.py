@@ -83,7 +83,7 @@ def record(request: PageRequest) -> Response:
         except UserError as error:
             form.notation.errors = [text(form.language, error.reason, **error.values)]
             return None
-        hooks.fix(tx, dossier, kind, None)
+        hooks.store_words(tx, dossier, kind, None)
         hooks.note_issue(tx, dossier.supervision.id, kind, **form.data, owner=tx.by.actor)
         return True
 
@@ -123,7 +123,9 @@ def notice_of_task(request: PageRequest) -> Response:
         subject = Subject.parse(role.task.subject)
         if subject.kind != Source.OUTLINE or role.lost or role.task.status == Status.WITHDRAWN:
             raise NotFound
-        dossier = dossier_of(connection, store.read(connection, subject.id), request.today)
+        dossier = dossier_of(
+            connection, store.load_supervision(connection, subject.id), request.today
+        )
         if not dossier.is_issued(Kind.NOTICE):
             raise UserError("supervision.no_valid_notice")
         paper = dossier.paper(connection, Kind.NOTICE, request.site.council())

@@ -190,7 +190,7 @@ def _tallies(
     return {subjects[subject]: Tally(*figures) for subject, *figures in rows}
 
 
-def read(connection: Connection, id: int) -> Supervision:
+def load_supervision(connection: Connection, id: int) -> Supervision:
     """Return a supervision that is known to exist."""
     return fetch_one(connection, Supervision, select(supervisions).filter_by(id=id))
 

@@ -31,7 +31,7 @@ def undecided(connection: Connection, task: int) -> TaskExtension | None:
 
 def ask(tx: Change, task_id: int, wanted: date, reason: str) -> int:
     """Store the lead's request for a later deadline, tell the giver, and return its id."""
-    task, today = store.read(tx.connection, task_id), localtime(tx.now).date()
+    task, today = store.get_task(tx.connection, task_id), localtime(tx.now).date()
     check_open(task.status)
     check_extension(wanted, task.due, today, pending=bool(undecided(tx.connection, task_id)))
     if not reason.strip():
@@ -55,7 +55,7 @@ def decide(tx: Change, extension: int, due: date | None, verdict: str = "") -> N
     and a reason.
     """
     task_id, today = _require_undecided(tx, extension), localtime(tx.now).date()
-    before = store.read(tx.connection, task_id).due
+    before = store.get_task(tx.connection, task_id).due
     if due:
         check_later(due, before, before)  # a decision may come late
         store.amend(tx, task_id, due=due)
@@ -64,7 +64,7 @@ def decide(tx: Change, extension: int, due: date | None, verdict: str = "") -> N
     state = ExtensionState.GRANTED if due else ExtensionState.REFUSED
     decided = {"verdict": verdict, "decided_by": tx.by.actor, "decided_on": today}
     tx.update(extensions, extension, state=state, granted_due=due, **decided)
-    task, key = store.read(tx.connection, task_id), f"tasks.notice_extension_{state}"
+    task, key = store.get_task(tx.connection, task_id), f"tasks.notice_extension_{state}"
     notifications.notify_lead(tx.connection, task, key, tx.now, reason=verdict)
 
 

@@ -88,7 +88,7 @@ def _change_giver(tx: Change, _: Departure, id: str, person: str) -> None:
 
 def _name_person(tx: Change, _: Departure, id: str, person: str = "") -> None:
     """Name another person for a task, or with an empty `person` leave it to its body."""
-    task = store.read(tx.connection, int(id))
+    task = store.get_task(tx.connection, int(id))
     operations.reassign(tx, task.id, Body(task.body, task.unit), person)
 
 

@@ -47,7 +47,7 @@ def on_unit_merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[st
         issued = steps.c.body == task.body, steps.c.day.is_not(None)
         reassign_rows(tx, steps, named, steps.c.task == task.id, *issued)
         if not people:  # the old links close with the old name, so the heir needs its own
-            moved = store.read(tx.connection, task.id)
+            moved = store.get_task(tx.connection, task.id)
             notifications.notify_lead(tx.connection, moved, GIVEN, tx.now)
     for task in _load(tx, Task, tasks.c.owner_unit == old.id, store.IS_OPEN):
         store.amend(tx, task.id, owner_unit=heir.id)

@@ -48,7 +48,7 @@ def give(tx: Change, origin: Origin, new: NewTask) -> int:
     """Store a task, notify its bodies, and return its id."""
     task_id = enter(tx, origin, new)
     notifications.notify_lead(
-        tx.connection, store.read(tx.connection, task_id), "tasks.notice_given", tx.now
+        tx.connection, store.get_task(tx.connection, task_id), "tasks.notice_given", tx.now
     )
     set_helpers(tx, task_id, new.helping)
     return task_id
@@ -72,7 +72,7 @@ def enter(tx: Change, origin: Origin, new: NewTask, **more: object) -> int:
 
 def set_helpers(tx: Change, task_id: int, bodies: Iterable[Body]) -> None:
     """Make these the co-operating bodies, and tell the new ones. The lead is never among them."""
-    task = store.read(tx.connection, task_id)
+    task = store.get_task(tx.connection, task_id)
     wanted = {entry.body: entry for entry in bodies if entry.body and entry.body != task.body}
     for helper in store.helpers_of(tx.connection, task_id):
         if wanted.pop(helper.body, None) is None:
@@ -90,7 +90,7 @@ def reassign(
     The deadline stays, and so does all that the former lead has reported or drafted. A missed
     deadline also stays in the former lead's figures, unless it got the task `in_error`.
     """
-    task = store.read(tx.connection, task_id)
+    task = store.get_task(tx.connection, task_id)
     check_open(task.status)
     if (task.body, task.unit, task.person) == (*lead, person):
         return
@@ -102,17 +102,17 @@ def reassign(
     helping = store.helpers_of(tx.connection, task_id)
     set_helpers(tx, task_id, (Body(entry.body, entry.unit) for entry in helping))
     notifications.notify_lead(
-        tx.connection, store.read(tx.connection, task_id), "tasks.notice_given", tx.now
+        tx.connection, store.get_task(tx.connection, task_id), "tasks.notice_given", tx.now
     )
 
 
 def change_giver(tx: Change, task_id: int, person: str) -> None:
     """Let somebody else follow a task and decide on its reports, and tell them."""
-    task = store.read(tx.connection, task_id)
+    task = store.get_task(tx.connection, task_id)
     store.amend(tx, task_id, **giver(tx, person, task.owner_unit))
     if task.owner != person:
         notifications.notify_owner(
-            tx, store.read(tx.connection, task_id), "tasks.notice_handed_over"
+            tx, store.get_task(tx.connection, task_id), "tasks.notice_handed_over"
         )
 
 
@@ -151,7 +151,7 @@ def cancel(tx: Change, task_id: int, reason: str, *, in_error: bool = False) -> 
     If its lead has missed the deadline, it ends as not implemented and still counts. Otherwise it
     is withdrawn. Pass `in_error` only when a person states that the body never owed the work.
     """
-    task = store.read(tx.connection, task_id)
+    task = store.get_task(tx.connection, task_id)
     check_open(task.status)
     missed = store.has_missed_deadline(tx.connection, task, localtime(tx.now).date())
     status = Status.NOT_IMPLEMENTED if missed and not in_error else Status.WITHDRAWN
@@ -162,7 +162,7 @@ def cancel(tx: Change, task_id: int, reason: str, *, in_error: bool = False) -> 
 
 def reopen(tx: Change, task_id: int, reason: str) -> None:
     """Open an ended task again, and restore a request for more time that lapsed at its end."""
-    task = store.read(tx.connection, task_id)
+    task = store.get_task(tx.connection, task_id)
     if task.status in OPEN:
         raise UserError("tasks.moved_on")
     past = history(tx.connection, tasks, task_id)
@@ -187,7 +187,7 @@ def set_status(tx: Change, task: int, status: Status, remark: str) -> None:
         lapse_extensions(tx, task)
     key = "tasks.notice_withdrawn" if status is Status.WITHDRAWN else "tasks.notice_changed"
     notifications.notify_lead(
-        tx.connection, store.read(tx.connection, task), key, tx.now, reason=remark
+        tx.connection, store.get_task(tx.connection, task), key, tx.now, reason=remark
     )
 
 

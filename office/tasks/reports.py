@@ -44,7 +44,7 @@ def send(tx: Change, report_id: int, *, as_it_is: bool = False) -> None:
         check_report(report.claim, has_text=bool(report.text.strip()), has_evidence=evidence)
     day = report.day if report.on_paper else localtime(tx.now).date()
     tx.update(reports, report_id, state=ReportState.SENT, day=day)
-    task = store.read(tx.connection, report.task)
+    task = store.get_task(tx.connection, report.task)
     store.amend(tx, task.id, reported_on=max(day, task.reported_on or day))
     notifications.notify_owner(tx, task, "tasks.notice_reported", body=report.body)
 
@@ -69,7 +69,7 @@ def judge(
         report if amount_done is None else structs.replace(report, amount_done=amount_done),
         accepted=accepted,
     )
-    task, key = store.read(tx.connection, report.task), f"tasks.notice_report_{state}"
+    task, key = store.get_task(tx.connection, report.task), f"tasks.notice_report_{state}"
     if report.body == task.body:
         notifications.notify_lead(tx.connection, task, key, tx.now, reason=verdict)
     else:
@@ -80,7 +80,7 @@ def judge(
 
 def _update_task(tx: Change, report: TaskReport, *, accepted: bool) -> None:
     """Bring a task's status and amount into line with a report that was just judged."""
-    task = store.read(tx.connection, report.task)
+    task = store.get_task(tx.connection, report.task)
     of_lead = report.body == task.body
     amount_done = task.amount_done
     # An older report that is accepted after the final one must not lower the amount.

@@ -102,7 +102,7 @@ def request_work(
     if new.lead.body != task.body:
         operations.reassign(tx, task.id, new.lead, new.person)
     elif changed.keys() & {"due", "quote"}:
-        updated = store.read(tx.connection, task.id)
+        updated = store.get_task(tx.connection, task.id)
         notifications.notify_lead(tx.connection, updated, "tasks.notice_updated", tx.now)
     return task.id
 
@@ -112,7 +112,7 @@ def move_deadlines(tx: Change, subject: str, due: date, basis: str) -> None:
     query = select(tasks).filter_by(subject=subject).where(store.IS_OPEN, tasks.c.first_due != due)
     for task in fetch_all(tx.connection, Task, query):
         store.amend(tx, task.id, **_moved_deadline(task, due, basis))
-        updated = store.read(tx.connection, task.id)
+        updated = store.get_task(tx.connection, task.id)
         notifications.notify_lead(tx.connection, updated, "tasks.notice_updated", tx.now)
 
 

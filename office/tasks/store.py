@@ -66,7 +66,7 @@ def status_on(today: date) -> ColumnElement[str]:
     return case((overdue(today), Status.OVERDUE.value), else_=tasks.c.status)
 
 
-def read(connection: Connection, id: int) -> Task:
+def get_task(connection: Connection, id: int) -> Task:
     """Return a task, or raise NotFound. The caller checks the user's rights."""
     return get_or_404(connection, Task, id)
 
@@ -107,7 +107,7 @@ def helpers_of(connection: Connection, task: int) -> Sequence[TaskHelper]:
 
 def amend(tx: Change, task: int, /, **values: Any) -> None:
     """Update some columns of a task, and its derived columns for search and sorting."""
-    before = read(tx.connection, task)
+    before = get_task(tx.connection, task)
     tx.update(tasks, task, **values, **derived_values(tasks, before.as_dict() | values))
 
 

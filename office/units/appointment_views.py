@@ -19,7 +19,7 @@ from office.kit.rendering import render
 from office.kit.rights import actor_of, may, require
 from office.kit.rights.tables import HeldPost, Unit
 from office.units import appointments
-from office.units.appointments import DEPUTY, POST, Appointment, Kind
+from office.units.appointments import DEPUTY, POST, Appointment, AppointmentKind
 from office.units.forms import AppointmentForm
 from office.units.permissions import SEE_UNIT, in_own_right
 from office.units.queries import accounts_by_name, colleagues, get_by_id
@@ -35,7 +35,7 @@ class AppointmentContext(NamedTuple):
     form: AppointmentForm
 
 
-def edit(kind: Kind, request: PageRequest) -> Response:
+def edit(kind: AppointmentKind, request: PageRequest) -> Response:
     """Show an appointment's form and history. A submitted form is shown with its errors."""
     with request.site.office.connect() as connection:
         opened = _load(connection, kind, request)
@@ -52,7 +52,7 @@ def edit(kind: Kind, request: PageRequest) -> Response:
     return render(request, "units/appointment.html", None, **opened._asdict(), **values)
 
 
-def save(kind: Kind, request: PageRequest) -> Response:
+def save(kind: AppointmentKind, request: PageRequest) -> Response:
     """Add, change or remove an appointment, and go back to its unit."""
 
     def work(tx: Change) -> int | None:
@@ -114,7 +114,9 @@ def _unit_path(request: PageRequest, unit: int | None, query: str = "") -> str:
     return f"/office/units/{unit}{query}" if is_open else "/office"
 
 
-def _load(connection: Connection, kind: Kind, request: PageRequest) -> AppointmentContext:
+def _load(
+    connection: Connection, kind: AppointmentKind, request: PageRequest
+) -> AppointmentContext:
     """Load the appointment or parent in the URL with its form, and check the user's right."""
     row = _get_appointment(connection, kind, request.path["row"]) if "row" in request.path else None
     parent_id = getattr(row, kind.parent.name) if row else request.path[kind.parent.name]
@@ -134,13 +136,13 @@ def _load(connection: Connection, kind: Kind, request: PageRequest) -> Appointme
     return AppointmentContext(appointments.unit_of(connection, parent), parent, row, form)
 
 
-def _get_appointment(connection: Connection, kind: Kind, id: str) -> Appointment:
+def _get_appointment(connection: Connection, kind: AppointmentKind, id: str) -> Appointment:
     if kind is POST:
         return get_by_id(connection, HeldPost, id)
     return get_by_id(connection, DeputyAppointment, id)
 
 
-def _get_parent(connection: Connection, kind: Kind, id: int | str) -> Unit | HeldPost:
+def _get_parent(connection: Connection, kind: AppointmentKind, id: int | str) -> Unit | HeldPost:
     if kind is POST:
         return get_by_id(connection, Unit, id)
     return get_by_id(connection, HeldPost, id)

@@ -21,7 +21,7 @@ from office.units.tables import DeputyAppointment
 Appointment = HeldPost | DeputyAppointment
 
 
-class Kind(NamedTuple):
+class AppointmentKind(NamedTuple):
     """A kind of appointment, and the parent to which it belongs: a unit or a post.
 
     Its table has a column named after the parent's table. The policy is checked on the parent.
@@ -33,11 +33,11 @@ class Kind(NamedTuple):
     policy: Policy
 
 
-POST = Kind(post, unit, PostForm, KEEP)
-DEPUTY = Kind(deputy, post, DeputyForm, NAME_DEPUTY)
+POST = AppointmentKind(post, unit, PostForm, KEEP)
+DEPUTY = AppointmentKind(deputy, post, DeputyForm, NAME_DEPUTY)
 
 
-def appoint(tx: Change, kind: Kind, values: Values) -> int:
+def appoint(tx: Change, kind: AppointmentKind, values: Values) -> int:
     """Add an appointment and notify the person, at once by mail if it holds from today."""
     if kind is POST:
         unit_id, title = values["unit"], values["title"]
@@ -67,7 +67,7 @@ def appoint(tx: Change, kind: Kind, values: Values) -> int:
     return id
 
 
-def remove(tx: Change, kind: Kind, id: int) -> None:
+def remove(tx: Change, kind: AppointmentKind, id: int) -> None:
     """Delete an appointment; a post takes its deputies along."""
     if kind is POST:
         for entry in tx.connection.scalars(select(deputy.c.id).where(deputy.c.post == id)).all():

@@ -9,13 +9,13 @@ from office.kit.register import register_slice
 from office.kit.slice import Area, Entry, Page
 from office.units import merger_views
 from office.units.appointment_views import edit, save, undo
-from office.units.appointments import DEPUTY, POST, Kind
+from office.units.appointments import DEPUTY, POST, AppointmentKind
 from office.units.permissions import KEEP
 from office.units.register import UNITS
 from office.units.views import detail
 
 
-def _form_page(path: str, kind: Kind) -> Page:
+def _form_page(path: str, kind: AppointmentKind) -> Page:
     return Page(
         path, kind.policy.allowed, partial(edit, kind), with_review(partial(save, kind)), FIELDS
     )

@@ -17,7 +17,7 @@ from office.registers.secrecy import erase_entry
 from office.tasks import requests
 from office.tasks.giving.secrecy import forget, subjects_with_prefix
 from office.tasks.rules import Status
-from office.tasks.store import read as read_task
+from office.tasks.store import get_task as read_task
 from office.tasks.tables import reports
 from office.written_questions import operations
 from office.written_questions.queries import find

@@ -11,7 +11,7 @@ from office.kit.rights import actor_of, may
 from office.kit.tables.cells import format_value
 from office.kit.text import gist
 from office.outgoing.operations import State
-from office.paperwork.drafts import Draft, say
+from office.paperwork.drafts import PaperDraft, say
 from office.paperwork.store import last_editions
 from office.written_questions.hooks import question_of
 from office.written_questions.operations import answer_due
@@ -70,7 +70,7 @@ def _parent(request: PageRequest, question: Question) -> tuple[str, str]:
     return title, question.path
 
 
-def letter_draft(request: PageRequest, key: str) -> Draft | None:
+def letter_draft(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the draft of the letter that forwards a question, or None if there is none."""
     question = _load(request, f"{LETTER}:{key}")
     if question is None:
@@ -81,7 +81,7 @@ def letter_draft(request: PageRequest, key: str) -> Draft | None:
     if recipient.asker_left:
         last_day = format_value(recipient.asker_left)
         facts += "\n" + say("written_questions.letter_left", **values, last_day=last_day)
-    return Draft(
+    return PaperDraft(
         type="letter",
         title=say("written_questions.letter_title", **values),
         issuer="office",
@@ -98,7 +98,7 @@ def letter_draft(request: PageRequest, key: str) -> Draft | None:
     )
 
 
-def ruling_draft(request: PageRequest, key: str) -> Draft | None:
+def ruling_draft(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the draft of the notice of a ruling, or None if there is none."""
     subject = f"{RULING}:{key}"
     question = _load(request, subject)
@@ -119,7 +119,7 @@ def ruling_draft(request: PageRequest, key: str) -> Draft | None:
         decision=say(f"written_questions.decided_{Ruling(answer.ruling)}", **values),
         reasons=answer.ruling_text,
     )
-    return Draft(
+    return PaperDraft(
         type="notice",
         title=say("written_questions.ruling_title", **values),
         facts=facts,

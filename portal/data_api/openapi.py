@@ -1,8 +1,11 @@
 """The API's description in OpenAPI 3.1."""
 
+import re
+from typing import Any
+
 from msgspec import json
 
-from office.centre.rules import Klass, Work
+from office.centre.rules import Category, Work
 from portal.data_api.operations import OPERATIONS, PATH, Operation
 from portal.data_api.queries import GROUPS, MOST, USUAL
 from portal.data_api.shapes import Problem
@@ -16,7 +19,7 @@ _ARGUMENTS: dict[str, tuple[str, dict[str, object]]] = {
     "id": ("A report's id.", {"type": "integer", "minimum": 1}),
     "scope": ("commune:ID or body:NAME. The province if absent.", {"type": "string"}),
     "by": ("What each key names.", {"type": "string", "enum": GROUPS, "default": GROUPS[0]}),
-    "figure": ("Whose cases.", {"type": "string", "enum": list(Klass), "default": "received"}),
+    "figure": ("Whose cases.", {"type": "string", "enum": list(Category), "default": "received"}),
     "after": ("The next_after of the page before.", {"type": "integer", "minimum": 0}),
     "limit": (
         "Cases a page.",
@@ -37,6 +40,7 @@ def description(portal_url: str) -> dict[str, object]:
     (problem, *answers), schemas = json.schema_components(
         types, ref_template="#/components/schemas/{name}"
     )
+    schemas = _with_released_names(schemas)
     pairs = zip(OPERATIONS, answers, strict=True)
     keys = {
         "bearer": {"type": "http", "scheme": "bearer"},
@@ -53,6 +57,12 @@ def description(portal_url: str) -> dict[str, object]:
         },
         "components": {"schemas": schemas, "securitySchemes": keys},
     }
+
+
+def _with_released_names(schemas: dict[str, Any]) -> dict[str, Any]:
+    """Give the schema of `Category` the name that generated clients have, also in references."""
+    renamed = re.sub(rb'(?<=["/])Category"', b'Klass"', json.encode(schemas))
+    return json.decode(renamed, type=dict[str, Any])
 
 
 def _operation(operation: Operation, answer: object, problem: object) -> dict[str, object]:

@@ -51,7 +51,7 @@ def _require_key(request: PortalRequest, connection: Connection) -> None:
     A key in the address would end up in logs, so only headers count.
     """
     bearer = request.headers.get("authorization", "").rpartition(" ")[2]
-    key = keys.valid(connection, request.headers.get("x-api-key") or bearer, keys.Purpose.DATA)
+    key = keys.find_valid(connection, request.headers.get("x-api-key") or bearer, keys.Purpose.DATA)
     if key is None:
         raise UserError("data_api.no_key")
     try:

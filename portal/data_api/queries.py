@@ -10,8 +10,8 @@ from sqlalchemy import func
 from hub.clock import localtime
 from hub.errors import UserError
 from office.centre.figures import Figures
-from office.centre.periods import parse_period, scope_in
-from office.centre.rules import Count, Klass, Work
+from office.centre.periods import parse_period, parse_scope
+from office.centre.rules import Category, Count, Work
 from office.centre.work_kinds import shape_of
 from office.kit.database.records import Record, fetch_all
 from office.kit.formats import parse_id
@@ -72,7 +72,7 @@ def cases(request: PortalRequest, connection: Connection) -> CaseList:
     """Return one page of the cases behind a figure."""
     figures, period = _get_figures(request, connection)
     work = _one_of("work", request.path["work"], Work)
-    figure = _one_of("figure", request.query.get("figure") or Klass.RECEIVED, Klass)
+    figure = _one_of("figure", request.query.get("figure") or Category.RECEIVED, Category)
     shape = shape_of(work, request.today)
     limit = _number(request, "limit", USUAL, range(1, MOST + 1))
     columns = [getattr(shape, value).label(value) for value in (*_COLUMNS, *_ENDINGS)]
@@ -106,7 +106,7 @@ def figure_of(key: object, count: Count) -> Figure:
 
 
 def _get_figures(request: PortalRequest, connection: Connection) -> tuple[Figures, Period]:
-    scope = scope_in(request.query.get("scope", ""))
+    scope = parse_scope(request.query.get("scope", ""))
     if scope.commune and not commune_on(connection, scope.commune, request.today):
         raise UserError("data_api.no_commune", id=scope.commune)
     figures = Figures(connection, request.today, scope)

@@ -4,7 +4,7 @@ from datetime import date, datetime
 
 from msgspec import Struct
 
-from office.centre.rules import Klass, Work
+from office.centre.rules import Category, Work
 
 
 class Figure(Struct):
@@ -56,7 +56,7 @@ class CaseList(Struct):
     taken_at: datetime
     work: Work
     period: str
-    figure: Klass
+    figure: Category
     scope: str
     total: int
     cases: list[Case]

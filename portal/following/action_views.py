@@ -16,7 +16,7 @@ from office.citizen_inbox.receipts import checked_case, reader_of_report
 from office.deadlines.calculator import Deadlines
 from office.feedback import additions, answers, dispatch, identity, store
 from office.feedback.intake import CITIZEN, LONGEST_WORDS, MOST_PHOTOS, add_photos, clean_input
-from office.feedback.links import holder, key_in
+from office.feedback.links import find_key_holder, key_in
 from office.feedback.photos.storage import store_photo
 from office.feedback.public import ViewerKind, public_case
 from office.feedback.rules import GROUNDS, RATINGS, State, Verdict, check_state
@@ -42,7 +42,7 @@ def act(request: PortalRequest) -> Response:
     key, action = key_in(request.form.get("key", "")), request.form.get("act", "")
     with request.office.connect() as connection:
         case = get_case(connection, request.path["code"])
-        reporter = holder(connection, identity.key_of(request.settings), case.id, key)
+        reporter = find_key_holder(connection, identity.key_of(request.settings), case.id, key)
     if reporter is None:
         return case_page(request, case, ViewerKind.PUBLIC, UserError("following.wrong_key"))
     if action in ("zalo_agree", "zalo_stop"):
@@ -69,7 +69,7 @@ def _add(request: PortalRequest, reporter: Reporter, key: str) -> Response:
         request.limit("acting", ACTS_AN_HOUR)
         if request.photos:  # or a refused photo would still fill the disk
             with request.office.connect() as connection:
-                additions.check_room(connection, case_id)
+                additions.check_can_add(connection, case_id)
         photos = _store_photos(request)
         with change(request.office, CITIZEN, request.now) as tx:
             additions.add(tx, case_id, request.form.get("words", ""), photos)
@@ -103,7 +103,7 @@ def _run_action(request: PortalRequest, case: FeedbackCase, action: str) -> str:
         _read_ground(request.form)
         photos = _store_photos(request)
     with change(request.office, CITIZEN, request.now) as tx:
-        if ACTS[action](tx, request.form, store.read(tx.connection, case.id)):
+        if ACTS[action](tx, request.form, store.get_case(tx.connection, case.id)):
             add_photos(tx, case.id, photos)
     request.portal.cache.forget(f"/feedback/{case.code}")
     return action

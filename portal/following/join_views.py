@@ -44,7 +44,7 @@ def join(request: PortalRequest) -> Response:
         return page(request, error)
     request.portal.cache.forget(f"/feedback/{case.code}")
     with request.office.connect() as connection:
-        reporter = identity.reporter_by(connection, key)
+        reporter = identity.find_reporter_by_key(connection, key)
     assert reporter is not None
     response = reporter_page(request, reporter, key, done="join")
     remember_report(request, response, case.code, key)

@@ -11,7 +11,7 @@ from office.citizen_inbox.status import status_of_moved_case
 from office.deadlines.calculator import Deadlines
 from office.feedback import identity, store, switches
 from office.feedback.additions import LONGEST_REMARK, MOST_ADDITIONS
-from office.feedback.links import holder, key_in
+from office.feedback.links import find_key_holder, key_in
 from office.feedback.previews import new_pass
 from office.feedback.public import ViewerKind, main_case, public_case
 from office.feedback.public_history import public_history
@@ -38,7 +38,7 @@ if TYPE_CHECKING:
 def get_case(connection: Connection, raw_value: str) -> FeedbackCase:
     """Return the case of a typed code or link, or raise `UserError`."""
     code = code_of(raw_value)
-    if case := store.by_code(connection, code):
+    if case := store.find_by_code(connection, code):
         return case
     raise UserError("following.unknown", code=format_code(code))
 
@@ -84,7 +84,7 @@ def case_page(
         story = receipts.checked_events(reader, public_history(connection, stored, viewer))
         moved = _moved(connection, request, stored, viewer)
         remark = stored.remark if viewer == ViewerKind.REPORTER else ""
-        main = stored.same_as and main_case(connection, store.read(connection, stored.same_as))
+        main = stored.same_as and main_case(connection, store.get_case(connection, stored.same_as))
         values = {
             "case": case,
             "story": story,
@@ -146,7 +146,7 @@ def reporter_page(
     Whoever has only joined a case sees what is public.
     """
     with request.office.connect() as connection:
-        case = store.read(connection, reporter.feedback)
+        case = store.get_case(connection, reporter.feedback)
         zalo = summarize(connection, request.settings, identity.zalo_recipient(reporter.id))
     own = {"key": key, "decides": reporter.decides, "told": done, "zalo": zalo}
     if not reporter.decides:
@@ -161,7 +161,9 @@ def open_case(request: PortalRequest, raw_value: str) -> Response:
     """Open the case of a typed code, or its reporter's page if a whole link was typed."""
     with request.office.connect() as connection:
         case = get_case(connection, raw_value)
-        reporter = holder(connection, identity.key_of(request.settings), case.id, raw_value)
+        reporter = find_key_holder(
+            connection, identity.key_of(request.settings), case.id, raw_value
+        )
     if reporter:
         return reporter_page(request, reporter, key_in(raw_value))
     return request.redirect(f"/feedback/{case.code}")

@@ -41,7 +41,7 @@ def case(request: PortalRequest) -> Response:
 def photo(request: PortalRequest) -> Response:
     """Serve the covered copy of a photo, if the case's page shows it to this viewer."""
     with request.office.connect() as connection:
-        stored = or_404(store.by_code(connection, request.path["code"]))
+        stored = or_404(store.find_by_code(connection, request.path["code"]))
         viewer = _viewer_kind(request, stored.id, request.path.get("pass", ""))
         shown = public_case(connection, stored, request.today, viewer)
     for entry in (
@@ -61,7 +61,7 @@ def preview(request: PortalRequest) -> Response:
     if _viewer_kind(request, id, request.query.get("pass", "")) != ViewerKind.PREVIEW:
         raise UserError("following.preview_over")
     with request.office.connect() as connection:
-        stored = _as_published(connection, store.read(connection, id), request)
+        stored = _as_published(connection, store.get_case(connection, id), request)
     return case_page(request, stored, ViewerKind.PREVIEW)
 
 

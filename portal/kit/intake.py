@@ -74,9 +74,9 @@ class KeyStatus(NamedTuple):
 
 def read_key_status(connection: Connection, key: str) -> KeyStatus:
     sent = None
-    if reporter := identity.reporter_by(connection, key):
+    if reporter := identity.find_reporter_by_key(connection, key):
         sent = PreviousReport(
-            store.read(connection, reporter.feedback), reporter.at, reporter.decides
+            store.get_case(connection, reporter.feedback), reporter.at, reporter.decides
         )
     return KeyStatus(sent, switches.read(connection))
 

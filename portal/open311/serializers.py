@@ -50,7 +50,7 @@ def token(request: PortalRequest) -> object:
 
 
 def _get_case(request: PortalRequest, connection: Connection) -> FeedbackCase:
-    if case := store.by_code(connection, request.path["code"]):
+    if case := store.find_by_code(connection, request.path["code"]):
         return case
     raise UserError("open311.no_request", code=request.path["code"][:40])
 

@@ -56,7 +56,7 @@ def _limits(request: PortalRequest, connection: Connection) -> list[tuple[str, i
     )
     if not (secret := next(filter(None, given), "")):
         return []
-    if not (key := keys.valid(connection, secret, keys.Purpose.OPEN311)):
+    if not (key := keys.find_valid(connection, secret, keys.Purpose.OPEN311)):
         raise UserError("open311.bad_key")
     return [("open311", key.an_hour, f"key {key.id}")]
 

@@ -77,7 +77,7 @@ def _case_to_join(connection: Connection, code: str) -> FeedbackCase:
 
     A report that waited on the phone may name a case that was merged or closed since.
     """
-    named = store.by_code(connection, code)
+    named = store.find_by_code(connection, code)
     case = main_case(connection, named) if named else None
     if case is None or not case.public or case.state not in OPEN:
         raise UserError("phone.over")

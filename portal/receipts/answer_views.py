@@ -32,7 +32,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
     from starlette.responses import Response
 
-    from office.submissions.subjects import Subject
+    from office.submissions.subjects import RequestSubject
     from office.submissions.tracks import Status
     from portal.kit.requests import PortalRequest
 
@@ -58,7 +58,7 @@ def act(request: PortalRequest) -> Response:
     return reporter_page(replace(request, url="/look-up"), reporter, key_in(typed))
 
 
-def _send_file(request: PortalRequest, subject: Subject) -> Response:
+def _send_file(request: PortalRequest, subject: RequestSubject) -> Response:
     with request.office.connect() as connection:
         steps = _status(connection, request, subject).steps
     offered = {file.digest: file for step in steps for file in step.files}
@@ -69,7 +69,7 @@ def _send_file(request: PortalRequest, subject: Subject) -> Response:
     return file_response(content, f"{file.title}.pdf", inline=True)
 
 
-def _say_not_done(request: PortalRequest, subject: Subject) -> None:
+def _say_not_done(request: PortalRequest, subject: RequestSubject) -> None:
     """Record that the voters of a place deny that a petition was carried out.
 
     It takes no words: the voters' remarks are logged for good, and read by the commune.
@@ -79,7 +79,7 @@ def _say_not_done(request: PortalRequest, subject: Subject) -> None:
             entry.petition: entry for entry in _status(tx.connection, request, subject).disputable
         }
         if chosen := offered.get(parse_id(request.form.get("not_done", ""))):
-            petition = petitions.read(tx.connection, chosen.petition)
+            petition = petitions.load_petition(tx.connection, chosen.petition)
             places = {
                 place.id: place for place in places_of(tx.connection, petition, request.today)
             }
@@ -87,7 +87,7 @@ def _say_not_done(request: PortalRequest, subject: Subject) -> None:
             voters.record(tx, petition, places[chosen.place], request.today, **verdict)
 
 
-def _status(connection: Connection, request: PortalRequest, subject: Subject) -> Status:
+def _status(connection: Connection, request: PortalRequest, subject: RequestSubject) -> Status:
     """Return the status that a code's own page shows.
 
     Of a case, only its first reporter gets it.
@@ -105,5 +105,5 @@ def _status(connection: Connection, request: PortalRequest, subject: Subject) ->
     return receipts.checked_status(reader, status)
 
 
-def _reporter(connection: Connection, subject: Subject) -> Reporter:
+def _reporter(connection: Connection, subject: RequestSubject) -> Reporter:
     return fetch_one(connection, Reporter, select(reporters).filter_by(id=subject.id))

@@ -21,7 +21,7 @@ from portal.kit.rendering import status_of
 if TYPE_CHECKING:
     from starlette.responses import Response
 
-    from office.submissions.subjects import Subject
+    from office.submissions.subjects import RequestSubject
     from portal.kit.requests import PortalRequest
 
 REQUESTS_AN_HOUR = 60  # from one address
@@ -86,7 +86,7 @@ def manage_requests(request: PortalRequest) -> Response:
     )
 
 
-def _save(request: PortalRequest, subject: Subject) -> None:
+def _save(request: PortalRequest, subject: RequestSubject) -> None:
     """Make or withdraw a request about personal data, if the form asks for that."""
     if withdrawn := request.form.get("withdraw"):
         with change(request.office, CITIZEN, request.now) as tx:
@@ -109,7 +109,7 @@ def _read_note(request: PortalRequest) -> str:
     return note
 
 
-def _send_copy(request: PortalRequest, subject: Subject, code: str) -> Response:
+def _send_copy(request: PortalRequest, subject: RequestSubject, code: str) -> Response:
     """Answer with the released copy, or with the file of it that `copy` names."""
     with request.office.connect() as connection:
         asked = data_requests.latest_by_kind(connection, subject.name).get(Kind.COPY)

@@ -14,7 +14,7 @@ from office.citizen_inbox.status import status_of_moved_case
 from office.citizen_inbox.trail import follow_case
 from office.feedback import identity
 from office.feedback import store as cases
-from office.feedback.links import holder, key_in
+from office.feedback.links import find_key_holder, key_in
 from office.feedback.public import ViewerKind, public_head
 from office.feedback.rules import code_in, format_code
 from office.kit.text import format_timestamp, gist
@@ -119,8 +119,8 @@ def _confidential_reports(request: PortalRequest) -> Response:
     seal, codes = identity.key_of(request.settings), []
     with request.office.connect() as connection:
         for code, _, key in pairs:
-            case = cases.by_code(connection, code_in(code))
-            is_own = case and holder(connection, seal, case.id, key)
+            case = cases.find_by_code(connection, code_in(code))
+            is_own = case and find_key_holder(connection, seal, case.id, key)
             if case and is_own and follow_case(connection, case.id).letters:
                 codes.append(case.code)
     return JSONResponse(codes)
@@ -171,10 +171,12 @@ def _submission(connection: Connection, request: PortalRequest, item: Remembered
 
 def _report(connection: Connection, request: PortalRequest, item: Remembered) -> Entry | None:
     """Return a remembered report's entry, or None if its key is wrong or it became a letter."""
-    stored = cases.by_code(connection, item.number) if link_on("/feedback") else None
+    stored = cases.find_by_code(connection, item.number) if link_on("/feedback") else None
     if stored is None:
         return None
-    reporter = holder(connection, identity.key_of(request.settings), stored.id, item.secret)
+    reporter = find_key_holder(
+        connection, identity.key_of(request.settings), stored.id, item.secret
+    )
     if reporter is None or follow_case(connection, stored.id).letters:
         return None
     viewer = ViewerKind.REPORTER if reporter.decides else ViewerKind.PUBLIC

@@ -8,7 +8,7 @@ from db.engine import write
 from hub.errors import UserError
 from office.subscriptions import rules, store
 from office.subscriptions.jobs import invite_soon
-from office.subscriptions.subjects import TOPIC, Directory, Kind, Subject
+from office.subscriptions.subjects import TOPIC, Directory, FollowedSubject, Kind
 from office.subscriptions.tables import Channel
 from portal.council.layout import render_page
 from portal.kit.forms import FieldError, form_key, read_line
@@ -91,13 +91,13 @@ def _save(request: PortalRequest) -> Channel:
     return store.channel_of(asked.address)
 
 
-def _linked(request: PortalRequest, directory: Directory) -> Subject | None:
+def _linked(request: PortalRequest, directory: Directory) -> FollowedSubject | None:
     """Return the subject that the link names, or None if the visitor is to choose."""
     kind, key = request.query.get("kind", ""), request.query.get("key", "")
     return directory.find(kind, key) if key else None
 
 
-def _chosen(request: PortalRequest, directory: Directory) -> list[Subject]:
+def _chosen(request: PortalRequest, directory: Directory) -> list[FollowedSubject]:
     """Return the subjects that the form's fields name. At least one is required."""
     subjects = []
     for field in CHOICES:

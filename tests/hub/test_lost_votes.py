@@ -37,7 +37,7 @@ from hub.record.restore import install_record, stage
 from office.admin.health.installation import Installation
 from office.admin.health.runner import run_checks
 from office.record.account import Part
-from office.record.account_builder import Teller
+from office.record.account_builder import AccountBuilder
 from office.record.archive import verify
 from office.record.archive.record import record_in, write_record
 from office.record.drafting.lines import Wording
@@ -90,7 +90,7 @@ class Sitting(Council):
         return verify_session(place, self.number, see, thorough=True)
 
     def account(self):
-        teller = Teller()
+        teller = AccountBuilder()
         return teller.account(self.number, self.verified(teller.see), Part.WHOLE, ())
 
     def minutes(self):

@@ -5,7 +5,7 @@ from datetime import date, datetime, time, timedelta
 import pytest
 from sqlalchemy import create_engine, select
 
-from office.centre.figures import classes_of
+from office.centre.figures import category_conditions
 from office.centre.rules import Work
 from office.centre.steps import step_of
 from office.centre.work_kinds import shape_of
@@ -13,7 +13,7 @@ from office.deadlines.calculator import Deadlines
 from office.deadlines.reminder_days import step_due
 from office.feedback import store as feedback
 from office.feedback.screening.conditions import marks
-from office.incoming.forms import Arrival
+from office.incoming.forms import ArrivalForm
 from office.kit.database.migrate import load_metadata
 from office.kit.forms.fields import DateField, Invalid
 from office.kit.forms.form import Form
@@ -24,7 +24,7 @@ from office.letters.rules import suggest_next_action
 from office.letters.tables import Letter
 from office.members.rules import reminder_due
 from office.petitions import links as petitions
-from office.petitions.evaluation.forms import Verdict
+from office.petitions.evaluation.forms import EvaluationForm
 from office.petitions.evaluation.queue import reasons
 from office.petitions.meetings import rules as meetings
 from office.petitions.meetings.forms import CounterForm
@@ -58,7 +58,7 @@ PUBLISHED = CASE | {"state": "answered", "verdict": "", "published_on": DUE - 7 
 
 
 def figure(name):
-    return lambda day: classes_of(shape_of(Work.TASKS, day), day)[name]
+    return lambda day: category_conditions(shape_of(Work.TASKS, day), day)[name]
 
 
 def next_step(work, name):
@@ -164,11 +164,11 @@ class DayForm(Form):
     ("validate", "accepted"),
     [
         (RedatingForm.validate_due, FROM),
-        (Verdict.validate_result_due, AFTER),
+        (EvaluationForm.validate_result_due, AFTER),
         (InstructionForm.validate_day, UNTIL),
         (CounterForm.validate_day, UNTIL),
         (EntryForm.validate_day, UNTIL),
-        (Arrival.validate_arrived, UNTIL),
+        (ArrivalForm.validate_arrived, UNTIL),
     ],
 )
 def test_days_around_today_that_a_form_accepts(validate, accepted):

@@ -8,7 +8,7 @@ from openpyxl import load_workbook
 from PIL import Image
 
 from nghitruong.demo.office.workbook import sample_xlsx
-from office.kit.pdf import SANS, Paper
+from office.kit.pdf import SANS, A4PdfWriter
 from tests.office.roster.lists import FIRST
 from tests.simulation.values import SENTENCES
 
@@ -56,7 +56,7 @@ def _word(lines: list[str]) -> bytes:
 
 
 def _pdf(lines: list[str]) -> bytes:
-    paper = Paper("vi", lines[0], 0)
+    paper = A4PdfWriter("vi", lines[0], 0)
     paper.add_page()
     paper.write_in(SANS, 12)
     for line in lines:

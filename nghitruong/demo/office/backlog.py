@@ -11,7 +11,7 @@ from hub.catalogue import LANGUAGES
 from hub.clock import localtime
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import change
-from office.kit.imports.draft import Draft
+from office.kit.imports.draft import ImportDraft
 from office.letters.identity import key_of
 from office.letters.importing import forms as letter_forms
 from office.letters.importing.reader import LetterReader
@@ -53,5 +53,5 @@ def add_demo_backlog(site: Site) -> None:
 def _read(reader: FormReader, file: str, today: date) -> list[str]:
     """Return the records of a file whose rows are all overdue."""
     content = file.format(start=today - timedelta(days=100), due=today - timedelta(days=40))
-    draft = reader.read(Draft(name="so-cu.csv"), content.encode())
+    draft = reader.read(ImportDraft(name="so-cu.csv"), content.encode())
     return [record.values for record in draft.records.values()]

@@ -28,7 +28,7 @@ def add_demo_notice(site: Site) -> None:
     signer = meeting.people["HG001"].name
     with change(site.office, CLERK, sent) as tx:
         days = {"day": day, "answer_by": day + timedelta(days=13)}
-        mail.keep_details(tx, session, {**DETAILS, **days, "signer": signer})
+        mail.store_details(tx, session, {**DETAILS, **days, "signer": signer})
         summons = queries.draft_of(
             tx.connection, session, meeting, day, site.auth.settings.language
         )

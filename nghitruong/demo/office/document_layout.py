@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from office.documents.rules import Kind
-from office.kit.pdf import SERIF, Paper
+from office.kit.pdf import SERIF, A4PdfWriter
 
 if TYPE_CHECKING:
     from datetime import date
@@ -25,7 +25,7 @@ _CENTRED = re.compile(r"QUYẾT NGHỊ|Kính gửi|\(Kèm theo")
 
 def typeset(sample: Sample, opening: date, now: int) -> bytes:
     """Return the document as a PDF."""
-    paper = Paper("vi", sample.title, now)
+    paper = A4PdfWriter("vi", sample.title, now)
     paper.set_margins(LEFT, TOP, 210 - LEFT - WIDTH)
     paper.add_page()
     if sample.kind is not Kind.ANNEX:
@@ -44,7 +44,7 @@ def typeset(sample: Sample, opening: date, now: int) -> bytes:
     return paper.done()
 
 
-def _parcel_map(paper: Paper, title: str) -> None:
+def _parcel_map(paper: A4PdfWriter, title: str) -> None:
     """Add an A1 sheet whose labels can be read only when it is enlarged."""
     paper.add_page(format=(841, 594))
     _centred(paper, title, 36, LEFT, 780)
@@ -57,7 +57,7 @@ def _parcel_map(paper: Paper, title: str) -> None:
         paper.text(x + 14, y + 25, f"Thửa {number + 1}: {use}, {700 + number * 37 % 99} m²")
 
 
-def _letterhead(paper: Paper, sample: Sample, day: date | None) -> None:
+def _letterhead(paper: A4PdfWriter, sample: Sample, day: date | None) -> None:
     right, wide = LEFT + AUTHOR, WIDTH - AUTHOR
     author = sample.body.replace(PROVINCE, f"\n{PROVINCE.strip()}").upper()
     if PROVINCE not in sample.body:
@@ -74,7 +74,7 @@ def _letterhead(paper: Paper, sample: Sample, day: date | None) -> None:
     paper.ln(7)
 
 
-def _title(paper: Paper, sample: Sample) -> None:
+def _title(paper: A4PdfWriter, sample: Sample) -> None:
     kind = sample.kind
     if kind is Kind.DRAFT_RESOLUTION:
         _centred(paper, "DỰ THẢO LẦN 2" if sample.revises else "DỰ THẢO", 11, LEFT, 40)
@@ -85,7 +85,7 @@ def _title(paper: Paper, sample: Sample) -> None:
     paper.ln(4)
 
 
-def _paragraphs(paper: Paper, lines: list[str]) -> None:
+def _paragraphs(paper: A4PdfWriter, lines: list[str]) -> None:
     for line in lines:
         heading = bool(_HEADING.match(line))
         paper.make_room((5 if heading else 2) * LINE)
@@ -99,7 +99,7 @@ def _paragraphs(paper: Paper, lines: list[str]) -> None:
         paper.ln(2)
 
 
-def _table(paper: Paper, lines: list[str]) -> None:
+def _table(paper: A4PdfWriter, lines: list[str]) -> None:
     paper.make_room(8 * len(lines))
     for number, line in enumerate(lines):
         first, *others = line[1:].split("|")
@@ -111,7 +111,7 @@ def _table(paper: Paper, lines: list[str]) -> None:
     paper.ln(4)
 
 
-def _signature(paper: Paper, sample: Sample) -> None:
+def _signature(paper: A4PdfWriter, sample: Sample) -> None:
     paper.make_room(36)
     top = paper.get_y() + 3
     paper.set_y(top)
@@ -123,14 +123,19 @@ def _signature(paper: Paper, sample: Sample) -> None:
 
 
 def _centred(
-    paper: Paper, words: str, size: float, x: float = LEFT, width: float = WIDTH, bold: bool = True
+    paper: A4PdfWriter,
+    words: str,
+    size: float,
+    x: float = LEFT,
+    width: float = WIDTH,
+    bold: bool = True,
 ) -> None:
     paper.write_in(SERIF, size, bold=bold)
     paper.set_x(x)
     paper.multi_cell(width, size / 2, words, align="C", new_x="LMARGIN", new_y="NEXT")
 
 
-def _rule(paper: Paper, middle: float, length: float) -> None:
+def _rule(paper: A4PdfWriter, middle: float, length: float) -> None:
     y = paper.get_y() + 1
     paper.line(middle - length / 2, y, middle + length / 2, y)
     paper.ln(3)

@@ -16,7 +16,7 @@ from hub.auth.audit import ActingUser
 from hub.meeting.base import SECOND
 from nghitruong.demo.office.document_samples import Sample, samples
 from office.documents.access import select_versions
-from office.documents.intake.agenda import leave_agenda, points_of
+from office.documents.intake.agenda import points_of, store_agenda
 from office.documents.intake.archives import Piece
 from office.documents.intake.operations import Delivery, admit
 from office.documents.intake.tables import Stage, arrivals
@@ -50,7 +50,7 @@ def add_demo_documents(site: Site) -> None:
     meeting, session = site.at_hand(), site.sessions.current() or 1
     delegates = tuple(person.id for person in meeting.people.values() if person.mandate)
     args = SampleArgs(session, meeting.session.starts[:10], delegates)
-    leave_agenda(site.office, session, points_of(meeting))
+    store_agenda(site.office, session, points_of(meeting))
     with write(site.office) as connection:
         enqueue(connection, MAKE, args, at=queue_time(connection) + PAUSE)
 

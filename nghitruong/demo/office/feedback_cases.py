@@ -15,7 +15,7 @@ from office.assignments.links import Action
 from office.feedback import answers
 from office.feedback.answer_links import LINKS
 from office.feedback.cases import proof
-from office.feedback.cases.review_views import OFFICIAL
+from office.feedback.cases.review_views import OFFICIAL_LANGUAGE
 from office.feedback.rules import State
 from office.feedback.tables import cases
 from office.kit.changes import change
@@ -29,7 +29,7 @@ SENT = "Đã đặt tấm đan tạm và rào chắn quanh miệng cống."
 def add_demo_answers(site: Site) -> None:
     theirs = select(cases.c.id).filter_by(body=f"UBND xã {HOME}").order_by(cases.c.id.desc())
     drain = theirs.filter_by(state=State.HANDLING, title="Cống hở nắp trước nhà văn hóa")
-    wanted = text(OFFICIAL, "cases.proof_wanted")
+    wanted = text(OFFICIAL_LANGUAGE, "cases.proof_wanted")
     with change(site.office, ActingUser(COMMUNE.person, ""), site.now()) as tx:
         case = tx.connection.execute(drain.limit(1)).scalar_one()
         answers.send(tx, answers.draft(tx, case, SENT, team="Tổ hạ tầng xã"))

@@ -10,13 +10,13 @@ import msgspec
 from hub.auth.audit import ActingUser
 from hub.catalogue import LANGUAGES
 from hub.clock import localtime
-from office.feedback.old_cases.lookup import Naming
+from office.feedback.old_cases.lookup import NameLookup
 from office.feedback.old_cases.old_case import OldCase
 from office.feedback.old_cases.operations import store
 from office.feedback.old_cases.parser import CaseReader
 from office.feedback.old_cases.schema import RowForm, schema
 from office.kit.changes import change
-from office.kit.imports.draft import Draft
+from office.kit.imports.draft import ImportDraft
 from office.petitions.directory import Directory
 
 if TYPE_CHECKING:
@@ -34,7 +34,7 @@ def add_demo_cases(site: Site) -> None:
     today = localtime(site.now()).date()
     content = FILE.format(day=today - AGO, later=today - AGO + timedelta(days=4)).encode()
     with change(site.office, ActingUser("", ""), site.now()) as tx:
-        naming = Naming(Directory(tx.connection))
+        naming = NameLookup(Directory(tx.connection))
         reader = CaseReader(schema(), RowForm, LANGUAGES[0], {}, naming, today)
-        read = reader.read(Draft(name="phan-anh-cu.csv"), content).records.values()
+        read = reader.read(ImportDraft(name="phan-anh-cu.csv"), content).records.values()
         store(tx, [(msgspec.json.decode(record.values, type=OldCase), False) for record in read])

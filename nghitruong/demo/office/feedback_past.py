@@ -10,7 +10,7 @@ from sqlalchemy import select
 
 from hub.auth import service
 from office.feedback import store
-from office.feedback.deadlines import Timing
+from office.feedback.deadlines import CaseDeadlines
 from office.feedback.intake import new_case, new_code
 from office.feedback.rules import Channel, State, Step, Verdict
 from office.feedback.tables import cases
@@ -53,7 +53,7 @@ def centre_of(commune: int) -> Point:
 
 
 def add_past(tx: Change) -> None:
-    chance, today, timing = random.Random(21), store.today_of(tx), Timing(tx.connection)
+    chance, today, timing = random.Random(21), store.today_of(tx), CaseDeadlines(tx.connection)
     places, bodies = places_and_bodies(tx.connection)
     for ago in range(FIRST_AGO, LAST_AGO, -1):
         day = today - ago * DAY

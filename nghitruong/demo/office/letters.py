@@ -18,7 +18,7 @@ from office.kit.changes import change
 from office.letters import operations, scans
 from office.letters.identity import Identities, Writer
 from office.letters.rules import Act
-from office.letters.store import NewLetter, read, receive
+from office.letters.store import NewLetter, get_letter, receive
 from office.letters.tables import permits, steps
 from office.outgoing import operations as outgoing
 from office.outgoing.recipients import Delivery, deliveries_of, note_delivery
@@ -45,10 +45,10 @@ def add_demo_letters(site: Site) -> None:
         name, entry["earlier"] = entry.pop("id", "-"), result.get(entry.pop("earlier", ""))
         result[name] = letter = _add(site, entry, payload["signer"])
         if scan:
-            scans.keep(site, CLERK, letter, scan["name"], scan["text"].encode())
+            scans.attach_upload(site, CLERK, letter, scan["name"], scan["text"].encode())
         if looked:
             with change(site.office, SENIOR, site.now()) as tx:
-                writer = read(tx.connection, letter).writer
+                writer = get_letter(tx.connection, letter).writer
                 assert writer is not None
                 Identities(tx.connection, site.auth.settings).open(tx, writer, "phone", looked)
 
@@ -64,7 +64,9 @@ def _add(site: Site, one: dict[str, Any], signer: str) -> int:
             day, action = received + timedelta(days=step.pop("after")), Act(step.pop("act"))
             _issue(
                 tx,
-                operations.take(tx, letter, operations.Step(act=action, day=day, **signs, **step)),
+                operations.take(
+                    tx, letter, operations.NewStep(act=action, day=day, **signs, **step)
+                ),
                 day,
             )
     return letter

@@ -61,7 +61,7 @@ def _receive(tx: Change, settings: Settings, day: int, line: dict[str, str]) -> 
     visit = operations.arrive(tx, settings, day, {**typed, "people": people})
     if result in ("", "online"):
         return
-    then = datetime.fromisoformat(f"{schedule.read(tx.connection, day).day}T{line['hour']}")
+    then = datetime.fromisoformat(f"{schedule.get_day(tx.connection, day).day}T{line['hour']}")
     called_at = int(then.replace(tzinfo=HALL_ZONE).timestamp() + 120) * SECOND
     tx.update(visits, visit, state=State.CALLED, called_at=called_at)
     if result in tuple(Result):

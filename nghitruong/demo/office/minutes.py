@@ -13,7 +13,7 @@ from office.official.document import Paragraph
 from office.paperwork.signers import secretaries
 from office.record.loader import account_in
 from office.record.minutes import operations
-from office.record.minutes.operations import Wish
+from office.record.minutes.operations import LineEdit
 from office.record.minutes.queries import minutes_of
 
 if TYPE_CHECKING:
@@ -41,8 +41,8 @@ def _edit(job: Job[SessionArgs]) -> None:
                 (element for element in minutes.entries if element.line.key.startswith(start)), None
             )
             if entry and not entry.hand:
-                wish = Wish(entry.line.key, Paragraph(f"{entry.line.text} {words}"), entry.seen)
-                operations.keep(tx, minutes, [wish], reason)
+                wish = LineEdit(entry.line.key, Paragraph(f"{entry.line.text} {words}"), entry.seen)
+                operations.save_edits(tx, minutes, [wish], reason)
 
 
 EDIT = JobKind("minutes.demo_edits", _edit, args=SessionArgs, quiet=True)

@@ -44,7 +44,7 @@ from office.publishing.promises.shapes import PROMISES
 from office.publishing.resolutions import drafts as resolutions
 from office.publishing.resolutions.offers import draft_of as resolution_draft
 from office.publishing.resolutions.shapes import RESOLUTIONS
-from office.record.resolutions.store import row_of, subject_of
+from office.record.resolutions.store import find_resolution, subject_of
 from office.signing.operations import Signing
 from office.tasks import reports
 from office.tasks.rules import Status
@@ -123,7 +123,7 @@ def _report(tx: Change, files: dict[str, Files]) -> None:
 def _issue(job: Job, session: int) -> None:
     """Issue it as signed in ink, unless the visitor has been quicker."""
     with job.office.connect() as connection:
-        row = row_of(connection, session, ITEM)
+        row = find_resolution(connection, session, ITEM)
         paper = operations.active_edition(connection, subject_of(session, ITEM))
         if not (row and paper and paper.state == operations.State.SIGNING):
             return

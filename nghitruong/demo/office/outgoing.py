@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from nghitruong.demo.office.registers import CLERK, days_ago
 from office.kit.changes import change
 from office.outgoing import operations
-from office.outgoing.numbers import go_on_from
+from office.outgoing.numbers import continue_series_from
 from office.outgoing.recipients import Delivery, deliveries_of, note_delivery
 from office.outgoing.series import next_number
 
@@ -24,7 +24,7 @@ def add_demo_papers(site: Site) -> None:
     payload = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
     with change(site.office, CLERK, site.now()) as tx:
         for series, last in payload["last"].items():
-            go_on_from(tx, series, days_ago(site, 0)[0].year, last)
+            continue_series_from(tx, series, days_ago(site, 0)[0].year, last)
     for paper in payload["papers"]:
         day, at = days_ago(site, paper.get("ago", 0))
         with change(site.office, CLERK, at) as tx:

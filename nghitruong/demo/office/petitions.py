@@ -87,7 +87,7 @@ def _fate(line: Line, day: date, deadlines: Deadlines) -> dict[str, Any]:
 
 
 def _add_answer(tx: Change, petition: int, line: Line) -> None:
-    row, state = store.read(tx.connection, petition), ANSWER_STATES[line["state"]]
+    row, state = store.load_petition(tx.connection, petition), ANSWER_STATES[line["state"]]
     tx.insert(
         answers,
         owner=row.owner,

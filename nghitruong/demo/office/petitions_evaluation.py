@@ -51,7 +51,7 @@ def add_demo_voices(site: Site) -> None:
         for row in fetch_all(tx.connection, Petition, query):
             said: dict[str, Any] = {"word": row.confirmation, "day": row.confirmed_on}
             for place in places_of(tx.connection, row, today):
-                voters.keep(
+                voters.save_voices(
                     tx, row.id, place, **said, **HEARD.get(Confirmation(row.confirmation), {})
                 )
         promised = select(petitions.c.id).filter_by(result=Result.PLANNED).order_by(petitions.c.id)

@@ -20,9 +20,9 @@ from office.official.files import MAKERS
 from office.outgoing.operations import issue_scan, number_on_paper
 from office.outgoing.series import next_number
 from office.paperwork.submitting import Typeset
-from office.proceedings.appraisals import Target, set_target
-from office.proceedings.drafts import Draft, load_draft, save_line, submit_draft
-from office.proceedings.papers import TYPES, Kind, Paper
+from office.proceedings.appraisals import AppraisalTarget, set_target
+from office.proceedings.drafts import MeetingPaperDraft, load_draft, save_line, submit_draft
+from office.proceedings.papers import TYPES, Kind, MeetingPaperKey
 from office.proceedings.tables import surveys
 from office.record.loader import strictly_open_account
 
@@ -39,10 +39,12 @@ class IssueArgs(Struct, frozen=True):
 
 def add_demo_papers(site: Site) -> None:
     committee = demo_meeting(site, BodyKind.COMMITTEE, MeetingPurpose.APPRAISAL)
-    appraisal = Paper(committee, Kind.APPRAISAL, "1")
+    appraisal = MeetingPaperKey(committee, Kind.APPRAISAL, "1")
     papers = {
-        Paper(demo_meeting(site, BodyKind.STANDING), Kind.CONCLUSIONS): "",
-        Paper(demo_meeting(site, BodyKind.STANDING, MeetingPurpose.HEARING), Kind.HEARING): "",
+        MeetingPaperKey(demo_meeting(site, BodyKind.STANDING), Kind.CONCLUSIONS): "",
+        MeetingPaperKey(
+            demo_meeting(site, BodyKind.STANDING, MeetingPurpose.HEARING), Kind.HEARING
+        ): "",
     }
     drafts = [
         item
@@ -51,7 +53,7 @@ def add_demo_papers(site: Site) -> None:
     ]
     with change(site.office, BY, site.now()) as tx:
         for draft in drafts[:1]:
-            target = Target(site.sessions.current() or 0, draft.id, "", "")
+            target = AppraisalTarget(site.sessions.current() or 0, draft.id, "", "")
             set_target(tx, appraisal, target, opens_file=True)
             papers[appraisal] = draft.title
         for paper, about in papers.items():
@@ -68,7 +70,7 @@ def add_demo_papers(site: Site) -> None:
 
 def _issue(job: Job[IssueArgs]) -> None:
     """The hearing's conclusions first name the wrong room, and a correction follows."""
-    paper = Paper(job.args.session, job.args.kind, job.args.item)
+    paper = MeetingPaperKey(job.args.session, job.args.kind, job.args.item)
     account = strictly_open_account(job.settings, job.office, paper.session)
     load = partial(load_draft, paper=paper, account=account, about=job.args.about)
     for correct in (False, True) if paper.kind is Kind.HEARING else (False,):
@@ -81,7 +83,7 @@ def _issue(job: Job[IssueArgs]) -> None:
             _issue_in_ink(job, draft)
 
 
-def _issue_in_ink(job: Job, draft: Draft) -> None:
+def _issue_in_ink(job: Job, draft: MeetingPaperDraft) -> None:
     """A paper signed in ink needs no keys."""
     with job.office.connect() as connection:
         series = draft.issuer.series(TYPES[draft.paper.kind])

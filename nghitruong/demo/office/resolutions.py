@@ -16,7 +16,12 @@ from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import SessionArgs
 from office.kit.jobs.queue import queue_time
 from office.outgoing.operations import State, give_back
-from office.record.resolutions.store import get_or_create_row, keep_typed, rows_in, store_text
+from office.record.resolutions.store import (
+    get_or_create_resolution,
+    resolutions_by_item,
+    store_text,
+    store_typed_draft,
+)
 from office.record.resolutions.submission import submit_items
 from office.record.resolutions.sync import account_of, follow
 from office.record.resolutions.tables import relations
@@ -49,7 +54,7 @@ def _make(job: Job[SessionArgs]) -> None:
     submitted = [entry["item"] for entry in payload["resolutions"] if entry.get("submitted")]
     submit_items(job, account, submitted, acting_user)
     with change(job.office, ActingUser(account.chair, ""), job.now) as tx:
-        rows = rows_in(tx.connection, account.session)
+        rows = resolutions_by_item(tx.connection, account.session)
         for sample in (entry for entry in payload["resolutions"] if "returned" in entry):
             resolution = rows[sample["item"]]
             if resolution.state == State.SIGNING and resolution.paper:
@@ -58,12 +63,12 @@ def _make(job: Job[SessionArgs]) -> None:
 
 def _write(tx: Change, session: int, sample: dict[str, Any], reason: str) -> None:
     row, by_hand = (
-        get_or_create_row(tx, session, sample["item"]),
+        get_or_create_resolution(tx, session, sample["item"]),
         partial(Edit, by=tx.by.actor, at=tx.now),
     )
     if row.draft:  # an earlier attempt got this far
         return
-    keep_typed(tx.connection, row.id, sample["text"], by_hand(number=0, reason=reason))
+    store_typed_draft(tx.connection, row.id, sample["text"], by_hand(number=0, reason=reason))
     store_text(tx.connection, row.id, voted=VotedDraft())  # these items have no files
     if sample.get("amended"):  # the delegates had these words before the amendment was proposed
         store_text(tx.connection, row.id, issued_at=1)

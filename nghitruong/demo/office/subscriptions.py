@@ -5,7 +5,7 @@ from hub.web.users import Site
 from nghitruong.demo.zalo import APP
 from office.places.queries import commune_names
 from office.subscriptions import store
-from office.subscriptions.subjects import Kind, Subject
+from office.subscriptions.subjects import FollowedSubject, Kind
 
 
 def add_demo_data(site: Site) -> None:
@@ -14,11 +14,14 @@ def add_demo_data(site: Site) -> None:
         return
     key = store.key_of(settings)
     with write(site.office) as connection:
-        communes = [Subject(Kind.COMMUNE, str(id)) for id in commune_names(connection)]
+        communes = [FollowedSubject(Kind.COMMUNE, str(id)) for id in commune_names(connection)]
         followers = {
-            "0900000001": [Subject(Kind.WORDS, "nước"), *communes[:1]],
-            "0900000002": [Subject(Kind.CATEGORY, "sessions"), Subject(Kind.FIELD, "Y tế")],
-            "0900000003": [Subject(Kind.CATEGORY, "notices"), *communes[1:3]],
+            "0900000001": [FollowedSubject(Kind.WORDS, "nước"), *communes[:1]],
+            "0900000002": [
+                FollowedSubject(Kind.CATEGORY, "sessions"),
+                FollowedSubject(Kind.FIELD, "Y tế"),
+            ],
+            "0900000003": [FollowedSubject(Kind.CATEGORY, "notices"), *communes[1:3]],
         }
         for phone, subjects in followers.items():
             request = store.Request(form_key="", address=phone, subjects=subjects, language="vi")

@@ -81,13 +81,15 @@ def _issue(tx: Change, id: int, kind: Kind, payload: dict[str, Any], day: date) 
         numbered = (f"{at}. {demand}" for at, demand in enumerate(demands, 1))
         lines = ("I. ĐÁNH GIÁ CHUNG", payload["found"], "II. KIẾN NGHỊ", *numbered)
         store_text(tx.connection, paper_subject(id, kind), text="\n".join(lines))
-    hooks.fix(tx, dossier_of(tx.connection, store.read(tx.connection, id), day), kind, None)
+    hooks.store_words(
+        tx, dossier_of(tx.connection, store.load_supervision(tx.connection, id), day), kind, None
+    )
     hooks.note_issue(tx, id, kind, f"{10 + 3 * id}/{TYPE_CODES[kind]}-ĐGS", day, CLERK.actor)
 
 
 def _edit_plan(tx: Change, id: int, today: date, old: str, new: str) -> None:
     """Store a version from Word that names another body, so that the plan's page asks about it."""
-    dossier = dossier_of(tx.connection, store.read(tx.connection, id), today)
+    dossier = dossier_of(tx.connection, store.load_supervision(tx.connection, id), today)
     plan = dossier.paper(tx.connection, Kind.PLAN)
     body = list(rewritten_blocks(plan.body, lambda words: words.replace(old, new)))
     store_text(tx.connection, plan.subject, upload=encode_body(body, plan.proposed))

@@ -56,7 +56,7 @@ def _plan(tx: Change, payload: dict[str, Any], going: list[dict[str, str]]) -> s
     said |= {"day": localtime(tx.now).date() + timedelta(days=payload["day"]), "going": going}
     said |= {"sites": "\n".join(payload["sites"]), "departure": "07:00"}
     said |= {"supervision": SUPERVISION, "gathering": "Sân trụ sở HĐND tỉnh"}
-    return store.read(tx.connection, tx.insert(visits, **store.BLANK | said))
+    return store.load_visit(tx.connection, tx.insert(visits, **store.BLANK | said))
 
 
 def _note(
@@ -64,7 +64,7 @@ def _note(
 ) -> None:
     morning = tx.now + payload["day"] * service.DAY + (9 - localtime(tx.now).hour) * HOUR
     for number, (site, who, text, *drawing) in enumerate(payload["entries"]):
-        sent = notes.Sending(
+        sent = notes.SentEntry(
             person=row.going[who]["person"],
             name=row.going[who]["name"],
             key=str(number),

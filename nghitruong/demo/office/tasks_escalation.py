@@ -34,11 +34,17 @@ def add_demo_steps(site: Site) -> None:
         first, second = tx.connection.scalars(late).all()
         for rung, ago, number in ((Rung.URGE, 28, 212), (Rung.URGE_AGAIN, 14, 231)):
             operations.enter(
-                tx, operations.ladder_in(tx, first), rung, today - ago * DAY, f"{number}/HĐND-VP"
+                tx,
+                operations.load_escalation_in(tx, first),
+                rung,
+                today - ago * DAY,
+                f"{number}/HĐND-VP",
             )
         for task, ago in ((first, 14), (second, 2)):
             day = today - ago * DAY
             explanations.ask(
-                tx, operations.ladder_in(tx, task), question, EXPLAINING_LIMITS[0], day
+                tx, operations.load_escalation_in(tx, task), question, EXPLAINING_LIMITS[0], day
             )
-        explanations.give(tx, operations.ladder_in(tx, first), WHY, "1874/SYT-TCCB", today - DAY)
+        explanations.give(
+            tx, operations.load_escalation_in(tx, first), WHY, "1874/SYT-TCCB", today - DAY
+        )

@@ -52,7 +52,7 @@ if TYPE_CHECKING:
     from hub.settings import Settings
 
 
-class Tidied(NamedTuple):
+class TidyResult(NamedTuple):
     """The result of tidying a folder: what the operator should know about earlier backups."""
 
     spared: list[Path]  # they hold office work that the record lacks
@@ -103,7 +103,7 @@ def _is_clusters_key(settings: Settings, key: keys.Key) -> bool:
     return not used or any(known.fingerprint in used for known in key.with_fallbacks)
 
 
-class Copy:
+class BackupRun:
     """One backup of record and office. The sittings are copied whatever state the office is in.
 
     One for a `move` gets its name only when the keys and the extras are beside it. An encrypted one
@@ -175,7 +175,7 @@ class Copy:
             readable = len(readable_backups(self._installation, self.path.parent))
         return BackupFacts(writer=writer, encrypted=bool(self._encrypted), readable=readable)
 
-    def tidy(self, keep: int | None, *, remove_unencrypted: bool = False) -> Tidied:
+    def tidy(self, keep: int | None, *, remove_unencrypted: bool = False) -> TidyResult:
         """Pack the earlier backups and, if this one is complete, keep only the newest.
 
         Unencrypted ones are removed only once this one is encrypted and complete.
@@ -194,11 +194,11 @@ class Copy:
                     keep = keep or len(self.own_backups())
                 keep = None if self.office_misfit else keep
                 damaged = self._prune_and_pack(keep, [*spared, *locked], key)
-                return Tidied(spared, damaged, locked=locked)
+                return TidyResult(spared, damaged, locked=locked)
         except MissingBlock:
-            return Tidied(spared, [], OSError(errno.EIO, os.strerror(errno.EIO)))
+            return TidyResult(spared, [], OSError(errno.EIO, os.strerror(errno.EIO)))
         except OSError as error:
-            return Tidied(spared, [], error)
+            return TidyResult(spared, [], error)
 
     def _folder_key(self) -> keys.Key | None:
         """Return the key, joined with spare keys that only the backup folder still has."""

@@ -22,7 +22,7 @@ from hub.record.integrity import NotReadable
 from hub.record.replay import VerificationError
 from hub.record.restore import stage
 from office.admin.backups import meter
-from office.admin.backups.operations import Copy
+from office.admin.backups.operations import BackupRun
 from office.kit.database.backup import RECHECK_SECONDS, extract
 from office.kit.files.store import require_disk_space
 from office.kit.jobs import Job, Outcome, Retry
@@ -67,7 +67,7 @@ def back_up(job: Job, *, move: bool = False, remove_unencrypted: bool = False) -
 
 def _back_up(job: Job, folder: Path, *, move: bool, remove_unencrypted: bool) -> Outcome:
     """Take the backup, tidy its folder and log the success."""
-    copy = Copy(job.settings, folder, math.inf if job.owner else RECHECK_SECONDS, move=move)
+    copy = BackupRun(job.settings, folder, math.inf if job.owner else RECHECK_SECONDS, move=move)
     copy.take(_format_heads)
     tidied = copy.tidy(KEEP, remove_unencrypted=remove_unencrypted)
     if failure := copy.office_misfit or tidied.error:

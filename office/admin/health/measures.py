@@ -33,7 +33,7 @@ from office.kit.council.profile import LOOK_PAGE
 from office.kit.text import format_timestamp
 from office.publishing.look.public import look_of
 from office.record.recordings.queries import retention_days
-from office.record.recordings.retention import WARNING, Hold, read_meetings, recordings_of
+from office.record.recordings.retention import WARNING, KeepReason, read_meetings, recordings_of
 from office.submissions.data_requests import count_overdue
 
 if TYPE_CHECKING:
@@ -370,7 +370,7 @@ def _retention(facts: Facts) -> Assessment:
     # Without the job, nobody is warned and `delete_on` moves ahead with every day.
     earliest_end = today - timedelta(days) - WARNING
     is_late = [
-        recording.hold is not Hold.CHOSEN
+        recording.hold is not KeepReason.CHOSEN
         and recording.ended_on is not None
         and recording.ended_on < earliest_end
         for recording in recordings

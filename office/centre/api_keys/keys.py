@@ -87,7 +87,7 @@ def has_lapsed(day: date) -> ColumnElement[bool]:
     return api_keys.c.owner.is_not(None) & (~account_is_open(api_keys.c.owner) | has_stepped_down)
 
 
-def valid(connection: Connection, secret: str, purpose: Purpose) -> ApiKey | None:
+def find_valid(connection: Connection, secret: str, purpose: Purpose) -> ApiKey | None:
     """Return the valid key with this secret and purpose, or None.
 
     It is read for every request, so that revoking takes effect at once.

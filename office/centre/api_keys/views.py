@@ -67,7 +67,7 @@ def make(request: PageRequest) -> Response:
         return list_page(request, form)
     run_idempotent(request, lambda tx: keys.add(tx, secret, **form.data))
     with request.site.office.connect() as connection:
-        is_new = keys.valid(connection, secret, form.data["purpose"])
+        is_new = keys.find_valid(connection, secret, form.data["purpose"])
     return list_page(request, secret=secret) if is_new else request.redirect(f"{PATH}?again")
 
 

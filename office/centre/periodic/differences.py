@@ -10,7 +10,7 @@ from sqlalchemy import false, select
 from db.engine import chunked
 from hub.catalogue import text
 from office.centre.holders import handovers_since
-from office.centre.rules import CLASSES, Klass, Work
+from office.centre.rules import CLASSES, Category, Work
 from office.centre.work_kinds import shape_of
 from office.feedback.rules import State as CaseState
 from office.feedback.screening.tables import moved_to_petitions
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
 EARLIER = "earlier"  # overdue since before the period
 Cases = dict[str, list[int]]  # the ids behind each figure
-_OPEN = (EARLIER, Klass.OVERDUE)
+_OPEN = (EARLIER, Category.OVERDUE)
 _DUE = (*CLASSES, EARLIER)
 
 
@@ -40,7 +40,7 @@ def cases_behind(figures: Figures, work: Work, period: Period) -> Cases:
     id = shape_of(work, figures.today).id
     queries = {
         str(category): figures.cases(work, period, category, id)
-        for category in (Klass.RECEIVED, Klass.WAITING, *CLASSES)
+        for category in (Category.RECEIVED, Category.WAITING, *CLASSES)
     }
     queries[EARLIER] = figures.earlier(work, period, id)
     found = {name: sorted(figures.connection.scalars(query)) for name, query in queries.items()}
@@ -76,8 +76,8 @@ def in_words(language: str, differences: Iterable[Difference]) -> str:
 
 def _figure_of_each(cases: Cases) -> dict[int, str]:
     """Return the figure under which each case counts. Its class wins over "received"."""
-    received = dict.fromkeys(cases.get(Klass.RECEIVED, ()), str(Klass.RECEIVED))
-    classes = {id: name for name, ids in cases.items() if name != Klass.RECEIVED for id in ids}
+    received = dict.fromkeys(cases.get(Category.RECEIVED, ()), str(Category.RECEIVED))
+    classes = {id: name for name, ids in cases.items() if name != Category.RECEIVED for id in ids}
     return received | classes
 
 
@@ -87,12 +87,12 @@ def _why_moved(old: str | None, new: str | None) -> str:
         return "withdrawn"
     if old is None:
         return "added"
-    if old == Klass.WAITING and new == Klass.OVERDUE:
+    if old == Category.WAITING and new == Category.OVERDUE:
         return "passed"
-    if old in (*_OPEN, Klass.WAITING, Klass.RECEIVED) and new in _DUE and new not in _OPEN:
+    if old in (*_OPEN, Category.WAITING, Category.RECEIVED) and new in _DUE and new not in _OPEN:
         return "finished"
-    if old in _DUE and old not in _OPEN and new != Klass.RECEIVED:
-        return "reopened" if new in (*_OPEN, Klass.WAITING) else "proof"
+    if old in _DUE and old not in _OPEN and new != Category.RECEIVED:
+        return "reopened" if new in (*_OPEN, Category.WAITING) else "proof"
     return "deadline"
 
 

@@ -12,12 +12,12 @@ from office.kit.formats import parse_id
 from office.kit.rights.groups import OFFICE
 from office.official.prose import words_of
 from office.outgoing import series
-from office.paperwork.drafts import FACTS_HERE, Draft
+from office.paperwork.drafts import FACTS_HERE, PaperDraft
 
 KIND = "centre-report"
 
 
-def load_report(request: PageRequest, key: str) -> Draft | None:
+def load_report(request: PageRequest, key: str) -> PaperDraft | None:
     id = parse_id(key)
     with request.site.office.connect() as connection:
         stored = connection.scalar(select(reports.c.frozen).filter_by(id=id))
@@ -27,7 +27,7 @@ def load_report(request: PageRequest, key: str) -> Draft | None:
     charts = {name: make_file(paper.chart_of, frozen, name) for name in paper.charts_in(frozen)}
     official = paper.official_of(frozen, charts)
     opening, *facts = official.blocks
-    return Draft(
+    return PaperDraft(
         type="report",
         title=official.title,
         issuer=series.COUNCIL,

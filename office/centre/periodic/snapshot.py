@@ -19,12 +19,12 @@ from office.centre.periodic.differences import Cases, Difference, cases_behind, 
 from office.centre.periodic.tables import reports
 from office.centre.periods import Period
 from office.centre.rows import days_late, rows_of
-from office.centre.rules import Count, Debt, Handover, Klass, Month, Work, rank_debts, sum_of
+from office.centre.rules import Category, Count, Debt, Handover, Month, Work, rank_debts, sum_of
 from office.centre.work_kinds import shape_of
 from office.kit.database.records import fetch_first
 from office.kit.text import gist
 from office.petitions.report.paper import OFFICIAL
-from office.places.tables import KINDS, Commune, communes
+from office.places.tables import KINDS, StoredCommune, communes
 
 if TYPE_CHECKING:
     from sqlalchemy import Connection
@@ -123,7 +123,7 @@ def take(
     Call it outside a change: a year's figures take longer than other writers should wait.
     """
     figures = Figures(connection, localtime(now).date(), scope)
-    commune = fetch_first(connection, Commune, select(communes).filter_by(id=scope.commune))
+    commune = fetch_first(connection, StoredCommune, select(communes).filter_by(id=scope.commune))
     lines = [_line(figures, work, period) for work in figures.works]
     last_month = min(Period.around(period.days[1]), Period.around(figures.today).before)
     return FrozenReport(
@@ -202,7 +202,7 @@ def _line(figures: Figures, work: Work, period: Period) -> ReportRow:
     connection, shape = figures.connection, shape_of(work, figures.today)
     count_by_body, late = figures.by_body(work, period), days_late(shape, figures.today)
     count = sum_of(list(count_by_body.values()))
-    owed = figures.cases(work, None, Klass.OVERDUE, shape.id, held=period)
+    owed = figures.cases(work, None, Category.OVERDUE, shape.id, held=period)
     owed = owed.where(shape.due <= period.days[1])
     holder = figures.body(work, period).label("holder")
     grouped = owed.with_only_columns(holder, func.count(), func.max(late))

@@ -16,7 +16,7 @@ from office.centre.periodic import draft, mail, paper, snapshot
 from office.centre.periodic.differences import in_words
 from office.centre.periodic.forms import PlanForm
 from office.centre.periodic.tables import ReportMail, StoredReport, mails, plans, reports
-from office.centre.periods import parse_period, scope_in
+from office.centre.periods import parse_period, parse_scope
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
 from office.kit.database.records import Record, fetch_all, get_or_404
@@ -74,7 +74,7 @@ def freeze(request: PageRequest) -> Response:
     if not request.form:
         return request.redirect(DESK)
     period = parse_period(request.form.get("period", ""), request.today)
-    scope = scope_in(request.form.get("scope", ""))
+    scope = parse_scope(request.form.get("scope", ""))
     comment = "\n".join(map(tidy, request.form.get("comment", "").splitlines())).strip()
     if len(comment) > LONGEST_COMMENT:
         raise UserError("parts.too_long", count=len(comment), limit=LONGEST_COMMENT)
@@ -92,7 +92,7 @@ def report_page(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         report = get_or_404(connection, StoredReport, parse_id(request.path["id"]))
         frozen = snapshot.decode_report(report.frozen)
-        period, scope = parse_period(frozen.period, request.today), scope_in(frozen.scope)
+        period, scope = parse_period(frozen.period, request.today), parse_scope(frozen.scope)
         figures = Figures(connection, request.today, scope)
         changed = snapshot.differences_since(figures, period, frozen)
         sent = fetch_all(

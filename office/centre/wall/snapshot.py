@@ -16,7 +16,7 @@ from hub.meeting.conditions import has_open_vote
 from office.centre.decisions import Decision, decisions
 from office.centre.figures import Figures
 from office.centre.overview import Overview, count_overview
-from office.centre.rules import Klass, Work
+from office.centre.rules import Category, Work
 from office.centre.wall.rules import SOONEST, owed_after, wait_for
 from office.centre.work_kinds import shape_of
 from office.kit.database.tables import changes
@@ -52,7 +52,7 @@ class BoardSnapshot(NamedTuple):
 def board_of(connection: Connection, today: date) -> Board:
     figures = Figures(connection, today)
     commune = shape_of(Work.FEEDBACK, today).commune
-    overdue = figures.cases(Work.FEEDBACK, None, Klass.OVERDUE, commune, func.count())
+    overdue = figures.cases(Work.FEEDBACK, None, Category.OVERDUE, commune, func.count())
     ranked = overdue.group_by(commune).order_by(func.count().desc(), commune)
     return Board(
         overview=count_overview(figures),

@@ -14,10 +14,10 @@ from office.kit.workspaces import serves_delegation
 from office.official.document import Paragraph, Style
 from office.outgoing.issuers import Issuer
 from office.outgoing.series import DELEGATION
-from office.paperwork.drafts import Draft, say
+from office.paperwork.drafts import PaperDraft, say
 
 
-def load_report(request: PageRequest, key: str) -> Draft | None:
+def load_report(request: PageRequest, key: str) -> PaperDraft | None:
     with request.site.office.connect() as connection:
         bill = fetch_first(connection, Bill, bills.select().filter_by(id=parse_id(key)))
         if bill is None or key != str(bill.id) or not serves_delegation(request):
@@ -27,7 +27,7 @@ def load_report(request: PageRequest, key: str) -> Draft | None:
     opening = say("bills.paper_opening", body=body, title=bill.title, count=len(comments))
     basis = bill.basis and say("bills.paper_basis", basis=bill.basis.rstrip(".,;"))
     lines = (f"{basis} {opening}".strip(), *bill.summary.splitlines())
-    return Draft(
+    return PaperDraft(
         type="report",
         title=say("bills.paper_title", title=bill.title),
         issuer=DELEGATION,

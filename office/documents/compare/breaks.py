@@ -16,7 +16,7 @@ class Paragraph(NamedTuple):
     text: str
 
 
-def unbroken(texts: Sequence[str]) -> list[Paragraph]:
+def body_paragraphs(texts: Sequence[str]) -> list[Paragraph]:
     """Return the paragraphs of pages that have one on each line. Headers come last, on page 0."""
     pages, running = _body(texts)
     numbered = enumerate(_without_repeated_heads(pages), 1)

@@ -26,7 +26,7 @@ def label(language: str, clause: Clause) -> str:
     return capfirst(content)
 
 
-def fate_told(language: str, line: ClauseDiff) -> str:
+def describe_fate(language: str, line: ClauseDiff) -> str:
     """Return what became of a clause, and the number it had if that is another."""
     content = text(language, f"compare.fate_{line.fate}")
     if line.old and line.new and line.old.place != line.new.place:
@@ -67,5 +67,5 @@ def _cells(language: str, line: ClauseDiff) -> list[str | MarkedText]:
     from office.kit.export import MarkedText
 
     places = (label(language, clause) for clause in (line.new, line.old) if clause)
-    place = f"{next(places)}\n{fate_told(language, line)}"
+    place = f"{next(places)}\n{describe_fate(language, line)}"
     return [place, MarkedText(line.before, struck=True), MarkedText(line.after, struck=False)]

@@ -13,7 +13,7 @@ from hub.errors import UserError
 from office.documents.access import findable, reader_of, select_versions, version_in_office
 from office.documents.compare.rules import ClauseDiff
 from office.documents.compare.summary import compare_sources, load_source
-from office.documents.compare.table import as_table, fate_told, label, stretches
+from office.documents.compare.table import as_table, describe_fate, label, stretches
 from office.documents.compare.tables import responses
 from office.documents.tables import VersionDetails, versions
 from office.kit.changes import change
@@ -49,7 +49,7 @@ class VersionComparison(Struct, frozen=True):
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     comparison, language = _load_comparison(request), request.user.language
-    payload = {"label": partial(label, language), "describe_fate": partial(fate_told, language)}
+    payload = {"label": partial(label, language), "describe_fate": partial(describe_fate, language)}
     form = {"verdicts": VERDICTS, "longest": LONGEST, "typed": request.form, "refusal": refusal}
     runs = stretches(comparison.lines, {*comparison.answers, request.form.get("line", "")})
     count = sum(line.counts for line in comparison.lines)

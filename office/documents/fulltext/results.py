@@ -15,7 +15,7 @@ from hub.catalogue import text
 from hub.meeting.state.meeting import Meeting
 from hub.web.users import known_outlines
 from office.documents.access import SHELF, findable, reader_of
-from office.documents.fulltext.search import Filters, Place, find
+from office.documents.fulltext.search import Filters, PageMatch, find
 from office.documents.rules import Kind
 from office.documents.tables import documents
 from office.kit.formats import parse_id, to_iso_date
@@ -70,13 +70,13 @@ def everywhere(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
     return hits, search_results.capped
 
 
-def hit_of(language: str, raw_value: str, place: Place) -> Hit:
+def hit_of(language: str, raw_value: str, place: PageMatch) -> Hit:
     """Turn a matching page into a hit of the office's search."""
     path, page = path_of(raw_value, place), text(language, "fulltext.page", page=place.page)
     return Hit(place.title, path, place.text, page, place.day, place.body, close=place.close)
 
 
-def path_of(raw_value: str, place: Place) -> str:
+def path_of(raw_value: str, place: PageMatch) -> str:
     """Return the address of a matching page in the office, with the words to mark there."""
     query = urlencode({"page": place.page, "q": raw_value})
     return f"{VERSIONS}/{place.version}?{query}"

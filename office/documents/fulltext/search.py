@@ -72,7 +72,7 @@ class Filters(Struct, frozen=True, kw_only=True):
 _NAMED = ("item", "kind", "body")
 
 
-class Place(Struct, frozen=True, kw_only=True):
+class PageMatch(Struct, frozen=True, kw_only=True):
     """A page that matches a query, or the first page of a document whose facts match it."""
 
     version: int
@@ -92,7 +92,7 @@ class Place(Struct, frozen=True, kw_only=True):
 class SearchResults(Struct, frozen=True):
     """The closest places first; `capped` if there may be more."""
 
-    places: list[Place]
+    places: list[PageMatch]
     capped: bool
 
 
@@ -201,7 +201,9 @@ def _span(connection: Connection, filters: Filters) -> tuple[int, int]:
     return low or 0, high or 0
 
 
-def _by_facts(connection: Connection, query: Query, current: ColumnElement[bool]) -> list[Place]:
+def _by_facts(
+    connection: Connection, query: Query, current: ColumnElement[bool]
+) -> list[PageMatch]:
     """Return the documents whose title, number or author matches, the closest first."""
     if len(query.words) > KEYWORDS:  # hardly any title has all of them, so one look saves four
         any_row = select_matches(connection, query, query.words, ROW_INDEX).limit(1)
@@ -228,7 +230,7 @@ def _by_facts(connection: Connection, query: Query, current: ColumnElement[bool]
 
 def _by_text(
     connection: Connection, query: Query, current: ColumnElement[bool], index: TermIndex
-) -> list[Place]:
+) -> list[PageMatch]:
     """Return the pages that have a query's words, each with its best paragraph."""
     result: dict[int, _Match] = {}
     for more in _page_searches(connection, query, current, index):
@@ -246,7 +248,7 @@ def _by_text(
 
 def _by_question(
     connection: Connection, question: Question, current: ColumnElement[bool], index: TermIndex
-) -> list[Place]:
+) -> list[PageMatch]:
     """Rank the pages that have some of a sentence's words."""
     query = _join_versions(current, select(page_terms.c.id, page_terms.c.terms, *_FACTS))
     rows = VisibleRows(connection, query, index)
@@ -309,9 +311,9 @@ def _add_matches(
     result |= {row[0]: kind.from_row(row) for row in connection.execute(more)}
 
 
-def _in_reading_order(places: list[Place]) -> list[Place]:
+def _in_reading_order(places: list[PageMatch]) -> list[PageMatch]:
     """Reverse each run of one version's pages, because the index gives the last page first."""
-    runs: list[list[Place]] = []
+    runs: list[list[PageMatch]] = []
     for place in places:
         if runs and runs[-1][0].version == place.version and runs[-1][0].page > place.page:
             runs[-1].insert(0, place)
@@ -326,9 +328,9 @@ def _load_texts(connection: Connection, ids: list[int]) -> dict[int, _PageText]:
     return {page.id: page for page in fetch_all(connection, _PageText, query)}
 
 
-def _page_match(match: _Match, page: int, text: str) -> Place:
+def _page_match(match: _Match, page: int, text: str) -> PageMatch:
     facts = {column.name: getattr(match, column.name) for column in _FACTS}
-    return Place(**facts, page=page, text=text)
+    return PageMatch(**facts, page=page, text=text)
 
 
 def _facts_text(document: Document | _Match) -> str:

@@ -24,7 +24,7 @@ def points_of(meeting: Meeting) -> list[Point]:
     return [Point(item.id, number, item.title, item.kind) for number, item in kept]
 
 
-def leave_agenda(office: Engine, session: int, points: list[Point]) -> None:
+def store_agenda(office: Engine, session: int, points: list[Point]) -> None:
     """Store the agenda for the worker, if it has changed."""
     with office.connect() as connection:
         if stored_agenda(connection, session) == points:

@@ -62,7 +62,7 @@ def size_refusal(settings: Settings, size: int) -> UserError | None:
     return None if size else UserError("files.empty")
 
 
-class Unpacking:
+class Unpacker:
     """Unpacks one file that was handed in. The limits hold for all archives in it together."""
 
     def __init__(self, settings: Settings, size: int, max_files: int = MOST_FILES) -> None:

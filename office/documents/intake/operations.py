@@ -14,7 +14,7 @@ from hub.meeting.base import HUB_ACTOR
 from hub.web.download import safe_name
 from office.documents.content import Remark
 from office.documents.intake.agenda import stored_agenda
-from office.documents.intake.archives import Piece, Unpacking
+from office.documents.intake.archives import Piece, Unpacker
 from office.documents.intake.auto_file import queue_sorting
 from office.documents.intake.guessing.items import item_in_path
 from office.documents.intake.queue import active_versions, in_stage
@@ -58,7 +58,7 @@ def take(
 
     It reads the whole file, so a hub must not run it.
     """
-    for number, piece in enumerate(Unpacking(settings, whole.size).pieces(whole)):
+    for number, piece in enumerate(Unpacker(settings, whole.size).pieces(whole)):
         progress(number)
         with office.connect() as connection:
             if _is_taken(connection, piece):  # saved again, an erased secret would be back

@@ -9,7 +9,7 @@ from msgspec import Struct
 from sqlalchemy import select
 
 from hub.errors import UserError
-from office.documents.access import secrets_of
+from office.documents.access import secret_items_marker
 from office.documents.intake.duplicates import Twin, current_twin, document_of, heading_of
 from office.documents.intake.guessing.heading import Heading
 from office.documents.intake.guessing.items import Offer, offers
@@ -119,7 +119,7 @@ def doubt_of(connection: Connection, file: Arrival, proposal: Proposal, twin: Tw
         "intake.doubt_day": not heading.day.sure,
     }
     # A wrong guess does not hold back an invitation's file, unless it may belong to a secret item.
-    if not file.send or secrets_of(connection, file.session):
+    if not file.send or secret_items_marker(connection, file.session):
         doubts |= unsure
     return next((key for key, result in doubts.items() if result), "")
 

@@ -12,7 +12,7 @@ from db.engine import write
 from hub.errors import UserError
 from hub.meeting.base import SECOND
 from office.documents.access import findable, reader_of, select_versions
-from office.documents.intake.agenda import leave_agenda, points_of
+from office.documents.intake.agenda import points_of, store_agenda
 from office.documents.intake.archives import Piece, size_refusal
 from office.documents.intake.guessing.items import item_in_path
 from office.documents.intake.jobs import RECEIVE
@@ -83,7 +83,7 @@ def _delivery(request: PageRequest, context: SessionContext) -> Delivery:
             raise UserError("intake.item_gone")
         if connection.scalar(select(paper_items.c.id).filter_by(session=context.number, item=item)):
             raise UserError("documents.paper_only")
-    leave_agenda(request.site.office, context.number, points)
+    store_agenda(request.site.office, context.number, points)
     placed = item_in_path(request.form.get("path", "")[-1000:], points)
     session, owner = context.number, request.session.person
     send = context.meeting.host is not None and request.form.get("send") == "yes"

@@ -11,7 +11,7 @@ from msgspec import json
 from sqlalchemy import exists, func, or_, select
 
 from hub.errors import UserError
-from office.documents.access import SHELF, in_the_open, once_issued
+from office.documents.access import SHELF, not_withheld, once_issued
 from office.documents.notes.rules import outcome
 from office.documents.notes.shapes import Saved
 from office.documents.notes.tables import notes
@@ -45,7 +45,7 @@ class Notebook:
 
     def shown(self, *columns: Any) -> Select[Any]:
         """Select from the person's notes, without those that are withheld just now."""
-        allowed = notes.c.version.is_(None) | in_the_open(self.reader)
+        allowed = notes.c.version.is_(None) | not_withheld(self.reader)
         return select(*columns).select_from(WITH_FACTS).where(self._own, allowed)
 
     def unseal(self, sealed: bytes) -> bytes | None:

@@ -36,14 +36,14 @@ REMOVED = (
 )
 
 
-class Stamped(UserError):
+class SecretWatermark(UserError):
     """The file's watermark is a secrecy stamp, so no page is made of it."""
 
     def __init__(self) -> None:
         super().__init__("pipeline.secret", page=1)
 
 
-class Bench(NamedTuple):
+class Workspace(NamedTuple):
     """The two temporary files of a conversion, and the child process that parses them.
 
     The files have no name, so a killed worker leaves nothing behind.
@@ -63,7 +63,7 @@ class ConvertedPdf(NamedTuple):
     remarks: list[Remark]
 
 
-def convert(workspace: Bench, type: str, password: str) -> ConvertedPdf:
+def convert(workspace: Workspace, type: str, password: str) -> ConvertedPdf:
     """Convert the source file to a PDF if it is none, and open that in the child."""
     if type in OFFICE:
         return _from_office(workspace, type, password)
@@ -77,7 +77,7 @@ def convert(workspace: Bench, type: str, password: str) -> ConvertedPdf:
     return ConvertedPdf(not unlocked, survey, _remarks(unlocked, survey))
 
 
-def _from_office(workspace: Bench, type: str, password: str) -> ConvertedPdf:
+def _from_office(workspace: Workspace, type: str, password: str) -> ConvertedPdf:
     """Clean an office file, convert it with LibreOffice, and note what was removed."""
     _refuse_stamped(workspace, type)
     if lacking := parts.lacking(parts.JAIL, parts.NAMESPACES, OFFICE[type], parts.FONTS):
@@ -99,13 +99,13 @@ def _from_office(workspace: Bench, type: str, password: str) -> ConvertedPdf:
     return ConvertedPdf(False, survey, remarks)
 
 
-def _refuse_stamped(workspace: Bench, type: str) -> None:
+def _refuse_stamped(workspace: Workspace, type: str) -> None:
     """Raise `SecretWatermark` if a word processor's file has a secrecy stamp as its watermark."""
     if OFFICE[type] == parts.WRITER and workspace.child.ask(bool, "has_secret_watermark", type):
-        raise Stamped
+        raise SecretWatermark
 
 
-def _export(workspace: Bench, file: PreparedPackage, to: str, password: str = "") -> list[str]:
+def _export(workspace: Workspace, file: PreparedPackage, to: str, password: str = "") -> list[str]:
     """Run LibreOffice, and return the kinds of content that it removed."""
     password = password if file.locked else ""
     result = libre_office.convert(
@@ -117,7 +117,7 @@ def _export(workspace: Bench, file: PreparedPackage, to: str, password: str = ""
     return result.removed
 
 
-def _decrypt(workspace: Bench, file: PreparedPackage, password: str) -> PreparedPackage:
+def _decrypt(workspace: Workspace, file: PreparedPackage, password: str) -> PreparedPackage:
     """Replace the source by the package within it, so that it is cleaned like any other."""
     _export(workspace, file, "decrypted", password)
     workspace.made.seek(0)
@@ -129,7 +129,7 @@ def _decrypt(workspace: Bench, file: PreparedPackage, password: str) -> Prepared
     return workspace.child.ask(PreparedPackage, "prepare", file.type)
 
 
-def _retype(workspace: Bench, file: PreparedPackage, password: str) -> None:
+def _retype(workspace: Workspace, file: PreparedPackage, password: str) -> None:
     """Convert text in old Vietnamese fonts to Unicode, and make the PDF again."""
     workspace.still_wanted()
     _export(workspace, file, "flat", password)

@@ -16,7 +16,7 @@ from hub.errors import UserError
 from office.documents.content import Remark
 from office.documents.page_tiles import replace_tiles
 from office.documents.pipeline import parts, results, sanitizer, workspace
-from office.documents.pipeline.converter import Bench, Stamped, convert
+from office.documents.pipeline.converter import SecretWatermark, Workspace, convert
 from office.documents.pipeline.erasure import discard, erase
 from office.documents.pipeline.parallel import render_pages
 from office.documents.pipeline.queue import fail, reopen
@@ -67,7 +67,7 @@ def make(job: Job[RenditionArgs]) -> None:
         _record_failure(job, work, error)
 
 
-def _open_workspace(job: Job) -> AbstractContextManager[Bench]:
+def _open_workspace(job: Job) -> AbstractContextManager[Workspace]:
     """Open a workspace whose conversion stops once the job has lost its lease."""
 
     def still_wanted() -> None:
@@ -92,7 +92,7 @@ def _record_failure(job: Job, work: _Work, error: UserError) -> None:
 class RenditionBuilder:
     """One attempt at one rendition."""
 
-    def __init__(self, job: Job, work: _Work, bench: Bench) -> None:
+    def __init__(self, job: Job, work: _Work, bench: Workspace) -> None:
         self._job, self._work, self._bench = job, work, bench
         self._id: int = work.rendition
         self._is_source = True  # which of the two files is the PDF
@@ -102,7 +102,7 @@ class RenditionBuilder:
         job, with_ocr = self._job, not parts.lacking(parts.OCR)
         try:
             survey = self._open_again(self._work.pdf) if self._work.pdf else self._convert()
-        except Stamped:
+        except SecretWatermark:
             return self._erase(1)
         with job.office.connect() as connection:
             query = select(pages.c.number).filter_by(rendition=self._id)

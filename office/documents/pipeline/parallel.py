@@ -15,14 +15,19 @@ from office.documents.rendering.messages import RenderedPage, Survey
 if TYPE_CHECKING:
     from collections.abc import Generator, Iterator, Sequence
 
-    from office.documents.pipeline.converter import Bench
+    from office.documents.pipeline.converter import Workspace
 
 MAX_PROCESSES = 4  # each needs up to 300 MB with its tesseract
 MIN_PAGES = 2  # left after the first scanned one; fewer do not repay the start of a process
 
 
 def render_pages(
-    bench: Bench, is_source: bool, numbers: Sequence[int], with_ocr: bool, *, one_core: bool = False
+    bench: Workspace,
+    is_source: bool,
+    numbers: Sequence[int],
+    with_ocr: bool,
+    *,
+    one_core: bool = False,
 ) -> Generator[RenderedPage, None, None]:
     """Yield pages of the open PDF. Closing the generator ends the work on later ones."""
     processes = 1 if one_core else min(len(os.sched_getaffinity(0)), MAX_PROCESSES)

@@ -9,7 +9,7 @@ from typing import IO, TYPE_CHECKING
 from sqlalchemy import select
 
 from office.documents.pipeline.children import start_parser
-from office.documents.pipeline.converter import Bench
+from office.documents.pipeline.converter import Workspace
 from office.kit.files.content import save_file, storage_key
 from office.kit.files.store import open_store, require_disk_space, store_errors
 from office.kit.files.tables import files
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 @contextmanager
 def open_bench(
     settings: Settings, still_wanted: Callable[[], None] = lambda: None
-) -> Iterator[Bench]:
+) -> Iterator[Workspace]:
     """Create two temporary files, and start the child process that works on them."""
     scratch = settings.data_dir  # /tmp may be memory
     with (
@@ -33,10 +33,10 @@ def open_bench(
         TemporaryFile(buffering=0, dir=scratch) as result,
         start_parser(source, result) as child,
     ):
-        yield Bench(source, result, child, still_wanted)
+        yield Workspace(source, result, child, still_wanted)
 
 
-def fetch(office: Engine, settings: Settings, bench: Bench, digest: str) -> str:
+def fetch(office: Engine, settings: Settings, bench: Workspace, digest: str) -> str:
     """Copy a stored file into a new workspace, and return its type."""
     with office.connect() as connection:
         file = connection.execute(select(files).filter_by(digest=digest)).one()

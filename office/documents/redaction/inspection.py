@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from hub.errors import UserError
 from office.documents.content import Findings, Hidden, Remark
 from office.documents.pipeline import workspace
-from office.documents.pipeline.converter import OFFICE, Bench, convert
+from office.documents.pipeline.converter import OFFICE, Workspace, convert
 from office.documents.redaction import remarks
 from office.documents.rendering.messages import Survey
 from office.kit.jobs import Retry
@@ -61,7 +61,9 @@ def cleaned_attachment(
         return workspace.store(office, settings, bench.made, now), []
 
 
-def _inspect(bench: Bench, progress: Callable[[int, int], None]) -> tuple[Findings, list[Remark]]:
+def _inspect(
+    bench: Workspace, progress: Callable[[int, int], None]
+) -> tuple[Findings, list[Remark]]:
     """Check every page and the structure of the PDF on the bench for hidden content."""
     count, hiding = bench.child.ask(Survey, "open", True).pages, set()
     for number in range(1, count + 1):

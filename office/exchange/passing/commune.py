@@ -53,7 +53,10 @@ def last_pass(connection: Connection, petition: int) -> PetitionPass | None:
 
 def is_open(connection: Connection, sent: PetitionPass) -> bool:
     """Return whether the petition is still with the province through this very pass."""
-    petition, last = store.read(connection, sent.petition), last_pass(connection, sent.petition)
+    petition, last = (
+        store.load_petition(connection, sent.petition),
+        last_pass(connection, sent.petition),
+    )
     is_away = petition.state in (*WITH_BODY, *HAS_ANSWER) and not petition.transfer
     is_theirs = is_away and petition.body == sent.body and not sent.returned
     return bool(is_theirs and last and last.id == sent.id)
@@ -64,7 +67,7 @@ def pass_up(tx: Change, own_id: str, petition_id: int, words: str, place: str) -
 
     Only `words` and `place` leave the commune. They may say less than the petition does.
     """
-    petition, superior = store.read(tx.connection, petition_id), superior_of(tx.connection)
+    petition, superior = store.load_petition(tx.connection, petition_id), superior_of(tx.connection)
     if superior is None:
         raise UserError("passing.no_superior")
     if not may_pass(petition):
@@ -173,7 +176,7 @@ def _take_answer(tx: Change, sent: PetitionPass, answer: PassedAnswer) -> None:
     else:
         new = {"petition": sent.petition, "owner": tx.by.actor, "state": "sent", "verdict": ""}
         _update(tx, sent, answer=tx.insert(answers, **new, **values))
-    petition = store.read(tx.connection, sent.petition)
+    petition = store.load_petition(tx.connection, sent.petition)
     if petition.state != State.ANSWERED:
         store.move(tx, sent.petition, State.ANSWERED, answered_on=petition.answered_on or today)
     _notify(tx, sent, "passing.notice_corrected" if earlier else "passing.notice_answered")
@@ -188,16 +191,16 @@ def _withdraw_answer(tx: Change, sent: PetitionPass) -> None:
 def _take_return(tx: Change, sent: PetitionPass, reason: str) -> None:
     """Take a petition back that the province has returned, and withdraw any answer to it."""
     reason = reason[:MAX_REASON_LENGTH]
-    if store.read(tx.connection, sent.petition).state in HAS_ANSWER:
+    if store.load_petition(tx.connection, sent.petition).state in HAS_ANSWER:
         _withdraw_answer(tx, sent)
     _update(tx, sent, returned=reason)
-    petition = store.read(tx.connection, sent.petition)
+    petition = store.load_petition(tx.connection, sent.petition)
     decline(tx, replace(petition, owner=sent.owner), reason)  # it tells whoever passed it up
 
 
 def _notify(tx: Change, sent: PetitionPass, key: str) -> None:
     """Notify whoever passed the petition up, and the committee that follows it."""
-    petition = store.read(tx.connection, sent.petition)
+    petition = store.load_petition(tx.connection, sent.petition)
     committee = people_of(tx.connection, petition.committee_unit, tx.now)
     link, code = f"{store.PATH}/{sent.petition}", petition.code
     for person in dict.fromkeys((*owner_or_clerks(tx, sent.owner), *committee)):

@@ -124,7 +124,7 @@ def may_return(connection: Connection, petition: Petition) -> bool:
 def send_back(tx: Change, petition: int, reason: str) -> None:
     """Return a petition to its commune. Here the reason closes it, as the council's own answer."""
     arrival = arrival_of(tx.connection, petition)
-    if not arrival or not may_return(tx.connection, store.read(tx.connection, petition)):
+    if not arrival or not may_return(tx.connection, store.load_petition(tx.connection, petition)):
         raise UserError("petitions.moved_on")
     tx.connection.execute(arrivals.update().filter_by(petition=petition).values(returned=reason))
     today, body = localtime(tx.now).date(), arrival.addressee
@@ -195,7 +195,7 @@ def _reply(tx: Change, arrival: ArrivedPetition) -> None:
         Organ(arrival.own_id, arrival.addressee),
         Organ(arrival.sender, arrival.sender_name),
         tx.now,
-        code=store.read(tx.connection, arrival.petition).code,
+        code=store.load_petition(tx.connection, arrival.petition).code,
         subject=text("vi", "passing.reply_subject", code=arrival.code),
         answers=(cited,),
     )
@@ -212,7 +212,7 @@ def _fingerprint(answer: PassedAnswer | None, returned: str) -> str:
 
 def _counted_as(connection: Connection, petition_id: int) -> Iterator[Petition]:
     """Yield the petitions in which this one is handled now, following merges and splits."""
-    petition = store.read(connection, petition_id)
+    petition = store.load_petition(connection, petition_id)
     if petition.state == State.MERGED:
         assert petition.merged_into, "a merged petition names the one that it went into"
         yield from _counted_as(connection, petition.merged_into)

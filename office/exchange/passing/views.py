@@ -52,7 +52,7 @@ class _PackageState(Record, frozen=True):
 def panel(request: PageRequest, subject: str) -> dict[str, Any] | None:
     """Return the values for the panel on a petition's page, or None if it has nothing to show."""
     with request.site.office.connect() as connection:
-        petition = store.read(connection, Subject.parse(subject).id)
+        petition = store.load_petition(connection, Subject.parse(subject).id)
         if not may(actor_of(request), READ, petition):
             return None
         keeps = may(actor_of(request), KEEP, petition)

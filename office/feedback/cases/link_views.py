@@ -37,7 +37,7 @@ def _link_target(connection: Connection, request: PageRequest) -> LinkTarget:
 
 def _check_holder(tx: Change, id: int, holder: str) -> None:
     """Refuse a link for a holder who could not answer the reopened case."""
-    case = store.read(tx.connection, id)
+    case = store.get_case(tx.connection, id)
     if not proof.is_missing(case) and why_cannot_answer(tx.connection, case, holder, tx.now):
         raise UserError(_advice(tx.connection, case, tx.now))
 

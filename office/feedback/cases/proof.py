@@ -155,7 +155,7 @@ def accept(tx: Change, case_id: int) -> None:
 
 def _check_missing(tx: Change, case_id: int) -> FeedbackCase:
     """Return the case, or raise UserError if it no longer lacks proof."""
-    case = store.read(tx.connection, case_id)
+    case = store.get_case(tx.connection, case_id)
     if not is_missing(case):
         raise UserError("feedback.moved_on")
     return case

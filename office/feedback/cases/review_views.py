@@ -29,14 +29,14 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
 
-OFFICIAL = "vi"  # what a body is told, whichever language the clerk has chosen
+OFFICIAL_LANGUAGE = "vi"  # what a body is told, whichever language the clerk has chosen
 
 
 class Review:
     """The answer that waits, or else the last one published, with the photos of both sides."""
 
     def __init__(self, connection: Connection, id: int) -> None:
-        self.case = store.read(connection, id)
+        self.case = store.get_case(connection, id)
         self.waits = self.case.state == State.REVIEWING
         state = AnswerState.SENT if self.waits else AnswerState.PUBLISHED
         self.answer = feedback_answers.last_answer(connection, id, state)
@@ -109,7 +109,7 @@ def _apply_decision(tx: Change, request: PageRequest, form: ReviewForm) -> str:
         require_confirmation(form.texts, request.form)
     if review.waits and review.answer:
         tx.update(answers, review.answer.id, text=form.text.data, team=form.team.data)
-    reason = form.why.data or text(OFFICIAL, "cases.proof_wanted")
+    reason = form.why.data or text(OFFICIAL_LANGUAGE, "cases.proof_wanted")
     if action == "publish":
         feedback_answers.publish(tx, case_id)
     elif action == "accept":

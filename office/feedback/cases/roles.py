@@ -58,7 +58,7 @@ def get_access(request: PageRequest, connection: Connection) -> CaseAccess:
     """
     if "key" in request.path:
         return _by_link(request, connection)
-    case, actor = store.read(connection, parse_id(request.path["id"])), actor_of(request)
+    case, actor = store.get_case(connection, parse_id(request.path["id"])), actor_of(request)
     lead = Body(case.body, case.unit)
     if request.user.path.startswith(PATH):
         return CaseAccess(require(actor, SCREEN, case), lead, request.acting_user, on_paper=True)
@@ -74,6 +74,6 @@ def get_access(request: PageRequest, connection: Connection) -> CaseAccess:
 def _by_link(request: PageRequest, connection: Connection) -> CaseAccess:
     """Return the access of a visitor who has come by a link, without an account."""
     link = LINKS.authenticate(request, connection)
-    case = store.read(connection, link.feedback)
+    case = store.get_case(connection, link.feedback)
     path = f"{LINKS.keys.path}/{request.path['key']}"
     return CaseAccess(case, Body(case.body, case.unit), link_holder(request, link), link=path)

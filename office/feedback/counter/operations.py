@@ -17,7 +17,7 @@ from office.feedback import dispatch, identity, store
 from office.feedback.counter import slips
 from office.feedback.counter.rules import kind_in, village_in
 from office.feedback.counter.tables import codes
-from office.feedback.deadlines import Timing
+from office.feedback.deadlines import CaseDeadlines
 from office.feedback.intake import KINDS, Report, clean_input, receive
 from office.feedback.photos.storage import store_photo
 from office.feedback.rules import OPEN, Channel, code_in
@@ -60,14 +60,14 @@ def receive_form(request: PageRequest) -> tuple[FeedbackCase, UserError | None]:
     with change(request.site.office, request.acting_user, request.now) as tx:
         earlier = tx.connection.scalar(select(codes.c.code).filter_by(sending=submission_key))
         code = earlier or _use_code(tx, request, seal, submission_key)
-        if not (case := store.by_code(tx.connection, code)):
+        if not (case := store.find_by_code(tx.connection, code)):
             report = structs.replace(
                 _report_from_form(request, tx.connection), photos=photos, code=code
             )
             case = receive(tx, seal, structs.replace(report, key=slips.key_of(seal, code)))
             _date_back(tx, case, request.form.get("at", ""))
             _merge_into(tx, case.id, code_in(request.form.get("same", "")))
-        case = store.read(tx.connection, case.id)
+        case = store.get_case(tx.connection, case.id)
     code_differs = request.form.get("code", "") not in ("", code)
     return case, UserError("counter.other_code", code=code) if code_differs else warning
 
@@ -137,7 +137,7 @@ def _date_back(tx: Change, case: FeedbackCase, printed_at: str) -> None:
     earliest = max(reserved_at, tx.now - slips.DAYS_WITHOUT_NETWORK * DAY)
     at = min(tx.now, max(earliest, int(printed_at) * SECOND // 1000))
     if (day := localtime(at).date()) != case.received_on:
-        due = Timing(tx.connection).due(day, case.kind, urgent=case.urgent).day
+        due = CaseDeadlines(tx.connection).due(day, case.kind, urgent=case.urgent).day
         store.amend(tx, case.id, received_at=at, received_on=day, first_due=due, due=due)
 
 

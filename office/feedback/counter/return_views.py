@@ -46,7 +46,7 @@ def page(request: PageRequest) -> Response:
     """
     raw_value = request.form.get("code") or request.query.get("code", "")
     with request.site.office.connect() as connection:
-        case = store.by_code(connection, raw_value)
+        case = store.find_by_code(connection, raw_value)
     if case is None:
         return _render_page(request, None, UserError("counter.no_such_code") if raw_value else None)
     if not request.form.get("number", "").strip():
@@ -89,7 +89,7 @@ def _is_reporter(tx: Change, request: PageRequest, case: FeedbackCase) -> bool:
     by_phone = bool(phone) and may(actor_of(request), SCREEN, case)
     if not by_phone:
         keys = (slips.key_of(key, case.code) for key in seal.with_fallbacks)
-        has_slip = any(identity.reporter_by(tx.connection, key) for key in keys)
+        has_slip = any(identity.find_reporter_by_key(tx.connection, key) for key in keys)
         return has_slip and slips.is_number(seal, case.code, raw_value)
     identity.look(tx, settings, case.id, text("vi", "counter.look_reason"))
     first = select(reporters).filter_by(feedback=case.id, decides=True)
@@ -102,7 +102,7 @@ def _apply_response(tx: Change, request: PageRequest, case_id: int) -> str:
     action, words = request.form["act"], request.form.get("words", "").strip()
     rating, ground = parse_id(request.form.get("rating", "")), request.form.get("ground", "")
     if action == "confirm":
-        if may(actor_of(request), ANSWER, store.read(tx.connection, case_id)):
+        if may(actor_of(request), ANSWER, store.get_case(tx.connection, case_id)):
             raise UserError("counter.not_own_answer")
         answers.confirm(tx, case_id, rating if rating in RATINGS else None)
     elif action == "reopen":
@@ -150,7 +150,7 @@ def _case_context(
     request: PageRequest, connection: Connection, id: int, *, known: bool
 ) -> dict[str, object]:
     """Return the template's values for a case. `known` says that the reporter is identified."""
-    main = main_case(connection, store.read(connection, id))
+    main = main_case(connection, store.get_case(connection, id))
     is_first_reporter = known and main.id == id
     question = select(steps.c.text).filter_by(feedback=id, step=Step.ASKED)
     awaits_verdict = main.state in (State.ANSWERED, State.DECLINED) and not main.verdict

@@ -19,7 +19,7 @@ from hub.meeting.base import SECOND
 from hub.web.links import qr_data_uri
 from office.feedback import identity
 from office.feedback.counter.tables import codes
-from office.feedback.deadlines import Timing
+from office.feedback.deadlines import CaseDeadlines
 from office.feedback.intake import KINDS, new_code
 from office.feedback.rules import format_code
 from office.kit.formats import format_weekday
@@ -89,7 +89,7 @@ def deadlines(request: PageRequest, connection: Connection) -> list[tuple[int, d
 
     Each day is paired with its end, in a browser's milliseconds.
     """
-    timing, zone, results = Timing(connection), localtime(request.now).tzinfo, []
+    timing, zone, results = CaseDeadlines(connection), localtime(request.now).tzinfo, []
     for day in (request.today + timedelta(offset) for offset in range(DAYS_WITHOUT_NETWORK)):
         ends = datetime.combine(day + timedelta(1), time(), zone).timestamp()
         dues = {

@@ -88,7 +88,7 @@ def _post_receipt(connection: Connection, settings: Settings, reporter: Reporter
     """Queue a receipt for a new reporter, unless their address has had too many today."""
     if not identity.has_contact(reporter):
         return
-    imported = store.read(connection, reporter.feedback).channel == Channel.IMPORT
+    imported = store.get_case(connection, reporter.feedback).channel == Channel.IMPORT
     if imported and reporter.decides:
         return
     for table, receiver in _queues_for(connection, settings, reporter):
@@ -114,7 +114,7 @@ def _post_news(connection: Connection, settings: Settings, step: CaseStep, now: 
     """Queue messages about a step for the reporters whom it concerns."""
     if step.step not in NEWS:
         return
-    case = store.read(connection, step.feedback)
+    case = store.get_case(connection, step.feedback)
     if case.state == State.REJECTED and case.reason == Reason.SPAM:
         return
     for reporter in _recipients(connection, case.id, step.step):

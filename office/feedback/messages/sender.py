@@ -60,9 +60,9 @@ def _load(job: Job, message: QueuedMessage) -> tuple[Reporter, FeedbackCase]:
     """
     with job.office.connect() as connection:
         reporter = store.get_reporter(connection, message.link)
-        own_case = store.read(connection, reporter.feedback)
+        own_case = store.get_case(connection, reporter.feedback)
         about = connection.scalar(select(steps.c.feedback).filter_by(id=message.facts.get("step")))
-        case = store.read(connection, about) if about else own_case
+        case = store.get_case(connection, about) if about else own_case
     was_undone = bool(message.facts) and not about
     is_still_true = message.key not in _TRUE_IN or case.state in _TRUE_IN[message.key]
     if was_undone or case.reason == Reason.SPAM or not is_still_true:

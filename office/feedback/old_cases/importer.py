@@ -10,7 +10,7 @@ from sqlalchemy import select
 from hub.clock import localtime
 from office.feedback import identity
 from office.feedback import store as feedback_store
-from office.feedback.old_cases.lookup import Naming
+from office.feedback.old_cases.lookup import NameLookup
 from office.feedback.old_cases.old_case import OldCase
 from office.feedback.old_cases.operations import store
 from office.feedback.old_cases.parser import CaseReader
@@ -18,14 +18,14 @@ from office.feedback.old_cases.schema import RowForm, schema
 from office.feedback.old_cases.tables import origins
 from office.feedback.permissions import SCREEN
 from office.feedback.tables import cases
-from office.kit.imports.draft import Record
+from office.kit.imports.draft import ImportRecord
 from office.kit.imports.importer import Importer
 from office.petitions.directory import Directory
 
 if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
-    from office.kit.imports.draft import Draft
+    from office.kit.imports.draft import ImportDraft
     from office.kit.rights import Actor
 
 PATH = f"{feedback_store.PATH}/old-cases"
@@ -36,11 +36,11 @@ class CaseImporter(Importer):
         query = select(origins.c.identity, feedback_store.IS_OPEN).join_from(origins, cases)
         with request.site.office.connect() as connection:
             stored = {entry: bool(is_open) for entry, is_open in connection.execute(query)}
-            naming = Naming(Directory(connection))
+            naming = NameLookup(Directory(connection))
         today = localtime(request.now).date()
         return CaseReader(schema(), RowForm, request.user.language, stored, naming, today)
 
-    def to_store(self, request: PageRequest, draft: Draft) -> list[Record]:
+    def to_store(self, request: PageRequest, draft: ImportDraft) -> list[ImportRecord]:
         """Return the draft's records with their contacts encrypted. The job that stores them has no
         key.
         """
@@ -49,7 +49,7 @@ class CaseImporter(Importer):
             old = msgspec.json.decode(record.values, type=OldCase)
             old.sealed, old.contact = identity.seal_contact(key, old.contact), identity.Contact()
             old.file = draft.name if old.file in draft.name else f"{draft.name} · {old.file}"
-            ready.append(Record(msgspec.json.encode(old).decode(), record.forced))
+            ready.append(ImportRecord(msgspec.json.encode(old).decode(), record.forced))
         return ready
 
     def add_all(self, tx: Change, actor: Actor, records: list[Any]) -> None:

@@ -30,7 +30,7 @@ STANDING_CHOICES = [Choice(status, key) for status, key in rules.STANDINGS.label
 _AS_IS = "none"
 
 
-class Naming(Struct, frozen=True):
+class NameLookup(Struct, frozen=True):
     """Matches the words of an imported row to our states, kinds, communes and bodies."""
 
     directory: Directory

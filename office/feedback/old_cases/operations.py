@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
-from office.feedback.deadlines import Timing
+from office.feedback.deadlines import CaseDeadlines
 from office.feedback.intake import clean_input, new_case, new_code
 from office.feedback.old_cases.rules import ImportedStatus
 from office.feedback.old_cases.tables import origins
@@ -31,7 +31,7 @@ def store(tx: Change, rows: Sequence[tuple[OldCase, bool]]) -> None:
     """Store the rows as cases. Skip those that a colleague has imported since, unless forced."""
     same = origins.c.identity.in_([old_case.identity for old_case, _ in rows])
     already_stored = set(tx.connection.scalars(select(origins.c.identity).where(same)))
-    timing = Timing(tx.connection)
+    timing = CaseDeadlines(tx.connection)
     for old, forced in rows:
         if forced or old.identity not in already_stored:
             row = new_case(new_code(tx.connection)) | _columns(old, timing) | _state_columns(old)
@@ -49,7 +49,7 @@ def take_back(tx: Change, change: int) -> None:
     tx.undo(change)
 
 
-def _columns(old: OldCase, timing: Timing) -> dict[str, Any]:
+def _columns(old: OldCase, timing: CaseDeadlines) -> dict[str, Any]:
     """Return the column values of an imported case, except those of its state."""
     day, (lat, lon) = old.received.date(), old.at or (None, None)
     due = old.due or timing.due(day, old.kind, old.unit).day

@@ -18,7 +18,7 @@ from office.feedback.old_cases.rules import ImportedStatus
 from office.kit.fingerprints import fingerprint_of
 from office.kit.forms.fields import EMPTY_INPUTS, normalize_phone
 from office.kit.imports.deadlines import settle_deadline
-from office.kit.imports.draft import DUPLICATE, Draft, Record
+from office.kit.imports.draft import DUPLICATE, ImportDraft, ImportRecord
 from office.kit.imports.readers import FormReader
 from office.kit.imports.surroundings import exclude_state_headings, follow_headings
 from office.kit.tables.cells import abbreviate_value, format_value
@@ -32,7 +32,7 @@ from office.privacy.detection import mask_everybody
 if TYPE_CHECKING:
     from datetime import date, datetime
 
-    from office.feedback.old_cases.lookup import Naming
+    from office.feedback.old_cases.lookup import NameLookup
     from office.kit.tables.blocks import Block
     from office.kit.tables.rows import Row
 
@@ -45,11 +45,11 @@ class CaseReader(FormReader, frozen=True, dict=True):
     """Reads a file of old cases. `stored` says by identity whether an imported case is open."""
 
     stored: dict[str, bool]
-    naming: Naming
+    naming: NameLookup
     today: date
     firsts: dict[str, Row] = msgspec.field(default_factory=dict)  # by identity and by old code
 
-    def read(self, draft: Draft, content: bytes | None = None) -> Draft:
+    def read(self, draft: ImportDraft, content: bytes | None = None) -> ImportDraft:
         if content is not None and (sheet := dump.sheet_of(content, draft.name)):
             packed = zlib.compress(msgspec.msgpack.encode([sheet]))
             draft, content = replace(draft, grids=packed), None
@@ -66,10 +66,10 @@ class CaseReader(FormReader, frozen=True, dict=True):
             exclude_state_headings(block)
         follow_headings(blocks)
 
-    def records(self, rows: list[Row]) -> dict[str, Record]:
+    def records(self, rows: list[Row]) -> dict[str, ImportRecord]:
         read = ((row, self._case(row)) for row in rows)
         return {
-            row.id: Record(msgspec.json.encode(case).decode(), row.wanted)
+            row.id: ImportRecord(msgspec.json.encode(case).decode(), row.wanted)
             for row, case in read
             if case
         }

@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 def page(request: PageRequest, refusal: UserError | None = None) -> Response:
     """Show one photo large: the one asked for, or else the first that awaits review."""
     with request.site.office.connect() as connection:
-        case = store.read(connection, parse_id(request.path["id"]))
+        case = store.get_case(connection, parse_id(request.path["id"]))
         case_photos = photos_of(connection, case.id)
     wanted = parse_id(request.form.get("photo") or request.query.get("photo", ""))
     waiting = list(filter(awaits_review, case_photos))
@@ -92,7 +92,7 @@ def send_photo(request: PageRequest) -> Response:
     """Send a photo. Only the centre sees a reporter's uncovered, since they may be in it."""
     with request.site.office.connect() as connection:
         photo = store.get_photo(connection, parse_id(request.path["photo"]))
-        case = store.read(connection, photo.feedback)
+        case = store.get_case(connection, photo.feedback)
     actor = actor_of(request)
     leads = may(actor, ANSWER, case)
     is_leads_proof = leads and photo.answer is not None

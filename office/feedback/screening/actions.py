@@ -217,7 +217,7 @@ def _restore(tx: Change, case: FeedbackCase, form: forms.CaseForm) -> None:
     )
     main = case
     while main.same_as:
-        main = store.read(tx.connection, main.same_as)
+        main = store.get_case(tx.connection, main.same_as)
         recount(tx, form.request.site.auth.settings, main.id)
     if restored.body:
         notifications.notify_lead(tx, restored, "feedback.notice_given")

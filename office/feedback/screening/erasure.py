@@ -114,12 +114,12 @@ def share_report(connection: Connection, settings: Settings, case_id: int, write
 def seal_report(tx: Change, settings: Settings, case_id: int, letter: int) -> None:
     """Move a report's words, contacts and photos to a letter."""
     connection = tx.connection
-    case = store.read(connection, case_id)
+    case = store.get_case(connection, case_id)
     done = connection.scalar(select(moved.c.id).filter_by(feedback=case_id))
     if done or case.reason == Reason.SECRET:
         return
     identities = Identities(connection, settings)
-    writer = letters.read(connection, letter).writer
+    writer = letters.get_letter(connection, letter).writer
     for reporter in store.list_reporters(connection, case_id):
         sender = reporter.sender
         if reporter.contact:

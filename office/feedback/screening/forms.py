@@ -220,7 +220,7 @@ class MergeForm(CaseForm):
     code = TextField("screening.other_code", required=True)
 
     def validate_code(self, field: Field) -> None:
-        if (case := store.by_code(self.connection, field.data)) is None:
+        if (case := store.find_by_code(self.connection, field.data)) is None:
             raise Invalid(field, "screening.no_such_code")
         self.into = case
 

@@ -34,7 +34,7 @@ def end_waits(office: Engine, now: int) -> None:
 def _resume(office: Engine, now: int, case_id: int) -> None:
     """Resume a case, unless its reporter has replied meanwhile."""
     with change(office, ActingUser("hub", ""), now) as tx:
-        if store.read(tx.connection, case_id).state == State.ASKING:
+        if store.get_case(tx.connection, case_id).state == State.ASKING:
             dispatch.resume(tx, case_id, "")
 
 

@@ -86,7 +86,7 @@ def act(request: PageRequest) -> Response:
 
 def _reject_as_spam(tx: Change, actor: Actor, ids: list[int]) -> None:
     for id in ids:
-        case = require(actor, SCREEN, store.read(tx.connection, id))
+        case = require(actor, SCREEN, store.get_case(tx.connection, id))
         if case.state == State.RECEIVED:
             dispatch.reject(tx, id, Reason.SPAM, "")
 

@@ -37,7 +37,7 @@ def on_unit_merged(tx: Change, old: Row[Any], heir: Row[Any]) -> dict[str, int]:
         reassign_rows(tx, answers, {"unit": heir.id}, *old_answers)
         if not people:  # the old links are revoked, so the heir needs its own
             notifications.notify_lead(
-                tx, store.read(tx.connection, case.id), "feedback.notice_given"
+                tx, store.get_case(tx.connection, case.id), "feedback.notice_given"
             )
     heirs_kinds = tx.connection.scalars(select(limits.c.kind).filter_by(unit=heir.id)).all()
     reassign_rows(

@@ -43,7 +43,9 @@ def get_permitted_case(
     connection: Connection, request: PageRequest, action: Policy
 ) -> FeedbackCase:
     """Return the case that the path names. Raise NotFound unless the policy admits the visitor."""
-    return require(actor_of(request), action, store.read(connection, parse_id(request.path["id"])))
+    return require(
+        actor_of(request), action, store.get_case(connection, parse_id(request.path["id"]))
+    )
 
 
 def preview_of(request: PageRequest, case: FeedbackCase) -> str:

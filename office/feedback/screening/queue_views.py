@@ -13,7 +13,7 @@ from hub.clock import localtime
 from hub.errors import UserError
 from office.deadlines.calculator import describe_deadline
 from office.feedback import dispatch, store
-from office.feedback.deadlines import Timing
+from office.feedback.deadlines import CaseDeadlines
 from office.feedback.intake import KINDS
 from office.feedback.permissions import SCREEN
 from office.feedback.photos.storage import awaits_review, photos_of
@@ -52,7 +52,7 @@ def next_report(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         first = waiting.order_by(cases.c.urgent.desc(), cases.c.received_at, cases.c.id).limit(1)
         if case := connection.scalar(first):
-            return _render_page(connection, request, store.read(connection, case))
+            return _render_page(connection, request, store.get_case(connection, case))
         values = {
             "left": count_unscreened(connection),
             "done": action_views.describe_done_action(connection, request),
@@ -172,7 +172,7 @@ def _deadlines(
     connection: Connection, request: PageRequest, case: FeedbackCase, leads: Leads
 ) -> dict[str, Any]:
     """Return the deadline's wording for each kind and each body with own limits, for the script."""
-    timing, start, language = Timing(connection), case.received_on, request.user.language
+    timing, start, language = CaseDeadlines(connection), case.received_on, request.user.language
     with_own_limits = set(connection.scalars(select(limits.c.unit))) & leads.units.keys()
     named = {"": None} | {leads.units[unit_id].name: unit_id for unit_id in with_own_limits}
     usual = {

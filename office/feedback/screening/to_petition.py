@@ -40,7 +40,7 @@ def petition_form(
 def move_to_petitions(tx: Change, case: FeedbackCase, form: online.OnlinePetitionForm) -> None:
     """Enter the petition, and close the case with a remark that gives the petition's code."""
     petition = online.enter(tx, form, case.received_on)
-    code = petitions.read(tx.connection, petition).code
+    code = petitions.load_petition(tx.connection, petition).code
     remark = text(LANGUAGES[0], "screening.told_petition", code=code)
     dispatch.reject(tx, case.id, Reason.OUT_OF_SCOPE, remark)
     tx.insert(moved_to_petitions, feedback=case.id, petition=petition)

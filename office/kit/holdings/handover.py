@@ -41,7 +41,7 @@ class ChoiceLine(NamedTuple):
     chosen: str
 
 
-class Listing(NamedTuple):
+class HoldingLines(NamedTuple):
     """The lines of the review page for one kind of holding."""
 
     holding: Holding
@@ -51,7 +51,7 @@ class Listing(NamedTuple):
 class ReviewNeeded(Exception):
     """Rolls a change back, to show first what its person holds."""
 
-    def __init__(self, departure: Departure, listings: list[Listing]) -> None:
+    def __init__(self, departure: Departure, listings: list[HoldingLines]) -> None:
         super().__init__()
         self.departure = departure
         self.listings = listings
@@ -124,13 +124,13 @@ def hand_over(tx: Change, departure: Departure, *, everything: bool = False) -> 
         tx.connection.execute(notice.delete().where(*unread, notice.c.link != ACCOUNT_PATH))
 
 
-def list_work(connection: Connection, departure: Departure, *, propose: bool) -> list[Listing]:
+def list_work(connection: Connection, departure: Departure, *, propose: bool) -> list[HoldingLines]:
     """Return the work that somebody cannot keep, for a form that several people share.
 
     Every line can be left for later, and is unless `propose`. Devices end with the account.
     """
     return [
-        Listing(
+        HoldingLines(
             holding,
             [
                 _for_shared_form(departure, line, propose)
@@ -153,13 +153,13 @@ def _for_shared_form(departure: Departure, line: ChoiceLine, propose: bool) -> C
     return ChoiceLine(field, line.things, options, chosen)
 
 
-def is_answered(request: PageRequest, listings: Sequence[Listing]) -> bool:
+def is_answered(request: PageRequest, listings: Sequence[HoldingLines]) -> bool:
     """Return whether the form has a choice that is still offered for every line."""
     lines = (line for listing in listings for line in listing.lines)
     return all(request.form.get(line.field) in line.options for line in lines)
 
 
-def choices_of(listings: Sequence[Listing]) -> dict[str, str]:
+def choices_of(listings: Sequence[HoldingLines]) -> dict[str, str]:
     """Return the chosen options as the fields of one person's form."""
     return {
         _fields(holding, thing)[0]: line.chosen
@@ -169,7 +169,7 @@ def choices_of(listings: Sequence[Listing]) -> dict[str, str]:
     }
 
 
-def carry_out(tx: Change, departure: Departure, listings: Sequence[Listing]) -> None:
+def carry_out(tx: Change, departure: Departure, listings: Sequence[HoldingLines]) -> None:
     """Carry out the listed choices, except where another person's has settled the thing."""
     choices = choices_of(listings)
     for holding, _ in listings:
@@ -207,17 +207,17 @@ def _end(tx: Change, departure: Departure, kinds: Sequence[Holding], *, everythi
 
 def list_holdings(
     connection: Connection, departure: Departure, *, everything: bool = False
-) -> list[Listing]:
+) -> list[HoldingLines]:
     """Return what the person cannot keep, or everything that they hold."""
     return [
-        Listing(holding, list(_lines(departure, holding, things)))
+        HoldingLines(holding, list(_lines(departure, holding, things)))
         for holding in holdings()
         if (things := _find(connection, departure, holding, everything))
     ]
 
 
 def render_listings(
-    departure: Departure, listings: list[Listing], error: UserError | None = None
+    departure: Departure, listings: list[HoldingLines], error: UserError | None = None
 ) -> Response:
     """Show the page. It posts to the address that led to it, with the fields that came."""
     request = departure.request

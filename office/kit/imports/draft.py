@@ -28,14 +28,14 @@ def identity_of(sources: tuple[str, ...], row: Mapping[Any, Any]) -> str:
     return fingerprint_of([wording(row[source]).split() for source in sources])
 
 
-class Record(Struct, frozen=True, array_like=True):
+class ImportRecord(Struct, frozen=True, array_like=True):
     """A valid row as JSON. `forced` stores it even if it is a duplicate."""
 
     values: str
     forced: bool
 
 
-class Draft(Struct, frozen=True, kw_only=True):
+class ImportDraft(Struct, frozen=True, kw_only=True):
     """An import under review. `grids` stays compressed, since only the child process needs it.
 
     `stored` and `records` identify rows by their ids in the review.
@@ -48,7 +48,7 @@ class Draft(Struct, frozen=True, kw_only=True):
     stored: frozenset[str] = frozenset()
     review: Review = Review()
     problems: tuple[Problem, ...] = ()
-    records: dict[str, Record] = {}
+    records: dict[str, ImportRecord] = {}
 
     @property
     def mark(self) -> str:
@@ -97,7 +97,7 @@ class Draft(Struct, frozen=True, kw_only=True):
             for row in self.faulty
         ]
 
-    def without(self, stored: frozenset[str]) -> Draft:
+    def without(self, stored: frozenset[str]) -> ImportDraft:
         """Return the draft without the rows that have been stored."""
         review = replace(
             self.review,

@@ -10,7 +10,7 @@ from sqlalchemy import ColumnElement, Select, select
 
 from hub.errors import UserError
 from office.kit.council.cached_sql import cached_sql
-from office.kit.imports.draft import Draft
+from office.kit.imports.draft import ImportDraft
 from office.kit.imports.tables import drafts
 from office.kit.lists.page import parse_ids
 
@@ -61,7 +61,7 @@ class DraftStore:
         """Return the drafts that have something left to import or to decide."""
         return self._connection.execute(_names(self._is_owned)).mappings().all()
 
-    def add(self, draft: Draft) -> int:
+    def add(self, draft: ImportDraft) -> int:
         """Store a draft unless an identical one exists, and return its id."""
         packed = _pack(draft)
         query = select(drafts.c.id, drafts.c.packed).filter_by(name=draft.name)
@@ -80,13 +80,13 @@ class DraftStore:
         )
         return int(self._connection.execute(statement.returning(drafts.c.id)).scalar_one())
 
-    def load(self) -> Draft:
+    def load(self) -> ImportDraft:
         packed = self._connection.scalar(select(drafts.c.packed).where(self._is_requested))
         if packed is None or not (packed := self._unsealed(packed)):
             raise UserError("parts.draft_gone")
-        return msgspec.msgpack.decode(zlib.decompress(packed), type=Draft)
+        return msgspec.msgpack.decode(zlib.decompress(packed), type=ImportDraft)
 
-    def save(self, draft: Draft) -> None:
+    def save(self, draft: ImportDraft) -> None:
         values = {"packed": self._sealed(_pack(draft)), "nothing_new": draft.nothing_new}
         self._connection.execute(drafts.update().where(self._is_requested).values(values))
 
@@ -105,7 +105,7 @@ class DraftStore:
             return b""
 
 
-def _pack(draft: Draft) -> bytes:
+def _pack(draft: ImportDraft) -> bytes:
     """Encode and compress a draft. Raise UserError if it is still too large."""
     packed = zlib.compress(msgspec.msgpack.encode(draft), 1)
     if len(packed) > MAX_BYTES:

@@ -21,7 +21,7 @@ from office.kit.council.workspace import (
 from office.kit.database.rows import decode
 from office.kit.download import download
 from office.kit.forms import ChoiceField
-from office.kit.imports.draft import ROWS, Draft, Record
+from office.kit.imports.draft import ROWS, ImportDraft, ImportRecord
 from office.kit.imports.draft_store import DraftStore
 from office.kit.imports.readers import FormReader, Reader, build_workbook
 from office.kit.imports.recent import recent_imports, remember_import
@@ -162,7 +162,7 @@ class Importer:
         try:
             name, content = _get_uploaded_file(request)
             decisions = Decisions(layouts=self._layout_store(request).recall())
-            draft = self._read(request, Draft(name=name, decisions=decisions), content)
+            draft = self._read(request, ImportDraft(name=name, decisions=decisions), content)
             with write(request.site.office) as connection:
                 draft_id = self._drafts(connection, request).add(draft)
         except UserError as error:
@@ -203,7 +203,7 @@ class Importer:
         return self._render_preview(request, draft)
 
     def _render_preview(
-        self, request: PageRequest, draft: Draft, error: UserError | None = None
+        self, request: PageRequest, draft: ImportDraft, error: UserError | None = None
     ) -> Response:
         labels = self._labels(request.user.language)
         view = View(draft.review, draft.problems, draft.decisions, labels, request.query)
@@ -233,7 +233,9 @@ class Importer:
             return self._render_preview(request, draft, error)
         return self._handle_button(request, stored, draft)
 
-    def _handle_button(self, request: PageRequest, stored: Draft, draft: Draft) -> Response:
+    def _handle_button(
+        self, request: PageRequest, stored: ImportDraft, draft: ImportDraft
+    ) -> Response:
         match parse_action(request.form)[0]:
             case "":
                 return self._store(request)
@@ -273,7 +275,7 @@ class Importer:
         )
         return response
 
-    def to_store(self, request: PageRequest, draft: Draft) -> list[Record]:
+    def to_store(self, request: PageRequest, draft: ImportDraft) -> list[ImportRecord]:
         """Return the records to pass to `add_all`, in this request or in a job."""
         return list(draft.records.values())
 
@@ -291,7 +293,7 @@ class Importer:
         """Return a record's values for `add`. Override to keep another table's field."""
         return decode(self.table, values)
 
-    def _read_again(self, request: PageRequest, draft: Draft) -> Draft:
+    def _read_again(self, request: PageRequest, draft: ImportDraft) -> ImportDraft:
         """Parse a draft again with its current decisions, and save it."""
         draft = replace(draft, stale=True)
         try:
@@ -322,7 +324,9 @@ class Importer:
         columns = (self.table.c[name] for name in fields if name in self.table.c)
         return self._select_identities(actor).add_columns(*columns)
 
-    def _read(self, request: PageRequest, draft: Draft, content: bytes | None = None) -> Draft:
+    def _read(
+        self, request: PageRequest, draft: ImportDraft, content: bytes | None = None
+    ) -> ImportDraft:
         """Parse a draft in a child process. Raise UserError if the file is unreadable."""
         try:
             return read_in_child(self.reader(request).read, draft, content)
@@ -330,7 +334,7 @@ class Importer:
             message = format_problem(error.problem, request.user.language)
             raise UserError("parts.unread", value=message) from None
 
-    def _download_workbook(self, request: PageRequest, draft: Draft | None) -> Response:
+    def _download_workbook(self, request: PageRequest, draft: ImportDraft | None) -> Response:
         """Respond with an XLSX template, filled with the draft's invalid rows if there is one."""
         language = request.user.language
         labels = self._labels(request.user.language)

@@ -19,7 +19,7 @@ from msgspec.structs import replace
 from hub.catalogue import LANGUAGES, text
 from office.kit.forms import DateField, Field, Form, LongTextField
 from office.kit.imports.deadlines import settle_deadline
-from office.kit.imports.draft import DUPLICATE, FINISHED, ROWS, Draft, Record
+from office.kit.imports.draft import DUPLICATE, FINISHED, ROWS, ImportDraft, ImportRecord
 from office.kit.imports.remarks import read_remarks
 from office.kit.imports.surroundings import exclude_state_headings, follow_headings
 from office.kit.tables.cells import abbreviate_value, as_date, as_text, format_value
@@ -50,7 +50,7 @@ class FormReader(Struct, frozen=True, dict=True):
     form: type[Form]
     language: str
 
-    def read(self, draft: Draft, content: bytes | None = None) -> Draft:
+    def read(self, draft: ImportDraft, content: bytes | None = None) -> ImportDraft:
         """Parse the draft with its current decisions. Pass `content` for a new draft."""
         if content is not None:
             encoded = msgspec.msgpack.encode(self.open(content, draft.name))
@@ -91,7 +91,7 @@ class FormReader(Struct, frozen=True, dict=True):
             exclude_state_headings(block)
         follow_headings(blocks)
 
-    def records(self, rows: list[Row]) -> dict[str, Record]:
+    def records(self, rows: list[Row]) -> dict[str, ImportRecord]:
         """Return the rows to store, by their ids. Each subclass implements this."""
         raise NotImplementedError
 
@@ -176,10 +176,10 @@ class Reader(FormReader, frozen=True, dict=True):
     named_by: tuple[str, ...]
     known: dict[str, dict[str, Any]]
 
-    def records(self, rows: list[Row]) -> dict[str, Record]:
+    def records(self, rows: list[Row]) -> dict[str, ImportRecord]:
         return {row.id: record for row in rows if (record := self._record(row))}
 
-    def _record(self, row: Row) -> Record | None:
+    def _record(self, row: Row) -> ImportRecord | None:
         """Return a row's record, or None if it is invalid or left out as a duplicate."""
         if names_several(row.lines("name")):
             name = abbreviate_value(row.written("name"))
@@ -198,7 +198,7 @@ class Reader(FormReader, frozen=True, dict=True):
         if row.why:
             return None
         self.known.setdefault(identity, values)
-        return Record(msgspec.json.encode(values).decode(), is_duplicate)
+        return ImportRecord(msgspec.json.encode(values).decode(), is_duplicate)
 
     @cached_property
     def _by_partial_identity(self) -> dict[str, dict[str, Any]]:

@@ -51,7 +51,7 @@ def tidy(text: str) -> str:
     return " ".join(cleaned.split())
 
 
-def untidy(value: object) -> bool:
+def is_untidy(value: object) -> bool:
     """Return whether a text has decomposed accents, no-break spaces or invisible characters."""
     if not isinstance(value, str):
         return False

@@ -183,7 +183,7 @@ class Row:
 
     def report_untidy(self) -> None:
         """Report the fields in which invisible characters or accents were normalised."""
-        untidy = [name for name, cell in self.fields.items() if cells.untidy(cell.value)]
+        untidy = [name for name, cell in self.fields.items() if cells.is_untidy(cell.value)]
         if untidy:
             columns = ", ".join(self.heading(name) for name in untidy)
             self.report("office.import.tidied", columns=columns)

@@ -51,7 +51,7 @@ LUNAR_DATE = re.compile(
 )
 
 
-class When(Struct, frozen=True, kw_only=True):
+class ExtractedTimes(Struct, frozen=True, kw_only=True):
     """The times in a text. `day` is (day, month, year) as written, with 0 for a missing year."""
 
     day: tuple[int, int, int] | None = None
@@ -68,13 +68,13 @@ class When(Struct, frozen=True, kw_only=True):
             return None
 
 
-def extract_times(text: str) -> When:
+def extract_times(text: str) -> ExtractedTimes:
     """Return the day, part of the day, hours and duration that a text mentions."""
     day, rest = _take_day(in_figures(text))
     rest = re.sub(r"^(\d\d?)(?=\s?[-–]\s?\d\d?\s?[hg])", r"\1h", rest)  # `8-9h`
     hours = filter(None, map(_hour, HOUR.finditer(rest)))
     length = _MINUTES.search(HOUR.sub(" ", rest))
-    return When(
+    return ExtractedTimes(
         day=day,
         part=first_matching_key(_PARTS, text) or "",
         hours=tuple(hours),

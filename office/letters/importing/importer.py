@@ -8,7 +8,7 @@ import msgspec
 from sqlalchemy import select
 
 from office.kit.council.workspace_sql import in_workspace
-from office.kit.imports.draft import Record
+from office.kit.imports.draft import ImportRecord
 from office.kit.imports.importer import Importer
 from office.letters.identity import key_of, release_writers
 from office.letters.importing.forms import RowForm, schema
@@ -23,7 +23,7 @@ from office.petitions.importing.spellings import Spellings
 if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.kit.changes import Change, Revision
-    from office.kit.imports.draft import Draft
+    from office.kit.imports.draft import ImportDraft
     from office.kit.rights import Actor
 
 
@@ -38,11 +38,11 @@ class LetterImporter(Importer):
         language = request.user.language
         return LetterReader(schema(), RowForm, language, stored, request.today, secret, spellings)
 
-    def to_store(self, request: PageRequest, draft: Draft) -> list[Record]:
+    def to_store(self, request: PageRequest, draft: ImportDraft) -> list[ImportRecord]:
         """Return the draft's records sealed, since the job's batches are stored."""
         key = key_of(request.site.auth.settings)
         return [
-            Record(key.seal(record.values.encode()).hex(), record.forced)
+            ImportRecord(key.seal(record.values.encode()).hex(), record.forced)
             for record in draft.records.values()
         ]
 

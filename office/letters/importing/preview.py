@@ -14,7 +14,7 @@ from office.privacy.redaction import MASK
 if TYPE_CHECKING:
     from collections.abc import Container, Mapping
 
-    from office.kit.imports.draft import Draft
+    from office.kit.imports.draft import ImportDraft
     from office.kit.tables.review import SeenRow, SeenTable
 
 Remark = TypeVar("Remark", Problem, Question)
@@ -24,7 +24,7 @@ _ABOUT_ROW = ("office.ask.status_heading", "office.ask.status_remark")
 _SAMPLED = ("order", "people", "received", "sent_on", "due", "answered_on")
 
 
-def conceal(draft: Draft, ordinary: Container[str]) -> Draft:
+def conceal(draft: ImportDraft, ordinary: Container[str]) -> ImportDraft:
     """Mask every row but those that are known to be `ordinary` letters."""
     review = draft.review
     writers = {

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 
 from hub.catalogue import text
 from office.kit.doubles import wording
-from office.kit.imports.draft import DUPLICATE, Record
+from office.kit.imports.draft import DUPLICATE, ImportRecord
 from office.kit.imports.readers import FormReader, leave_out_finished, reject, reject_future
 from office.kit.imports.surroundings import join_merged_rows
 from office.kit.tables.cells import format_value
@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from datetime import date
 
     from office.kit.database.rows import Values
-    from office.kit.imports.draft import Draft
+    from office.kit.imports.draft import ImportDraft
     from office.kit.tables.blocks import Block
     from office.kit.tables.grid import Grid
     from office.kit.tables.rows import Row
@@ -66,7 +66,7 @@ class LetterReader(FormReader, frozen=True, dict=True):
     spellings: Spellings = Spellings()
     ordinary: set[str] = msgspec.field(default_factory=set)  # the rows that may be shown
 
-    def read(self, draft: Draft, content: bytes | None = None) -> Draft:
+    def read(self, draft: ImportDraft, content: bytes | None = None) -> ImportDraft:
         if content is not None:  # a file may be named after its writer
             extension = "".join(re.findall(r"\.[A-Za-z]{3,4}$", draft.name))
             draft = replace(draft, name=text(self.language, "letters.title") + extension)
@@ -84,7 +84,7 @@ class LetterReader(FormReader, frozen=True, dict=True):
             join_merged_rows(block, {"name": "representatives", "answer": "answer"})
         super().arrange(blocks)
 
-    def records(self, rows: list[Row]) -> dict[str, Record]:
+    def records(self, rows: list[Row]) -> dict[str, ImportRecord]:
         self.spellings.unify(rows)
         records = {row.id: record for row in rows if (record := self._record(row))}
         self.spellings.report_unlisted([row for row in rows if row.id in records])
@@ -105,7 +105,7 @@ class LetterReader(FormReader, frozen=True, dict=True):
                 known[reference].append(letter)
         return known
 
-    def _record(self, row: Row) -> Record | None:
+    def _record(self, row: Row) -> ImportRecord | None:
         """Return a row's record, or None if the row is invalid, closed or already known."""
         _split_cells(row)
         _take_kind_from_heading(row)
@@ -128,7 +128,7 @@ class LetterReader(FormReader, frozen=True, dict=True):
         identity = self._identity(values["received"], _content(writer, values["summary"]))
         old = OldLetter(writer=writer, identity=identity, **values)
         is_double = self._check_double(row, old)
-        return None if row.why else Record(msgspec.json.encode(old).decode(), is_double)
+        return None if row.why else ImportRecord(msgspec.json.encode(old).decode(), is_double)
 
     def _settle_state(self, row: Row) -> str:
         """Read the state that a row's cell means, and write its usual label back."""

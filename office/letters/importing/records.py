@@ -12,7 +12,7 @@ from hub.clock import localtime
 from office.letters import store
 from office.letters.forms import placeholder
 from office.letters.identity import Identities, Writer, mask_writer
-from office.letters.operations import Step, record_earlier
+from office.letters.operations import NewStep, record_earlier
 from office.letters.rules import PROTECTED, Act, Source, State, first_eligibility
 from office.letters.traces import sealed_note
 
@@ -68,7 +68,7 @@ def add_old_letter(tx: Change, settings: Settings, old: OldLetter) -> int:
     )
     letter = store.receive(tx, settings, new)
     _record_steps(tx, settings, letter, old)
-    due = store.read(tx.connection, letter).due
+    due = store.get_letter(tx.connection, letter).due
     store.amend(tx, letter, backlog=bool(due and due < localtime(tx.now).date()))
     return letter
 
@@ -78,7 +78,7 @@ def _record_steps(tx: Change, settings: Settings, letter: int, old: OldLetter) -
     protected = old.kind in PROTECTED
     mask = partial(mask_writer, old.writer, protected=protected)
     if old.sent_on:
-        sent = Step(
+        sent = NewStep(
             act=Act.TRANSFER, day=old.sent_on, body=mask(old.body), notation=mask(old.notation)
         )
         record_earlier(tx, letter, sent, old.due)
@@ -88,12 +88,12 @@ def _record_steps(tx: Change, settings: Settings, letter: int, old: OldLetter) -
         return
     answer = mask(old.answer)
     if protected and answer:  # nobody wrote it to be shown beside a sealed letter
-        writer = store.read(tx.connection, letter).writer
+        writer = store.get_letter(tx.connection, letter).writer
         Identities(tx.connection, settings).keep_originals(writer, [old.answer])
         answer = sealed_note()
     notation = mask(old.answer_notation)
     record_earlier(
-        tx, letter, Step(act=Act.ANSWER, day=old.answered_on, notation=notation, text=answer)
+        tx, letter, NewStep(act=Act.ANSWER, day=old.answered_on, notation=notation, text=answer)
     )
     for act in _AFTER_ANSWER.get(old.state, ()):
-        record_earlier(tx, letter, Step(act=act, day=old.answered_on))
+        record_earlier(tx, letter, NewStep(act=act, day=old.answered_on))

@@ -57,7 +57,7 @@ def current(request: PageRequest) -> Response:
 
 def day_page(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
-        day = schedule.read(connection, parse_id(request.path["id"]))
+        day = schedule.get_day(connection, parse_id(request.path["id"]))
     return _render_page(request, day)
 
 
@@ -125,7 +125,7 @@ def _save_hearing(
 
 def _day_of(request: PageRequest, visit: Visit) -> ReceptionDay:
     with request.site.office.connect() as connection:
-        return schedule.read(connection, visit.day)
+        return schedule.get_day(connection, visit.day)
 
 
 def _form(request: PageRequest, visit: Visit, sent: dict[str, str] | None) -> HearingForm:
@@ -155,7 +155,7 @@ def _render_page(
         if inside and form:
             values |= _hearing_values(connection, request, day, inside, shown[inside.writer], form)
         values["following"] = operations.next_in_turn(connection, day.id)
-        values["others"] = schedule.days_where(connection, days.c.day == day.day, schedule.HELD)
+        values["others"] = schedule.list_days(connection, days.c.day == day.day, schedule.HELD)
     by_id = {str(visit.id): visit for visit in queue}
     values |= {
         value: by_id.get(request.query.get(value, "")) for value in ("came", "saved", "ended")

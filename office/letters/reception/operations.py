@@ -59,7 +59,7 @@ def list_entries(connection: Connection, visit: int) -> list[ReceptionEntry]:
 
 def arrive(tx: Change, settings: Settings, day: int, typed: Mapping[str, Any]) -> int:
     """Seal a visitor and give them the day's next number."""
-    if schedule.read(tx.connection, day).cancelled:
+    if schedule.get_day(tx.connection, day).cancelled:
         raise UserError("reception.is_cancelled")
     ticket = (tx.connection.scalar(select(func.max(visits.c.ticket)).filter_by(day=day)) or 0) + 1
     if ticket > MOST_A_DAY:
@@ -98,7 +98,7 @@ def move(tx: Change, id: int, to: str) -> None:
     visit = get_visit(tx.connection, id)
     require_move(visit.state, to)
     if to == State.CALLED:
-        if schedule.read(tx.connection, visit.day).day > localtime(tx.now).date():
+        if schedule.get_day(tx.connection, visit.day).day > localtime(tx.now).date():
             raise UserError("reception.not_yet")
         inside = select(visits.c.ticket).filter_by(day=visit.day, state=State.CALLED)
         if number := tx.connection.scalar(inside):
@@ -163,7 +163,7 @@ def _scrubbed(tx: Change, identities: Identities, writer: int, typed: Mapping[st
 def _add_entry(tx: Change, settings: Settings, id: int, **correction: object) -> None:
     """Write a visit into the register. Unless the visitor was only guided, it gets a letter."""
     visit = get_visit(tx.connection, id)
-    day = schedule.read(tx.connection, visit.day)
+    day = schedule.get_day(tx.connection, visit.day)
     require_ready(visit.result, visit.body, visit.point, visit.consent)
     if visit.result != Result.GUIDED and not visit.letter:
         _take_letter(tx, settings, visit, day)
@@ -194,7 +194,7 @@ def _take_letter(tx: Change, settings: Settings, visit: Visit, day: ReceptionDay
     limit = store.limit(tx.connection, visit.kind, LetterState.RECEIVED, day.day)
     tx.update(visits, visit.id, letter=letter, **limit)
     if visit.result == Result.TRANSFERRED:
-        transfer = operations.Step(
+        transfer = operations.NewStep(
             act=Act.TRANSFER,
             day=day.day,
             body=Directory(tx.connection).body(visit.body)["body"],

@@ -32,12 +32,12 @@ HELD = days.c.cancelled.is_(False)
 IN_ORDER = days.c.day, days.c.starts, days.c.id
 
 
-def read(connection: Connection, id: int) -> ReceptionDay:
+def get_day(connection: Connection, id: int) -> ReceptionDay:
     """Return the day of reception with this id, or raise NotFound."""
     return get_or_404(connection, ReceptionDay, id)
 
 
-def days_where(connection: Connection, *conditions: ColumnElement[bool]) -> list[ReceptionDay]:
+def list_days(connection: Connection, *conditions: ColumnElement[bool]) -> list[ReceptionDay]:
     return fetch_all(connection, ReceptionDay, select(days).where(*conditions).order_by(*IN_ORDER))
 
 
@@ -69,7 +69,7 @@ def plan(tx: Change, values: Mapping[str, Any], repeat: str, until: date | None)
         tx.insert(days, **{**values, "day": day}, **fresh, uid=secrets.token_hex(12)) for day in new
     ]
     key = "reception.series_planned" if new[1:] else "reception.planned"
-    _notify_host(tx, key, read(tx.connection, result[0]), len(new))
+    _notify_host(tx, key, get_day(tx.connection, result[0]), len(new))
     return result
 
 
@@ -82,7 +82,7 @@ def unplan(tx: Change, change_id: int) -> None:
 
 def amend(tx: Change, id: int, **values: Any) -> None:
     """Change, cancel or restore a day. Once somebody has come, it stays on its date."""
-    before = read(tx.connection, id)
+    before = get_day(tx.connection, id)
     changed = {name for name, value in values.items() if getattr(before, name) != value}
     _require_free(tx.connection, id, changed)
     if not changed:
@@ -91,7 +91,7 @@ def amend(tx: Change, id: int, **values: Any) -> None:
     if changed & {"person", "day", "cancelled"} and not wanted.cancelled:
         _require_host(tx, wanted.person, wanted.day)
     tx.update(days, id, **values, sequence=before.sequence + 1, changed_at=tx.now)
-    after, handed_on = read(tx.connection, id), changed & {"person", "cancelled"}
+    after, handed_on = get_day(tx.connection, id), changed & {"person", "cancelled"}
     if handed_on and not before.cancelled:
         _notify_host(tx, "reception.relieved", before)
     if not after.cancelled:

@@ -49,7 +49,7 @@ def year(request: PageRequest) -> Response:
     counted = select(visits.c.day, func.count()).join(days).where(schedule.in_year(asked))
     coming = select(days).where(schedule.HELD, days.c.day >= today).order_by(*schedule.IN_ORDER)
     with request.site.office.connect() as connection:
-        receptions = schedule.days_where(connection, schedule.in_year(asked))
+        receptions = schedule.list_days(connection, schedule.in_year(asked))
         values: dict[str, Any] = {"done": get_action_summary(connection, request, days)}
         values["visits"] = dict(connection.execute(counted.group_by(visits.c.day)).all())
         values["without_host"] = schedule.without_host(connection, receptions, today)
@@ -86,7 +86,7 @@ def add(request: PageRequest) -> Response:
 def edit(request: PageRequest) -> Response:
     """Show the form of a day, or change, cancel or restore the day."""
     with request.site.office.connect() as connection:
-        reception = schedule.read(connection, parse_id(request.path["id"]))
+        reception = schedule.get_day(connection, parse_id(request.path["id"]))
     hosts = {reception.person: reception.host} | _hosts(request)
     form = DayForm(request.user.language, hosts, request.form or None, reception.as_dict())
     if "cancelled" in request.form:
@@ -127,7 +127,7 @@ def as_file(request: PageRequest) -> Response:
     """Send the schedule as a notice or a calendar file. Hosts who cannot act are left unnamed."""
     asked, month = year_asked(request), parse_id(request.query.get("month", ""))
     with request.site.office.connect() as connection:
-        stored = schedule.days_where(connection, schedule.in_year(asked))
+        stored = schedule.list_days(connection, schedule.in_year(asked))
         unnamed = schedule.without_host(connection, stored, request.today)
     receptions = [
         structs.replace(reception, host="") if reception.id in unnamed else reception
@@ -149,7 +149,7 @@ def as_file(request: PageRequest) -> Response:
 def my_schedule(request: PageRequest) -> Response:
     theirs = days.c.person == request.session.person, days.c.day >= localtime(request.now).date()
     with request.site.office.connect() as connection:
-        receptions = schedule.days_where(connection, *theirs)
+        receptions = schedule.list_days(connection, *theirs)
     if request.query.get("format") == "ics":
         return _calendar(request, receptions, OWN)
     return render(request, "reception/own.html", rows=receptions)

@@ -40,7 +40,7 @@ OF_THE_LETTER = ("kind", "result", "body")  # once there is one, they change on 
 def arrive(request: PageRequest) -> Response:
     """Show the form for an arriving visitor, or give them their number."""
     with request.site.office.connect() as connection:
-        day = schedule.read(connection, parse_id(request.path["id"]))
+        day = schedule.get_day(connection, parse_id(request.path["id"]))
     form = ArrivalForm(request.user.language, form_with_withheld_fields(request))
     now = localtime(request.now)
     if not request.form:
@@ -84,7 +84,7 @@ def visit_page(request: PageRequest) -> Response:
         visit, day, visitor = _load_visit(connection, request)
         values: dict[str, Any] = {
             "lines": register.lines_of_visit(connection, request, visit.id),
-            "letter": visit.letter and store.read(connection, visit.letter),
+            "letter": visit.letter and store.get_letter(connection, visit.letter),
             "recordings": recording.listed(connection, request, visit, visitor),
         }
     keeps = may(actor_of(request), KEEP, None)
@@ -96,7 +96,7 @@ def visit_page(request: PageRequest) -> Response:
 def slip(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         visit, day, visitor = _load_visit(connection, request)
-        code = store.read(connection, visit.letter or 0).code
+        code = store.get_letter(connection, visit.letter or 0).code
     name = f"phieu-hen-{day.day:%d-%m-%Y}-so-{visit.ticket}"
     return papers.send(request, papers.slip(request, visit, day, visitor, code), name)
 
@@ -107,7 +107,7 @@ def _load_visit(
     """Return the visit in the URL with its day and its visitor."""
     visit = operations.get_visit(connection, parse_id(request.path["id"]))
     visitor = Identities(connection, request.site.auth.settings).one(visit.writer)
-    return visit, schedule.read(connection, visit.day), visitor
+    return visit, schedule.get_day(connection, visit.day), visitor
 
 
 def _show_or_save(

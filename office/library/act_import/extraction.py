@@ -11,7 +11,7 @@ from typing import IO, TYPE_CHECKING, NamedTuple
 from hub.errors import UserError
 from office.documents.compare.words import headers_of, read_page, text_of
 from office.documents.pipeline import parts
-from office.documents.pipeline.converter import OFFICE, PHOTOS, Stamped, convert
+from office.documents.pipeline.converter import OFFICE, PHOTOS, SecretWatermark, convert
 from office.documents.pipeline.parallel import render_pages
 from office.documents.pipeline.workspace import open_bench
 from office.documents.rendering.stamps import has_stamp_in_text
@@ -113,7 +113,7 @@ def _from_pages(
             shutil.copyfileobj(file, copy)
         try:
             is_source, survey, _ = convert(bench, type, password="")
-        except Stamped as stamped:
+        except SecretWatermark as stamped:
             raise UserError(SECRET) from stamped
         numbers = range(1, survey.pages + 1)
         rendered = render_pages(bench, is_source, numbers, with_ocr, one_core=True)

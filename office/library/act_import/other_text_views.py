@@ -10,7 +10,7 @@ from hub.errors import UserError
 from office.documents.compare.breaks import Paragraph
 from office.documents.compare.clauses import Clause, clauses_of
 from office.documents.compare.rules import Fate, compare
-from office.documents.compare.table import fate_told, label
+from office.documents.compare.table import describe_fate, label
 from office.kit.changes import change
 from office.kit.files.content import send_file
 from office.kit.fingerprints import fingerprint_of
@@ -120,5 +120,5 @@ def _render(request: PageRequest, refusal: UserError | None = None) -> Response:
         lines=paginator.slice(differences),
         paginator=paginator,
         label=lambda clause: label(language, clause),
-        fate_told=lambda line: fate_told(language, line),
+        fate_told=lambda line: describe_fate(language, line),
     )

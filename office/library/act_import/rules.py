@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from hub.settings import Settings
-from office.documents.intake.archives import Piece, Unpacking
+from office.documents.intake.archives import Piece, Unpacker
 
 MAX_FILES = 20_000
 SECRET = "act_import.secret"
@@ -21,4 +21,4 @@ SERVER_ERRORS = (
 
 def unpack(settings: Settings, whole: Piece) -> Iterator[Piece]:
     """Yield the files of an archive, or the file itself if it is no archive."""
-    return Unpacking(settings, whole.size, MAX_FILES).pieces(whole)
+    return Unpacker(settings, whole.size, MAX_FILES).pieces(whole)

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
-    from office.documents.fulltext.search import Place
+    from office.documents.fulltext.search import PageMatch
     from office.kit.search.question import Question
     from office.kit.search.rules import Query
 
@@ -93,20 +93,20 @@ def find_hits(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
 
 
 def merge(
-    question: Question, matches: Sequence[ActMatch], places: Sequence[Place]
-) -> list[ActMatch | Place]:
+    question: Question, matches: Sequence[ActMatch], places: Sequence[PageMatch]
+) -> list[ActMatch | PageMatch]:
     """Interleave the results from acts and from documents' pages, leaving out duplicates.
 
     Acts come first for a sentence or an act's number, and pages for keywords.
     """
 
-    def is_named(results: Sequence[ActMatch | Place]) -> bool:
+    def is_named(results: Sequence[ActMatch | PageMatch]) -> bool:
         number = " ".join(folded_words(results[0].number)) if results else ""
         return any(f"{number} ".startswith(f"{phrase} ") for phrase in question.exact)
 
     duplicates = {path for match in matches for path in match.duplicates}
     pages = [place for place in places if f"{VERSIONS}/{place.version}" not in duplicates]
-    lists: list[Sequence[ActMatch | Place]] = [matches, pages]
+    lists: list[Sequence[ActMatch | PageMatch]] = [matches, pages]
     if not question.is_sentence:
         lists.reverse()
     lists.sort(key=is_named, reverse=True)

@@ -11,7 +11,7 @@ from hub.meeting.sitting.terms import distinct_names
 from hub.web.users import known_outlines
 from office.documents.access import findable, readable, reader_of
 from office.documents.fulltext.results import filter_choices, filters_of, hit_of, wider_search
-from office.documents.fulltext.search import Filters, Place, find
+from office.documents.fulltext.search import Filters, PageMatch, find
 from office.kit.rendering import render
 from office.kit.responses import json_errors, json_response
 from office.kit.search.rules import parse
@@ -44,7 +44,7 @@ def office_search(request: PageRequest) -> Response:
         found, capped, error = [], False, wrong
     one_session = request.query.get("scope", "session") == "session"
     outlines = {} if one_session else known_outlines(request.site, request.user)
-    no_pages = not any(isinstance(match, Place) and match.close for match in found)
+    no_pages = not any(isinstance(match, PageMatch) and match.close for match in found)
     return render(
         request,
         "library/search.html",
@@ -66,7 +66,7 @@ def own_search(request: PageRequest) -> Response:
     rows = []
     for match in found:
         row, status_path = _result(request, question, match, {}), ""
-        if isinstance(match, Place):
+        if isinstance(match, PageMatch):
             path = f"/tablet?session={match.session}&version={match.version}&page={match.page}"
         else:
             path = f"{MY_ACTS}/{match.act.key}#{match.passage.anchor}"
@@ -85,10 +85,10 @@ def tablet_search(request: PageRequest) -> Response:
     found, capped = _search(request, question, readable(reader_of(request)))
     hits, passages = [], []
     for rank, match in enumerate(found):
-        quote = match.text if isinstance(match, Place) else match.quote
+        quote = match.text if isinstance(match, PageMatch) else match.quote
         snippet = question.highlight(question.snippet(quote))
         common = {"rank": rank, "close": match.close, "snippet": snippet}
-        if isinstance(match, Place):
+        if isinstance(match, PageMatch):
             names = "document", "version", "page", "title", "session", "item", "kind"
             hits.append({name: getattr(match, name) for name in names} | common)
         else:
@@ -99,7 +99,7 @@ def tablet_search(request: PageRequest) -> Response:
 
 def _search(
     request: PageRequest, question: Question, allowed: ColumnElement[bool]
-) -> tuple[list[ActMatch | Place], bool]:
+) -> tuple[list[ActMatch | PageMatch], bool]:
     """Return the matching acts and pages, and whether the pages were capped.
 
     With any filter but that on sessions, only documents are searched.
@@ -114,7 +114,7 @@ def _search(
 def _result(
     request: PageRequest,
     question: Question,
-    match: ActMatch | Place,
+    match: ActMatch | PageMatch,
     outlines: Mapping[int, Outline],
 ) -> Result:
     """Turn a matching act or page into a row of the results."""

@@ -13,7 +13,7 @@ from fontTools.ttLib import TTFont  # type: ignore[import-untyped]
 from fpdf.fonts import HarfBuzzFont
 
 from office.kit.fonts import font_path, supported_characters
-from office.kit.pdf import Paper
+from office.kit.pdf import A4PdfWriter
 from office.official.document import Printout
 from office.official.pdf.archival import add_field, to_archival_pdf
 from office.official.pdf.ballots import MARGIN, lay_out_ballot
@@ -100,7 +100,7 @@ def _regular_shaper() -> HarfBuzzFont:
     return HarfBuzzFont(uharfbuzz.Face(content.getvalue()))
 
 
-class _Pages(Paper):
+class _Pages(A4PdfWriter):
     """A PDF that measures text and draws strips."""
 
     _face: Face | None = None

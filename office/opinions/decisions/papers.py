@@ -23,11 +23,11 @@ from office.opinions.decisions.rules import (
 from office.opinions.decisions.tables import decisions
 from office.outgoing.issuers import issuer_of
 from office.outgoing.series import NOTICE, RESOLUTION
-from office.paperwork.drafts import Draft, say
+from office.paperwork.drafts import PaperDraft, say
 from office.paperwork.recipients import named_bodies
 
 
-def load_draft(kind: str, request: PageRequest, key: str) -> Draft | None:
+def load_draft(kind: str, request: PageRequest, key: str) -> PaperDraft | None:
     """Draft the notice or the resolution of the decision with id `key`.
 
     Return None if the user may not read it, or its result leads to no paper of this kind.
@@ -57,7 +57,7 @@ def load_draft(kind: str, request: PageRequest, key: str) -> Draft | None:
     counts = facts[-1:] if is_resolution else [*facts]  # the other grounds may be reworded
     if decision.annulled_at:
         facts.append(say("decisions.why_annulled", reason=decision.reason))
-    return Draft(
+    return PaperDraft(
         type=type,
         title=title,
         issuer=issuer_of(decision.body, council).key,

@@ -40,7 +40,7 @@ def notify_body(tx: Change, petition: int, key: str, **facts: str | int) -> bool
     The text of `key` may quote `facts`, and `code`, `text`, `place`, `body` and `day` (the
     deadline).
     """
-    row = store.read(tx.connection, petition)
+    row = store.load_petition(tx.connection, petition)
     return notify_about_petitions(tx.connection, [row], key, tx.now, **facts)
 
 
@@ -116,7 +116,7 @@ def take_back(tx: Change, change: int) -> int:
     if (moved[0].after or {})["state"] not in (State.ANSWERED, State.RECEIVED):
         raise UserError("data.not_yours")
     tx.undo(change)
-    row = store.read(tx.connection, moved[0].id)
+    row = store.load_petition(tx.connection, moved[0].id)
     letter = tx.connection.scalar(select(outgoing.c.state).filter_by(id=row.transfer))
     if letter == papers.State.ANNULLED:
         raise UserError("data.changed_since")

@@ -20,7 +20,7 @@ WORDS = {
 WAYS = {value: f"evaluation.way_{value}" for value in ("phone", "meeting", "writing")}
 
 
-class Verdict(Form):
+class EvaluationForm(Form):
     """The evaluator's form: a result with its due day, or a return with its reason."""
 
     result = ChoiceField(

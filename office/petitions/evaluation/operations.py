@@ -53,7 +53,7 @@ def due_again(deadlines: Deadlines, petition: Petition, today: date) -> date:
 def give_back(tx: Change, petition: int, reason: str, today: date) -> None:
     """Ask the body for another answer. Until it comes, the petition has no result."""
     _refuse_own(tx, petition)
-    again = due_again(Deadlines(tx.connection), store.read(tx.connection, petition), today)
+    again = due_again(Deadlines(tx.connection), store.load_petition(tx.connection, petition), today)
     store.move(tx, petition, State.RETURNED, due_again=again, result="", result_due=None)
     _mark_answer(tx, petition, "returned", reason)
     voters.stop_asking(tx, petition, today)
@@ -62,7 +62,9 @@ def give_back(tx: Change, petition: int, reason: str, today: date) -> None:
 
 def _refuse_own(tx: Change, petition: int) -> None:
     """Raise UserError if the acting user belongs to the body that answered."""
-    if is_own(actor(tx.connection, tx.by.actor, tx.now), store.read(tx.connection, petition)):
+    if is_own(
+        actor(tx.connection, tx.by.actor, tx.now), store.load_petition(tx.connection, petition)
+    ):
         raise UserError("evaluation.own_answer")
 
 
@@ -72,7 +74,7 @@ def _mark_answer(tx: Change, petition: int, state: str, verdict: str) -> None:
         tx.update(answers, given[0].id, state=state, verdict=verdict or given[0].verdict)
     elif verdict:
         # An imported petition has a result but no answer, and the body must still learn why.
-        row = store.read(tx.connection, petition)
+        row = store.load_petition(tx.connection, petition)
         blank = dict.fromkeys(("notation", "text", "claim", "claim_reason"), "")
         author = {"owner": tx.by.actor, "unit": row.unit, "body": row.body}
         evaluation = {"day": row.answered_on, "state": state, "verdict": verdict}

@@ -19,7 +19,7 @@ from office.kit.tables.cells import format_value
 from office.petitions import store
 from office.petitions.answering.evidence import evidence_of
 from office.petitions.evaluation import operations, queue
-from office.petitions.evaluation.forms import Verdict
+from office.petitions.evaluation.forms import EvaluationForm
 from office.petitions.evaluation.permissions import is_own
 from office.petitions.evaluation.places import places_of
 from office.petitions.evaluation.rules import DATED, highlight_answer
@@ -65,7 +65,7 @@ def take_back(request: PageRequest) -> Response:
 
 
 def page(
-    request: PageRequest, form: Verdict | None = None, refusal: UserError | None = None
+    request: PageRequest, form: EvaluationForm | None = None, refusal: UserError | None = None
 ) -> Response:
     """Show a petition's answer with the evaluator's form."""
     today, actor = localtime(request.now).date(), actor_of(request)
@@ -81,7 +81,9 @@ def page(
             "done": just_done(connection, request),
             **_describe_deadlines(Deadlines(connection), petition, today, request.user.language),
         }
-    form = form or Verdict(request.user.language, {}, today, given[0].claim_due if given else None)
+    form = form or EvaluationForm(
+        request.user.language, {}, today, given[0].claim_due if given else None
+    )
     values |= {
         "petition": petition,
         "answers": given,
@@ -114,7 +116,7 @@ def download_evidence(request: PageRequest) -> Response:
 def decide(request: PageRequest) -> Response:
     """Save an evaluation or return the answer, then go on to the next petition."""
     today = localtime(request.now).date()
-    form = Verdict(request.user.language, request.form, today, None)
+    form = EvaluationForm(request.user.language, request.form, today, None)
 
     def work(tx: Change) -> int | None:
         row = _get_petition(tx.connection, request)

@@ -33,7 +33,7 @@ def confirm_path(petition: int) -> str:
 
 def notify_places(tx: Change, petition: int, today: date, *, asking: bool) -> None:
     """Pass the answer on to every place. One that has said "done" is not asked again."""
-    row = store.read(tx.connection, petition)
+    row = store.load_petition(tx.connection, petition)
     for place in places_of(tx.connection, row, today):
         _notify_place(tx, row, place, today, asking=asking)
     sum_up(tx, petition, today)
@@ -49,14 +49,14 @@ def stop_asking(tx: Change, petition: int, today: date) -> None:
 
 def record(tx: Change, petition: Petition, place: Place, today: date, **reply: str) -> None:
     """Store a place's `word`, `way` and `remark`. Notify the committee of a new "not done"."""
-    keep(tx, petition.id, place, **reply, day=today)
+    save_voices(tx, petition.id, place, **reply, day=today)
     sum_up(tx, petition.id, today)
     if reply["word"] == Confirmation.NOT_DONE != place.word:
         link, facts = confirm_path(petition.id), {"code": petition.code, "place": place.title}
         _notify(tx, [petition.committee_unit], DENYING, link, facts)
 
 
-def keep(tx: Change, petition: int, place: Place, **reply: Any) -> None:
+def save_voices(tx: Change, petition: int, place: Place, **reply: Any) -> None:
     """Write values to a place's rows in `voices`, inserting those that are missing."""
     values = {name: getattr(place, name) for name in (*REPLY_COLUMNS, "commune_unit", "group_unit")}
     values |= {"place": place.title, **reply}
@@ -73,9 +73,11 @@ def _notify_place(
     """Tell a place the answer. If `asking`, also ask it, unless it has said "done"."""
     asks = asking and place.word != Confirmation.DONE
     if asks:
-        keep(tx, petition.id, place, word=Confirmation.ASKED, day=today)
+        save_voices(tx, petition.id, place, word=Confirmation.ASKED, day=today)
     else:
-        keep(tx, petition.id, place, word="" if place.word == Confirmation.ASKED else place.word)
+        save_voices(
+            tx, petition.id, place, word="" if place.word == Confirmation.ASKED else place.word
+        )
     facts = {"code": place.raised[0].code, "place": place.title}
     key, link = ASKING if asks else TELLING, confirm_path(petition.id)
     _notify(tx, [place.commune_unit, place.group_unit], key, link, facts)

@@ -80,7 +80,7 @@ def _status_columns(values: Fields, deadlines: Deadlines, today: date) -> Fields
 
 
 def _add_answer(tx: Change, petition: int, values: Fields) -> None:
-    row = petition_store.read(tx.connection, petition)
+    row = petition_store.load_petition(tx.connection, petition)
     tx.insert(
         answers,
         owner=row.owner,
@@ -100,7 +100,11 @@ def _add_answer(tx: Change, petition: int, values: Fields) -> None:
 def _link(tx: Change, repeat: str, first: str) -> None:
     """Mark one petition as a repeat of another. If two name each other, the first link stands."""
     later, earlier = _find_petition_id(tx, repeat), _find_petition_id(tx, first)
-    if later and earlier and petition_store.read(tx.connection, earlier).repeat_of != later:
+    if (
+        later
+        and earlier
+        and petition_store.load_petition(tx.connection, earlier).repeat_of != later
+    ):
         petition_store.amend(tx, later, repeat_of=earlier)
 
 

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 import msgspec
 
 from hub.catalogue import text
-from office.kit.imports.draft import DUPLICATE, Record
+from office.kit.imports.draft import DUPLICATE, ImportRecord
 from office.kit.imports.readers import FormReader, reject
 from office.kit.imports.surroundings import exclude_state_headings, follow_headings, line_of
 from office.kit.tables.cells import abbreviate_value, as_date, format_value
@@ -75,7 +75,7 @@ class PetitionReader(FormReader, frozen=True, dict=True):
             settle_statuses([row for row in rows if not row.why], self.today)
             self.letterheads.update({row.id: letterhead for row in rows})
 
-    def records(self, rows: list[Row]) -> dict[str, Record]:
+    def records(self, rows: list[Row]) -> dict[str, ImportRecord]:
         """Return a record for each new and valid row, by the row's id."""
         directory = self.spellings.directory
         for row in rows:
@@ -92,7 +92,7 @@ class PetitionReader(FormReader, frozen=True, dict=True):
         self.spellings.report_unlisted([row for row in rows if row.id in new])
         links = _links(read, doubles)
         return {
-            id: Record(
+            id: ImportRecord(
                 msgspec.json.encode({**known.values, "links": links.get(id, [])}).decode(),
                 known.values["forced"],
             )

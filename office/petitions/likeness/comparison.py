@@ -48,7 +48,7 @@ class Comparison(NamedTuple):
 
 def compare_petitions(connection: Connection, first: int, second: int) -> Comparison:
     """Load two petitions and compare their places, words and columns."""
-    other, row = _ordered(*(store.read(connection, value) for value in (first, second)))
+    other, row = _ordered(*(store.load_petition(connection, value) for value in (first, second)))
     places = Places(gazetteer(connection))
     there, here = (places.of(row.commune, row.place) for row in (other, row))
     left, right = analyze_text(other.text, there.names), analyze_text(row.text, here.names)

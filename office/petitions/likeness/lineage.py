@@ -39,14 +39,14 @@ class Family(NamedTuple):
 
 def family(connection: Connection, petition: int) -> Family:
     """Load all petitions that are linked to this one."""
-    row = store.read(connection, petition)
+    row = store.load_petition(connection, petition)
     related = select(verdicts.c.petition + verdicts.c.other - petition).where(
         _about(petition), verdicts.c.verdict == Verdict.RELATED
     )
     return Family(
-        into=store.read(connection, row.merged_into) if row.merged_into else None,
+        into=store.load_petition(connection, row.merged_into) if row.merged_into else None,
         merged=store.list_petitions(connection, petitions.c.merged_into == petition),
-        parent=store.read(connection, row.parent) if row.parent else None,
+        parent=store.load_petition(connection, row.parent) if row.parent else None,
         parts=store.list_petitions(connection, petitions.c.parent == petition),
         earlier=earlier_ones(connection, row),
         repeats=store.list_petitions(connection, petitions.c.repeat_of == petition),
@@ -78,7 +78,9 @@ def is_again(row: Petition, earlier: Petition) -> bool:
 
 def merge_or_repeat(tx: Change, petition: int, other: int) -> Verdict:
     """Merge, or note a repeat where the other is answered or belongs to an earlier session."""
-    if is_again(store.read(tx.connection, petition), store.read_head(tx.connection, other)):
+    if is_again(
+        store.load_petition(tx.connection, petition), store.read_head(tx.connection, other)
+    ):
         repeat(tx, petition, other)
         return Verdict.REPEAT
     merge(tx, petition, other)
@@ -90,7 +92,7 @@ def merge(tx: Change, petition: int, into: int) -> None:
 
     `merged_into` always names a counted petition.
     """
-    row, head = store.read(tx.connection, petition), store.read_head(tx.connection, into)
+    row, head = store.load_petition(tx.connection, petition), store.read_head(tx.connection, into)
     if not may_merge(row, head):
         raise UserError("likeness.cannot_merge")
     save_verdict(tx, petition, head.id, Verdict.MERGED)
@@ -114,8 +116,8 @@ def _hand_over_pairs(connection: Connection, petition: int, head: int) -> None:
 
 def unmerge(tx: Change, petition: int) -> None:
     """Count a merged petition on its own again, with those that were merged into it."""
-    head = store.read(tx.connection, petition).merged_into
-    if not head or store.read(tx.connection, head).state == State.MOVED:
+    head = store.load_petition(tx.connection, petition).merged_into
+    if not head or store.load_petition(tx.connection, head).state == State.MOVED:
         raise UserError("petitions.moved_on")
     for follower in _merged_into(tx.connection, petition):
         store.amend(tx, follower, merged_into=petition)
@@ -131,7 +133,7 @@ def repeat(tx: Change, petition: int, earlier: int) -> None:
     before = store.read_head(tx.connection, earlier)
     if petition in {row.id for row in earlier_ones(tx.connection, before)}:
         raise UserError("likeness.circle")
-    if former := store.read(tx.connection, petition).repeat_of:
+    if former := store.load_petition(tx.connection, petition).repeat_of:
         save_verdict(tx, petition, former, Verdict.RELATED)
     save_verdict(tx, petition, before.id, Verdict.REPEAT)
     store.amend(tx, petition, repeat_of=before.id)
@@ -142,11 +144,11 @@ def save_verdict(tx: Change, petition: int, other: int, verdict: Verdict) -> Non
     if petition == other:
         raise UserError("likeness.itself")
     for first, second in ((petition, other), (other, petition)):
-        if store.read(tx.connection, first).repeat_of == second:
+        if store.load_petition(tx.connection, first).repeat_of == second:
             store.amend(tx, first, repeat_of=None)
     if row := verdict_on(tx.connection, petition, other):
         tx.delete(verdicts, row.id)
-    state = store.read(tx.connection, petition).state
+    state = store.load_petition(tx.connection, petition).state
     tx.insert(verdicts, petition=petition, other=other, verdict=verdict, state=state)
 
 
@@ -158,7 +160,7 @@ def verdict_on(connection: Connection, petition: int, other: int) -> PairVerdict
 
 def split(tx: Change, petition: int, texts: Sequence[str]) -> list[int]:
     """Replace a petition with one for each text, and return their ids. Each is classified anew."""
-    row = store.read(tx.connection, petition)
+    row = store.load_petition(tx.connection, petition)
     if not is_free(row):
         raise UserError("likeness.cannot_split")
     if store.list_petitions(tx.connection, petitions.c.merged_into == petition):
@@ -200,7 +202,7 @@ def earlier_ones(connection: Connection, row: Petition) -> list[Petition]:
     """Return the chain of petitions that this one repeats, the oldest first."""
     chain: dict[int, Petition] = {}
     while row.repeat_of and row.repeat_of not in chain:
-        row = store.read(connection, row.repeat_of)
+        row = store.load_petition(connection, row.repeat_of)
         chain[row.id] = row
     return list(reversed(chain.values()))
 

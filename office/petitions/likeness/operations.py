@@ -35,7 +35,7 @@ DONE = (*_ON_A_PAIR, "unmerged", "split", "rejoined", "undone")
 
 def judge(tx: Change, petition: int, other: int, action: str) -> str:
     """Apply a person's decision on a pair, and return its name."""
-    rows = [store.read(tx.connection, value) for value in (petition, other)]
+    rows = [store.load_petition(tx.connection, value) for value in (petition, other)]
     if action == "unmerged" and rows[0].merged_into == other:
         lineage.unmerge(tx, petition)
         sum_up(tx, other, localtime(tx.now).date())

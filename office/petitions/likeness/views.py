@@ -113,7 +113,7 @@ def split(request: PageRequest) -> Response:
     petition = parse_id(request.path["id"])
 
     def work(tx: Change) -> str:
-        require(actor_of(request), KEEP, store.read(tx.connection, petition))
+        require(actor_of(request), KEEP, store.load_petition(tx.connection, petition))
         if "rejoin" in request.form:
             return operations.rejoin(tx, petition)
         texts = (

@@ -26,20 +26,20 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
-    from office.paperwork.drafts import Draft
+    from office.paperwork.drafts import PaperDraft
     from office.petitions.tables import VoterMeeting
 
 LONGEST_VENUE = 200
 
 
-def load_invitation(request: PageRequest, key: str) -> Draft | None:
+def load_invitation(request: PageRequest, key: str) -> PaperDraft | None:
     """Return an invitation's draft, with the day, hour and venue as fields."""
     if (draft := papers.load_invitation(request, key)) is None:
         return None
     with request.site.office.connect() as connection:
         meeting = store.read(connection, parse_id(key))
 
-    def reword(values: Mapping[str, str]) -> Draft:
+    def reword(values: Mapping[str, str]) -> PaperDraft:
         moved = replace(meeting, **_columns(meeting, values))
         return replace(papers.invitation_draft(moved), fields=_fields_of(moved))
 

@@ -68,7 +68,7 @@ class MeetingForm(PlaceForm):
         """Refuse a second meeting at the same time and venue. Another venue is allowed."""
         day, place = self.fields["day"].data, wording(self.place_columns()["place"])
         same = meetings.c.day == day, meetings.c.hour == field.data
-        others = store.where(self._connection, *same) if day and place else []
+        others = store.list_meetings(self._connection, *same) if day and place else []
         venue = normalize_text(self.fields["venue"].data)
         taken = {
             other.id

@@ -23,7 +23,7 @@ from office.official.files import MAKERS
 from office.official.finishing import finish
 from office.official.texts import dated
 from office.outgoing import operations
-from office.paperwork.drafts import FACTS_HERE, Draft, own_issuer, own_leaders, say
+from office.paperwork.drafts import FACTS_HERE, PaperDraft, own_issuer, own_leaders, say
 from office.paperwork.paper import build_paper, paper_in_force
 from office.paperwork.store import last_signer
 from office.petitions.meetings import lines, store
@@ -124,24 +124,24 @@ def register(tx: Change, meeting: MeetingWithGroup) -> None:
         operations.enter(tx, columns | words, tx.by.actor)
 
 
-def load_invitation(request: PageRequest, key: str) -> Draft | None:
+def load_invitation(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the draft of a meeting's invitation, or None if the user may not read it."""
     with request.site.office.connect() as connection:
-        rows = store.where(connection, meetings.c.id == parse_id(key))
+        rows = store.list_meetings(connection, meetings.c.id == parse_id(key))
     actor = actor_of(request)
     if not (rows and key == str(rows[0].id) and may(actor, READ, rows[0])):
         return None
     return invitation_draft(rows[0], may_edit=may(actor, KEEP, rows[0]))
 
 
-def invitation_draft(meeting: MeetingWithGroup, *, may_edit: bool = False) -> Draft:
+def invitation_draft(meeting: MeetingWithGroup, *, may_edit: bool = False) -> PaperDraft:
     """Word a meeting's invitation."""
     title = store.title_of(LANGUAGES[0], meeting)
     hosts = [say("meetings.paper_hosts", place=meeting.place)] if meeting.commune else []
     to = (meeting.group or say("convening.addressees"), *hosts)
     opening = say("meetings.paper_invites", to="; ".join(to))
     cancelled = "meetings.look_cancelled" if meeting.state == Stage.CANCELLED else ""
-    return Draft(
+    return PaperDraft(
         type="invitation",
         title=f"{title}, {meeting.day:%d/%m/%Y}",
         issuer=own_issuer(),

@@ -52,7 +52,7 @@ class MeetingWithGroup(VoterMeeting, frozen=True):
     group: str | None
 
 
-def where(connection: Connection, *which: ColumnElement[bool]) -> list[MeetingWithGroup]:
+def list_meetings(connection: Connection, *which: ColumnElement[bool]) -> list[MeetingWithGroup]:
     """Return the current workspace's meetings that meet the conditions, in the order of time."""
     return list_in_any_workspace(connection, in_workspace(meetings), *which)
 

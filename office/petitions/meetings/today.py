@@ -58,7 +58,7 @@ def _for_office(connection: Connection, request: PageRequest) -> Iterator[Todo]:
     """Yield the to-dos for today's meetings, and for untyped, declined and unconfirmed ones."""
     t, day = partial(text, request.user.language), request.today
     near = meetings.c.day.between(day - BEHIND, day + AHEAD)
-    rows = store.where(connection, near, meetings.c.state.in_(OPEN))
+    rows = store.list_meetings(connection, near, meetings.c.state.in_(OPEN))
     action = t("meetings.see_calendar")
     for meeting in rows:
         if meeting.day == day:

@@ -92,17 +92,19 @@ def _asked_day(request: PageRequest, today: date) -> date:
 def _read(connection: Connection, request: PageRequest, days: list[date]) -> dict[str, Any]:
     """Load the meetings of the week and of its round, and what is still missing."""
     today, places = request.today, gazetteer(connection)
-    week = store.where(connection, meetings.c.day.between(days[0], days[-1]))
+    week = store.list_meetings(connection, meetings.c.day.between(days[0], days[-1]))
     latest = select(meetings.c.round).where(meetings.c.day <= days[-1], in_workspace(meetings))
     round = connection.scalar(latest.order_by(meetings.c.day.desc()).limit(1))
     round = round or store.usual_round(connection, request)
-    of_round = store.where(connection, meetings.c.round == round)
+    of_round = store.list_meetings(connection, meetings.c.round == round)
     return {
         "week": week,
         "round": round,
         "whole": of_round,
         "missing": _without_meeting(places, of_round, days[-1]),
-        "untyped": store.where(connection, meetings.c.state.in_(OPEN), meetings.c.day < today),
+        "untyped": store.list_meetings(
+            connection, meetings.c.state.in_(OPEN), meetings.c.day < today
+        ),
         "groups": store.groups(connection, request),
         "communes": places.by_id,
     }

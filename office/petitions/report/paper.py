@@ -16,7 +16,7 @@ from office.kit.rendering import format_percent
 from office.kit.rights import actor_of, may
 from office.kit.tables.cells import format_value
 from office.official.document import Annex, Block, Paragraph, Style, Table
-from office.paperwork.drafts import FACTS_HERE, Draft, own_issuer, own_leaders, paper_path, say
+from office.paperwork.drafts import FACTS_HERE, PaperDraft, own_issuer, own_leaders, paper_path, say
 from office.paperwork.store import stored_text
 from office.petitions.evaluation.queue import DENIED
 from office.petitions.permissions import KEEP, READ_PAPERS
@@ -47,7 +47,7 @@ def share(part: int, whole: int) -> str:
     return format_percent(hundredths(part, whole))
 
 
-def load_draft(request: PageRequest, key: str) -> Draft | None:
+def load_draft(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the report with the key `round:serial`, or None if it is unknown or forbidden."""
     if not may(actor_of(request), READ_PAPERS, {}):
         return None
@@ -69,11 +69,11 @@ def load_draft(request: PageRequest, key: str) -> Draft | None:
 
 def word_report(
     connection: Connection, request: PageRequest, round: str | None, previous: Edition | None
-) -> Draft:
+) -> PaperDraft:
     """Return a report with today's figures, and what people wrote of the `previous` one."""
     figures = Figures(connection, round, request.today, OFFICIAL)
     words, recipients = _proposed(connection, round, previous)
-    return Draft(
+    return PaperDraft(
         type="report",
         title=say("report.paper_title") + (f" ({round})" if round else ""),
         issuer=own_issuer(),

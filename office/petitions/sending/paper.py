@@ -22,7 +22,7 @@ from office.official.document import Annex, Signer, Table
 from office.outgoing.issuers import get_issuer
 from office.outgoing.operations import active_edition
 from office.outgoing.tables import outgoing
-from office.paperwork.drafts import Draft, own_issuer, own_leaders, say
+from office.paperwork.drafts import PaperDraft, own_issuer, own_leaders, say
 from office.paperwork.leaders import preferred_signers
 from office.paperwork.paper import build_paper
 from office.petitions.permissions import KEEP, READ_PAPERS
@@ -43,11 +43,11 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
-    from office.paperwork.paper import Paper
+    from office.paperwork.paper import AssembledPaper
     from office.petitions.sending.choices import LetterChoice
 
 
-def load_draft(request: PageRequest, key: str) -> Draft | None:
+def load_draft(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the draft of the letter with this key, or None if it is unknown or forbidden."""
     actor, t = actor_of(request), partial(text, request.user.language)
     if not may(actor, READ_PAPERS, {}):
@@ -95,7 +95,7 @@ def build_letter(
     rows: Sequence[Petition],
     council: str,
     today: date,
-) -> Paper:
+) -> AssembledPaper:
     """Return a letter with its edits, for those who may send petitions."""
     draft = word_letter(connection, choice, rows, council, today)
     return build_paper(connection, choice.subject, draft, council)
@@ -107,14 +107,14 @@ def word_letter(
     rows: Sequence[Petition],
     council: str,
     today: date,
-) -> Draft:
+) -> PaperDraft:
     """Word a letter from the office's template, with the petitions in an annex."""
     words, kind = WORDING.read(connection), choice.kind
     to = addressee_of(connection, choice.body, choice.central)
     template = words["central" if choice.central and kind is Kind.TRANSFER else kind]
     helpers = dict.fromkeys(row.helping for row in rows if kind is Kind.TRANSFER)
     values = _values(connection, choice, rows, council, today)
-    return Draft(
+    return PaperDraft(
         type=operations.SERIES[kind],
         title=say(f"sending.paper_{kind}", body=choice.body),
         issuer=own_issuer(),

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
     from hub.settings import Settings
     from hub.web.requests import PageRequest
-    from office.paperwork.paper import Paper
+    from office.paperwork.paper import AssembledPaper
 
 
 class Sender(Struct, frozen=True):
@@ -57,7 +57,7 @@ def sender_of(request: PageRequest) -> Sender:
 def submit_letter(
     office: Engine,
     settings: Settings,
-    paper: Paper,
+    paper: AssembledPaper,
     sender: Sender,
     by: ActingUser,
     now: int,

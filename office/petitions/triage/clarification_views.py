@@ -50,7 +50,7 @@ def question(request: PageRequest) -> Response:
         petition = run_idempotent(request, partial(_save_question, request, form.data["question"]))
         return request.redirect(f"{queue.PILE}?after={petition}")
     with request.site.office.connect() as connection:
-        row = queue.open_row(connection, request)
+        row = queue.get_unsent_petition(connection, request)
         group, asked = _group_of(connection, request, row), question_of(connection, row.id)
         reached = _members(connection, request, group)
     values = {"form": form, "row": row, "asked": asked, "group": group if reached else None}
@@ -59,7 +59,7 @@ def question(request: PageRequest) -> Response:
 
 def _save_question(request: PageRequest, words: str, tx: Change) -> int:
     """Store a question, notify the group's members, and return the petition's id."""
-    petition = queue.open_row(tx.connection, request)
+    petition = queue.get_unsent_petition(tx.connection, request)
     values = {"owner": tx.by.actor, "day": localtime(tx.now).date(), "question": words, "reply": ""}
     tx.connection.execute(questions.delete().filter_by(petition=petition.id))
     tx.connection.execute(questions.insert().values(petition=petition.id, **values))
@@ -103,7 +103,10 @@ def _save_reply(request: PageRequest, words: str, tx: Change) -> int:
 
 def _get_petition(connection: Connection, request: PageRequest) -> tuple[Petition, Clarification]:
     """Return the petition and its question, if the user is of the office or the asked group."""
-    petition, actor = store.read(connection, parse_id(request.path["id"])), actor_of(request)
+    petition, actor = (
+        store.load_petition(connection, parse_id(request.path["id"])),
+        actor_of(request),
+    )
     group, asked = _group_of(connection, request, petition), question_of(connection, petition.id)
     is_in_group = group and any(entry.unit == group.id for entry in actor.posts)
     if asked is None or not (is_in_group or may(actor, KEEP, petition)):

@@ -80,7 +80,7 @@ class Progress(NamedTuple):
         )
 
 
-def open_row(connection: Connection, request: PageRequest) -> Petition:
+def get_unsent_petition(connection: Connection, request: PageRequest) -> Petition:
     """Return the petition that the URL names, or raise UserError if it is too late for triage."""
     petition = store.get_petition(connection, request, KEEP)
     if not is_free(petition):

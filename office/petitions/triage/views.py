@@ -52,7 +52,7 @@ def next_page(request: PageRequest) -> Response:
 def petition_page(request: PageRequest) -> Response:
     """Show the petition that the URL names, for classifying."""
     with request.site.office.connect() as connection:
-        return _render_page(connection, request, queue.open_row(connection, request))
+        return _render_page(connection, request, queue.get_unsent_petition(connection, request))
 
 
 def accuracy(request: PageRequest) -> Response:
@@ -78,7 +78,9 @@ def decide(request: PageRequest) -> Response:
         else:
             return request.redirect(_next_path(request, petition))
     with request.site.office.connect() as connection:
-        return _render_page(connection, request, queue.open_row(connection, request), form, error)
+        return _render_page(
+            connection, request, queue.get_unsent_petition(connection, request), form, error
+        )
 
 
 def _has_stale_body(request: PageRequest) -> bool:
@@ -95,7 +97,7 @@ def _has_stale_body(request: PageRequest) -> bool:
 
 def _classify(request: PageRequest, form: TriageForm, tx: Change) -> int:
     """Save the level, field and bodies, and return the petition's id."""
-    petition, sent = queue.open_row(tx.connection, request), form.data
+    petition, sent = queue.get_unsent_petition(tx.connection, request), form.data
     tx.expect(petitions, petition.id, parse_id(request.form.get("seen", "")))
     directory = Directory(tx.connection)
     named = directory.field(sent["field"]) | directory.body(sent["body"])

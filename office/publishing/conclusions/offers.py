@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from office.ledger.supervisions import CONCLUDED, list_supervisions
 from office.privacy.reporters import mask_personal_data
 from office.publishing.conclusions.public import CONCLUSIONS, Conclusion
-from office.publishing.editions import Draft
+from office.publishing.editions import EditionDraft
 from office.publishing.kinds import Kind, make_offers
 from office.publishing.outcomes.work import build_public_tasks, files_of
 from office.publishing.resolutions.drafts import public_key
@@ -39,8 +39,8 @@ def drafts(connection: Connection) -> Iterator[Conclusion]:
         )
 
 
-def draft_of(conclusion: Conclusion) -> Draft:
-    return Draft(
+def draft_of(conclusion: Conclusion) -> EditionDraft:
+    return EditionDraft(
         title=f"{conclusion.notation}: {conclusion.title}",
         day=conclusion.day,
         content=conclusion,

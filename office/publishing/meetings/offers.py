@@ -9,12 +9,12 @@ from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
 from office.kit.search.sources import joined
 from office.kit.tables.cells import format_value
-from office.letters.reception.schedule import days_where
+from office.letters.reception.schedule import list_days
 from office.letters.reception.tables import ReceptionDay, days
 from office.petitions.meetings import store
 from office.petitions.meetings.rules import Stage
 from office.petitions.tables import meetings
-from office.publishing.editions import Draft
+from office.publishing.editions import EditionDraft
 from office.publishing.kinds import Kind, make_offers
 from office.publishing.meetings.public import MEETINGS, Meeting, upcoming_meetings
 from office.publishing.sessions.public import delegate_key
@@ -32,12 +32,12 @@ def planned_meetings(connection: Connection, now: int) -> list[Meeting]:
     """Return the meetings that are settled for the next months or already public, as of now."""
     today = localtime(now).date()
     shown = {meeting.key for meeting in upcoming_meetings(connection, now)}
-    rows = store.where(connection, meetings.c.day >= today)
+    rows = store.list_meetings(connection, meetings.c.day >= today)
     results = [
         (_from_voter_meeting(row), row.state != Stage.PLANNED or not row.commune) for row in rows
     ]
     results += [
-        (_from_reception_day(row), True) for row in days_where(connection, days.c.day >= today)
+        (_from_reception_day(row), True) for row in list_days(connection, days.c.day >= today)
     ]
     offered = (
         meeting
@@ -48,9 +48,9 @@ def planned_meetings(connection: Connection, now: int) -> list[Meeting]:
     return sorted(offered, key=lambda meeting: (meeting.day, meeting.starts))
 
 
-def draft_of(meeting: Meeting) -> Draft:
+def draft_of(meeting: Meeting) -> EditionDraft:
     title = joined(meeting.title, f"{meeting.starts} {format_value(meeting.day)}")
-    return Draft(title=title, day=meeting.day, content=meeting)
+    return EditionDraft(title=title, day=meeting.day, content=meeting)
 
 
 def _from_voter_meeting(meeting: MeetingWithGroup) -> Meeting:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from office.publishing.editions import Draft
+from office.publishing.editions import EditionDraft
 from office.publishing.kinds import Kind, make_offers
 from office.publishing.outcomes.work import files_of
 from office.publishing.petitions.drafts import drafts
@@ -14,12 +14,12 @@ if TYPE_CHECKING:
     from office.publishing.petitions.shapes import PublishedPetition
 
 
-def draft_of(petition: PublishedPetition) -> Draft:
+def draft_of(petition: PublishedPetition) -> EditionDraft:
     files = [
         *files_of(petition.tasks),
         *(proof.file for statement in petition.answers for proof in statement.proofs),
     ]
-    return Draft(
+    return EditionDraft(
         title=f"{petition.key}: {petition.title}",
         day=petition.received,
         content=petition,

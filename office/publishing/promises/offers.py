@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from office.publishing.editions import Draft
+from office.publishing.editions import EditionDraft
 from office.publishing.kinds import Kind, make_offers
 from office.publishing.outcomes.work import files_of
 from office.publishing.promises.drafts import drafts
@@ -14,8 +14,8 @@ if TYPE_CHECKING:
     from office.publishing.promises.shapes import PublishedPromise
 
 
-def draft_of(promise: PublishedPromise) -> Draft:
-    return Draft(
+def draft_of(promise: PublishedPromise) -> EditionDraft:
+    return EditionDraft(
         title=f"{promise.body}: {promise.text}",
         day=promise.day,
         content=promise,

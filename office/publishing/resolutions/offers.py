@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from office.publishing.editions import Draft
+from office.publishing.editions import EditionDraft
 from office.publishing.kinds import Kind, Offer, make_offers
 from office.publishing.outcomes.work import files_of
 from office.publishing.resolutions.drafts import Register, drafts
@@ -19,9 +19,9 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
 
 
-def draft_of(resolution: PublishedResolution) -> Draft:
+def draft_of(resolution: PublishedResolution) -> EditionDraft:
     sources: list[PublishedResolution | Wording] = [resolution, *resolution.wordings]
-    return Draft(
+    return EditionDraft(
         title=resolution.label,
         day=resolution.day,
         content=resolution,

@@ -8,7 +8,7 @@ from msgspec import Struct, convert, to_builtins
 from msgspec.structs import replace
 from sqlalchemy import func, select
 
-from office.documents.access import Reader, in_the_open, select_versions
+from office.documents.access import Reader, not_withheld, select_versions
 from office.documents.redaction.copies import bars_of, copy_of
 from office.documents.redaction.remarks import hidden_content, still_hides
 from office.documents.redaction.tables import PUBLIC_FILE, public_copies
@@ -77,7 +77,7 @@ def keep_choice(connection: Connection, session: int, choice: Choice) -> None:
 def on_offer(connection: Connection, session: int) -> list[OfferedVersion]:
     """Return the newest issued version of each document that is addressed to all delegates."""
     issued = (documents.c.session == session) & (versions.c.state == State.ISSUED)
-    open_to_all = documents.c.to_all & in_the_open(Reader(person="", roles=frozenset()))
+    open_to_all = documents.c.to_all & not_withheld(Reader(person="", roles=frozenset()))
     wanted = select_versions(issued & open_to_all).add_columns(PUBLIC_FILE.label("file"))
     wanted = wanted.join(files, files.c.digest == func.coalesce(PUBLIC_FILE, renditions.c.pdf))
     wanted = wanted.add_columns(files.c.size).order_by(documents.c.id, versions.c.number)

@@ -18,7 +18,7 @@ from office.documents.redaction.remarks import still_hides
 from office.kit.demo_hooks import demo_hooks
 from office.kit.files.content import save_file
 from office.kit.jobs import Job, JobKind, Outcome, Retry
-from office.publishing.editions import Draft, EditionHead, prepare
+from office.publishing.editions import EditionDraft, EditionHead, prepare
 from office.publishing.sessions.choices import (
     Choice,
     OfferedVersion,
@@ -34,7 +34,7 @@ from office.publishing.sessions.public import (
     Session,
     Speech,
 )
-from office.publishing.sessions.serializers import Telling
+from office.publishing.sessions.serializers import SessionSerializer
 from office.publishing.sessions.shapes import Minutes
 from office.record.archive.secrecy import secrets_of
 from office.record.loader import strictly_open_account
@@ -73,14 +73,14 @@ def prepare_session(job: Job, session: int, choice: Choice) -> EditionHead:
         return prepare(connection, SESSIONS, str(session), draft)
 
 
-def draft_of(job: Job, account: Account, choice: Choice) -> Draft:
+def draft_of(job: Job, account: Account, choice: Choice) -> EditionDraft:
     """Build a session's edition from its journal.
 
     The notice, documents, texts, sound and constituencies are added from the office's data.
     """
     if account.host:
         choice = replace(choice, names=False, minutes=False)  # its papers are among its documents
-    session = Telling(account, names=choice.names).session()
+    session = SessionSerializer(account, names=choice.names).session()
     if account.host:
         # The portal takes the council's members and their attendance from the published rolls.
         session = replace(session, body=account.host.name, delegates=())
@@ -125,9 +125,11 @@ def _public_papers(job: Job, session: Session, choice: Choice) -> list[OfferedVe
     return papers
 
 
-def _draft(session: Session, day: date, papers: list[OfferedVersion], replaced: list[str]) -> Draft:
+def _draft(
+    session: Session, day: date, papers: list[OfferedVersion], replaced: list[str]
+) -> EditionDraft:
     clips = (speech.clip for speech in session.speeches if speech.clip)
-    return Draft(
+    return EditionDraft(
         title=session.name, day=day, content=session,
         items=[(session.id, item.id) for item in session.agenda],
         renditions=[paper.rendition for paper in papers],

@@ -9,7 +9,7 @@ from sqlalchemy import and_, select
 
 from hub.clock import localtime
 from office.documents import tables as shelf
-from office.documents.fulltext.search import Place, find_in_pages
+from office.documents.fulltext.search import PageMatch, find_in_pages
 from office.documents.redaction.tables import PUBLIC_FILE, audits
 from office.kit.search.rules import parse
 from office.outgoing.operations import State
@@ -117,7 +117,7 @@ def session(connection: Connection, id: int | str, now: int, version: int = 0) -
 
 def find_pages(
     connection: Connection, text: str, now: int
-) -> list[tuple[PublishedDocument, Place]]:
+) -> list[tuple[PublishedDocument, PageMatch]]:
     """Search the pages of public papers.
 
     The stored text is the original's, so a paper that is blacked out, cleaned or waiting for its

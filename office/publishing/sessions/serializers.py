@@ -37,7 +37,7 @@ STANDING = ResultStatus.STANDS, ResultStatus.PARTLY_REPLACED
 CAME = HERE | {AttendanceKind.LEFT_EARLY}
 
 
-class Telling:
+class SessionSerializer:
     """Builds the public form of one session.
 
     `names` lets votes show who chose what, where their own rule allows it too.

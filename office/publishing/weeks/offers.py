@@ -9,7 +9,7 @@ from office.calendars.rules import by_day, hours_on, week_of, week_title
 from office.calendars.store import shared_entries
 from office.kit.calendar_entries import Audience, CalendarEntry
 from office.kit.forms.fields import YEARS
-from office.publishing.editions import Draft
+from office.publishing.editions import EditionDraft
 from office.publishing.kinds import Kind, make_offers
 from office.publishing.weeks.public import WEEKS, Line, Week
 
@@ -31,9 +31,9 @@ def planned_weeks(site: Site, since: date = EARLIEST) -> list[Week]:
     ]
 
 
-def draft_of(week: Week) -> Draft:
+def draft_of(week: Week) -> EditionDraft:
     title = week_title(LANGUAGES[0], week.first, week.last)
-    return Draft(title=title, day=week.first, content=week)
+    return EditionDraft(title=title, day=week.first, content=week)
 
 
 def _line(entry: CalendarEntry, day: date) -> Line:

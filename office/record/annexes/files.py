@@ -33,7 +33,7 @@ PRESS = "-bao-chi"
 PRESS_ROWS = 40  # more never fit on a page
 
 
-def subjects_of(account: Account, language: str) -> list[AnnexContents]:
+def annex_contents(account: Account, language: str) -> list[AnnexContents]:
     """Return the contents of each annex that is not empty."""
     context = AnnexContext(account, language)
     result = (make(context) for make in (attendance, votes, counting, questioning, speaking))
@@ -42,7 +42,7 @@ def subjects_of(account: Account, language: str) -> list[AnnexContents]:
 
 def annexes_of(account: Account, language: str) -> tuple[Annex, ...]:
     return tuple(
-        Annex(subject.title, _blocks(subject)) for subject in subjects_of(account, language)
+        Annex(subject.title, _blocks(subject)) for subject in annex_contents(account, language)
     )
 
 
@@ -57,7 +57,7 @@ def makers_of(account: Account, language: str) -> dict[str, partial[bytes]]:
     """Return a function that makes each file, by its name. It can be passed to `make_file`."""
     export, makers = account.export, dict[str, partial[bytes]]()
     note = " · ".join(filter(None, (export.session.name, export.mark)))
-    for subject in subjects_of(account, language):
+    for subject in annex_contents(account, language):
         paper = sheet_of(account, language, subject.title, ())
         makers[f"{subject.name}.pdf"] = partial(_whole, paper, subject)
         if subject.press and account.part is Part.OPEN:

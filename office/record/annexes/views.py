@@ -29,7 +29,7 @@ from office.record.annexes.extracts import (
     places_of,
     subject_of,
 )
-from office.record.annexes.files import PRESS, makers_of, render_drawing, subjects_of
+from office.record.annexes.files import PRESS, annex_contents, makers_of, render_drawing
 from office.record.annexes.tables import extracts
 from office.record.loader import account_for
 from office.record.minutes.files import final_lines
@@ -58,7 +58,7 @@ def index(request: PageRequest) -> Response:
         "annexes/front.html",
         held=context,
         account=account,
-        subjects=subjects_of(account, request.user.language),
+        subjects=annex_contents(account, request.user.language),
         issuing=load_chosen(request, of_session(context.number)),
         press=PRESS,
         file_name=file_name,
@@ -124,7 +124,9 @@ def file(request: PageRequest) -> Response:
 def picture(request: PageRequest) -> Response:
     """Send a seat plan or chart as PNG."""
     name = request.path["file"]
-    subjects = subjects_of(account_for(request, get_session(request).number), request.user.language)
+    subjects = annex_contents(
+        account_for(request, get_session(request).number), request.user.language
+    )
     for entry in (
         element
         for subject in subjects

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import select
 
 from hub.catalogue import text
-from office.documents.access import Reader, in_the_open, select_versions
+from office.documents.access import Reader, not_withheld, select_versions
 from office.documents.redaction.remarks import hidden_content
 from office.documents.rules import State
 from office.documents.tables import VersionDetails, documents, pages, versions
@@ -26,7 +26,7 @@ def issued_versions(writer: ArchiveWriter) -> list[VersionDetails]:
     restricted recipients. Neither has a secret.
     """
     account = writer.account
-    not_secret = in_the_open(Reader(person="", roles=frozenset()))
+    not_secret = not_withheld(Reader(person="", roles=frozenset()))
     condition = (
         (documents.c.session == account.session) & (versions.c.state == State.ISSUED) & not_secret
     )

@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Engine
 
     from hub.settings import Settings
-    from office.record.archive.record import Record
+    from office.record.archive.record import JournalWithBoxes
 
 SCHEMA, METADATA, SUMS = "nghitruong-archive/1", "metadata.json", "SHA256SUMS"
 
@@ -70,7 +70,7 @@ def write_archive(
     return _summary(writer, record)
 
 
-def _steps(writer: ArchiveWriter, record: Record) -> list[Callable[[], None]]:
+def _steps(writer: ArchiveWriter, record: JournalWithBoxes) -> list[Callable[[], None]]:
     """Return the steps that write the archive, in order."""
     versions, recorded = documents.issued_versions(writer), recordings.recorded_files(writer)
     spoken = recordings.spoken_in(writer)
@@ -106,7 +106,7 @@ def _add_debate(writer: ArchiveWriter, spoken: recordings.Spoken) -> None:
     writer.put("akn/debate.xml", debate_xml(account, list(lines), writer.language))
 
 
-def _write_metadata(writer: ArchiveWriter, record: Record) -> None:
+def _write_metadata(writer: ArchiveWriter, record: JournalWithBoxes) -> None:
     """Number the papers, and write `metadata.json` and `session.json`."""
     account, listed = writer.account, []
     for place, holding in enumerate(writer.holdings, 1):
@@ -131,7 +131,7 @@ def _seal(folder: Path) -> None:
     (folder / SUMS).write_bytes("".join(lines).encode())
 
 
-def _summary(writer: ArchiveWriter, record: Record) -> Summary:
+def _summary(writer: ArchiveWriter, record: JournalWithBoxes) -> Summary:
     account, signed = writer.account, (Group.MINUTES, Group.RESOLUTIONS)
     return Summary(
         session=account.session,

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
     from office.record.account import Account
     from office.record.archive.holdings import ArchiveWriter
-    from office.record.archive.record import Record
+    from office.record.archive.record import JournalWithBoxes
     from office.record.archive.recordings import Spoken
 
 HERE = Path(__file__).parent
@@ -35,7 +35,7 @@ VIEWER = "viewer"
 FOR_SCRIPTS = re.compile(r"archive\.page_\w+")
 
 
-def notices(account: Account, record: Record, language: str) -> Iterator[str]:
+def notices(account: Account, record: JournalWithBoxes, language: str) -> Iterator[str]:
     """Yield the warnings for every reader, such as that events are withheld."""
     if account.export.mark:
         yield account.export.mark
@@ -50,7 +50,7 @@ def notices(account: Account, record: Record, language: str) -> Iterator[str]:
 
 
 def write_front(
-    writer: ArchiveWriter, record: Record, spoken: Spoken, clips: Iterable[str]
+    writer: ArchiveWriter, record: JournalWithBoxes, spoken: Spoken, clips: Iterable[str]
 ) -> None:
     """Write `index.html`, `README.txt`, `verify.py` and the viewer's files."""
     account, language, viewer = writer.account, writer.language, writer.folder / VIEWER
@@ -81,7 +81,7 @@ def _assets() -> list[Path]:
     return [*named, *fonts.glob("*.woff2"), *(HERE / VIEWER).iterdir()]
 
 
-def _values(writer: ArchiveWriter, record: Record) -> dict[str, object]:
+def _values(writer: ArchiveWriter, record: JournalWithBoxes) -> dict[str, object]:
     """Return the values for the templates of `index.html` and `README.txt`."""
     account, language, votes = writer.account, writer.language, record.meeting.votes.values()
     declared = (vote for vote in votes if vote.stage is VoteStage.DECLARED and not vote.box)

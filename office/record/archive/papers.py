@@ -19,7 +19,7 @@ from office.outgoing.queries import not_withheld
 from office.outgoing.store import list_papers
 from office.outgoing.tables import OutgoingPaper, outgoing, signers
 from office.record.account import Part
-from office.record.annexes.files import PRESS, annex_files, subjects_of
+from office.record.annexes.files import PRESS, annex_contents, annex_files
 from office.record.archive.akoma import act_xml
 from office.record.archive.holdings import ArchivedPaper, Group, slug
 from office.record.minutes.files import NAME, minutes_files, name_of
@@ -77,7 +77,7 @@ def add_annexes(writer: ArchiveWriter) -> None:
     """Add the annexes' spreadsheets and pages for the press."""
     account, language = writer.account, writer.language
     titles = {}
-    for subject in subjects_of(account, language):
+    for subject in annex_contents(account, language):
         titles[f"{subject.name}{PRESS}"] = subject.title, text(language, "archive.for_press")
         titles |= {data.name: (data.title, "") for data in subject.data}
     written = dict(_put_all(writer, Group.ANNEXES, annex_files(account, language)))

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 JOURNAL, COUNTS = "journal.jsonl", "counts.json"
 
 
-class Record(NamedTuple):
+class JournalWithBoxes(NamedTuple):
     """A session's events and ballot boxes, up to the head of its account.
 
     `withheld` has the numbers of the events of which only a hash is written.
@@ -42,7 +42,7 @@ class Record(NamedTuple):
     withheld: frozenset[int] = frozenset()
 
 
-def record_in(settings: Settings, account: Account) -> Record:
+def record_in(settings: Settings, account: Account) -> JournalWithBoxes:
     """Load a session's events and boxes from the live database."""
     with read_live(settings) as connection:
         boxes = boxes_of(connection, account.session)
@@ -50,7 +50,9 @@ def record_in(settings: Settings, account: Account) -> Record:
     return record_of(account, rows[: account.export.head.number], boxes)
 
 
-def record_of(account: Account, rows: list[journal.Row], boxes: Mapping[str, Box]) -> Record:
+def record_of(
+    account: Account, rows: list[journal.Row], boxes: Mapping[str, Box]
+) -> JournalWithBoxes:
     """Replay the events, and work out which of them are withheld.
 
     Refuse during a vote: nobody may see its ballots yet, and a box may be sealed.
@@ -58,7 +60,7 @@ def record_of(account: Account, rows: list[journal.Row], boxes: Mapping[str, Box
     meeting = meeting_after(rows)
     if any(vote.stage in UNDECIDED for vote in meeting.votes.values()):
         raise UserError("archive.vote_under_way")
-    return Record(rows, boxes, meeting, withheld_in(account, meeting, rows))
+    return JournalWithBoxes(rows, boxes, meeting, withheld_in(account, meeting, rows))
 
 
 def meeting_after(rows: list[journal.Row]) -> Meeting:
@@ -69,7 +71,7 @@ def meeting_after(rows: list[journal.Row]) -> Meeting:
     return meeting
 
 
-def write_record(folder: Path, record: Record) -> None:
+def write_record(folder: Path, record: JournalWithBoxes) -> None:
     """Write `journal.jsonl` and `counts.json` into a folder."""
     lines = (_line(row, withheld=row.number in record.withheld) for row in record.rows)
     (folder / JOURNAL).write_bytes(b"".join(msgspec.json.encode(line) + b"\n" for line in lines))

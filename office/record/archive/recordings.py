@@ -10,7 +10,7 @@ from hub.catalogue import text
 from hub.meeting.media.clips import FILE, MADE, Subject, folder_name
 from office.record.account import Part, to_local_time
 from office.record.archive.record import write_json
-from office.record.recordings.storage import Shelf
+from office.record.recordings.storage import RecordingFolder
 from office.record.transcripts.queries import speech_texts, words_in
 
 if TYPE_CHECKING:
@@ -29,7 +29,7 @@ def recorded_files(writer: ArchiveWriter) -> dict[str, Path]:
     """Return the recorded files that belong in the archive, by their path in it."""
     account, result = writer.account, dict[str, Path]()
     for sitting in account.export.sittings:
-        shelf = Shelf.of(writer.settings, account.session, sitting.id)
+        shelf = RecordingFolder.of(writer.settings, account.session, sitting.id)
         # The whole sitting, its film and its plan hold everything that was said in it.
         hides_closed_part = account.has_closed_part and account.part is not Part.WHOLE
         uncut = not account.secret and not hides_closed_part
@@ -38,13 +38,13 @@ def recorded_files(writer: ArchiveWriter) -> dict[str, Path]:
     return result
 
 
-def _all_of(shelf: Shelf) -> Iterator[Path]:
+def _all_of(shelf: RecordingFolder) -> Iterator[Path]:
     """Return all audio, video and JSON files that were made of a sitting."""
     files = sorted((shelf.folder / MADE).glob("*"))
     return (path for path in files if FILE.fullmatch(path.name) or path.suffix == ".json")
 
 
-def _clips_of(shelf: Shelf, account: Account) -> Iterator[Path]:
+def _clips_of(shelf: RecordingFolder, account: Account) -> Iterator[Path]:
     """Return the MP3 clips of the speeches and votes that an account has."""
     speeches = (f"{Subject.SPEECH}-{speech.id}" for speech in account.export.speeches)
     votes = (f"{Subject.VOTE}-{value}" for value in account.votes)

@@ -19,7 +19,7 @@ from office.kit.roles import RECORD_KEEPERS, RECORD_READERS
 from office.kit.subjects import PartKey
 from office.official.document import Signer
 from office.outgoing.series import COUNCIL, MINUTES
-from office.paperwork.drafts import Draft, say
+from office.paperwork.drafts import PaperDraft, say
 from office.paperwork.secrecy import withhold_paper
 from office.paperwork.store import last_editions
 from office.paperwork.tables import texts
@@ -59,7 +59,7 @@ def section(request: PageRequest, subject: str) -> dict[str, object] | None:
     return {"discussions": discussions, "editions": editions} if discussions else None
 
 
-def load(request: PageRequest, key: str) -> Draft | None:
+def load(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the draft of a discussion's minutes, or None if the user may not read it.
 
     `key` is `SESSION:ROOM:ITEM`.
@@ -82,7 +82,7 @@ def load(request: PageRequest, key: str) -> Draft | None:
     facts = _facts(account, discussion)
     secretary, chair = account.name_of(room.secretary), account.name_of(room.presiding)
     lacks = "" if secretary and chair else "group_minutes.needs_leaders"
-    return Draft(
+    return PaperDraft(
         type=MINUTES,
         title=say("group_minutes.paper_title", room=room.name, session=meeting.session.name),
         issuer=COUNCIL,

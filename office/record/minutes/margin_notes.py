@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from hub.catalogue import text
 from office.kit.formats import format_duration
-from office.paperwork.drawing import inked
+from office.paperwork.drawing import marked_runs
 from office.record.account import to_local_time
 from office.record.event_names import key_of_event
 
@@ -39,7 +39,7 @@ def pieces(entry: Entry) -> list[tuple[str, list[str]]]:
     """Split a line into stretches, each with its tags: "ins", "del", "b", "i", "u"."""
     if entry.hand and not entry.line.text:
         return [(entry.source, ["del"])]
-    return inked(entry.source if entry.hand else entry.line.text, entry.line.paragraph)
+    return marked_runs(entry.source if entry.hand else entry.line.text, entry.line.paragraph)
 
 
 def journal_of(account: Account, line: DraftLine, language: str) -> Journal:

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 LINE_LETTERS, REASON_LETTERS = 100_000, 500
 
 
-class Wish(Struct, frozen=True):
+class LineEdit(Struct, frozen=True):
     """A requested edit of a line. `after` is given for a new line, `seen` for an old one."""
 
     key: str
@@ -39,7 +39,7 @@ class Wish(Struct, frozen=True):
     after: str = ""
 
 
-def keep(tx: Change, minutes: Minutes, line_edits: Iterable[Wish], reason: str) -> None:
+def save_edits(tx: Change, minutes: Minutes, line_edits: Iterable[LineEdit], reason: str) -> None:
     """Store all the edits or none. `minutes` must have been read inside the same change."""
     _require_unlocked(tx, minutes)
     if not (reason := _within(tidy(reason), REASON_LETTERS)):
@@ -62,7 +62,7 @@ def keep(tx: Change, minutes: Minutes, line_edits: Iterable[Wish], reason: str) 
         places[edit.key] = place
 
 
-def _position_columns(edit: Wish, entry: Entry | None, place: DraftLine) -> dict[str, object]:
+def _position_columns(edit: LineEdit, entry: Entry | None, place: DraftLine) -> dict[str, object]:
     """Return the columns that say where an edit stands, and which text it replaces."""
     after = entry.hand.after if entry and entry.hand and entry.pending else edit.after
     original = entry.source if entry and entry.pending else entry.line.text if entry else ""
@@ -70,7 +70,7 @@ def _position_columns(edit: Wish, entry: Entry | None, place: DraftLine) -> dict
 
 
 def _store(
-    tx: Change, minutes: Minutes, edit: Wish, entry: Entry | None, values: dict[str, object]
+    tx: Change, minutes: Minutes, edit: LineEdit, entry: Entry | None, values: dict[str, object]
 ) -> None:
     """Insert or update the row of one edit.
 

@@ -11,7 +11,7 @@ from office.kit.slice import SigningNote
 from office.official.document import Paragraph
 from office.outgoing.operations import UNISSUED
 from office.paperwork.facts import RecordLine, Rule
-from office.paperwork.rewording import Severity, gives_work, judge, kinds_named, tells_of_a_count
+from office.paperwork.rewording import Severity, gives_work, judge, kinds_named, states_a_count
 from office.paperwork.store import get_edition
 from office.record.minutes.access import OPEN
 from office.record.minutes.queries import has_edition, load_history, submitted_entries
@@ -58,6 +58,6 @@ def _may_change_a_fact(entry: Entry) -> bool:
     """Return whether an edit is more than a change of wording."""
     words = entry.line.text
     if not entry.source:
-        return tells_of_a_count(words) or gives_work(words) or bool(kinds_named(words))
+        return states_a_count(words) or gives_work(words) or bool(kinds_named(words))
     recorded = RecordLine(Paragraph(entry.source), Rule.RECORD)
     return judge([recorded], words, ()) > Severity.WORDING

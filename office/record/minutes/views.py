@@ -24,7 +24,7 @@ from office.record.item_states import ItemState, item_state
 from office.record.minutes import margin_notes, next_session, operations
 from office.record.minutes.access import OPEN, get_context, load_minutes, part_asked
 from office.record.minutes.adoption import warnings_of
-from office.record.minutes.operations import Wish
+from office.record.minutes.operations import LineEdit
 from office.record.minutes.queries import load_history
 from office.record.minutes.rules import is_over
 from office.record.minutes.submission import SUBMIT, approval_context, queue
@@ -163,20 +163,20 @@ def save(request: PageRequest) -> Response:
                 operations.take_back(tx, minutes, key, request.form.get("seen", ""))
             else:
                 edit = _read_edit(request, minutes, key)
-                operations.keep(tx, minutes, [edit], request.form.get("reason", ""))
+                operations.save_edits(tx, minutes, [edit], request.form.get("reason", ""))
                 key = edit.key
     except UserError as error:
         return index(request, error)
     return request.redirect(f"{context.path}?line={quote(key, safe='')}")
 
 
-def _read_edit(request: PageRequest, minutes: Minutes, key: str) -> Wish:
+def _read_edit(request: PageRequest, minutes: Minutes, key: str) -> LineEdit:
     """Return the edit that the form asks for."""
     action, raw_value = request.form.get("act"), request.form.get("text", "")
     if action != "delete" and not raw_value.strip():
         raise UserError("minutes.text_needed")
     if action == "insert":
-        return Wish(
+        return LineEdit(
             f"hand:{fingerprint_of((command_id(request), raw_value))}",
             Paragraph(raw_value),
             after=key,
@@ -185,7 +185,7 @@ def _read_edit(request: PageRequest, minutes: Minutes, key: str) -> Wish:
     if was and was.inset:  # a table or picture is changed in Word
         raw_value = was.text
     wanted = replace(was or Paragraph(""), text="" if action == "delete" else raw_value)
-    return Wish(key, wanted, request.form.get("seen", ""))
+    return LineEdit(key, wanted, request.form.get("seen", ""))
 
 
 def progress(request: PageRequest) -> Response:

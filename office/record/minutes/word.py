@@ -15,7 +15,7 @@ from office.official.marks import format_mark, text_mark
 from office.paperwork.file_changes import Source
 from office.paperwork.word import WordTarget
 from office.record.minutes import handouts, operations, paper
-from office.record.minutes.operations import Wish
+from office.record.minutes.operations import LineEdit
 from office.record.minutes.queries import load_settings, minutes_of
 from office.record.minutes.rules import (
     changes_counts,
@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
     from office.official.document import Block, Official, Picture, ReturnedBody
     from office.paperwork.file_changes import FileChange
-    from office.paperwork.word import Taken
+    from office.paperwork.word import ChosenChanges
     from office.record.account import Account
 
 
@@ -93,13 +93,13 @@ class MinutesTarget(WordTarget):
             return "minutes.counts_fixed" if overturns_result(entry.line, change.new_text) else ""
         return "minutes.counts_fixed" if changes_counts(entry, change.new_text) else ""
 
-    def store(self, tx: Change, taken: Taken) -> None:
+    def store(self, tx: Change, taken: ChosenChanges) -> None:
         """Save the accepted changes as edits."""
-        operations.keep(
+        operations.save_edits(
             tx, self.minutes, list(self._line_edits(taken.changes, tx.now)), self.reason
         )
 
-    def _line_edits(self, changes: Sequence[FileChange], now: int) -> Iterator[Wish]:
+    def _line_edits(self, changes: Sequence[FileChange], now: int) -> Iterator[LineEdit]:
         """Yield an edit for each change.
 
         A new line follows the one above it. The first heading stays the first.
@@ -112,12 +112,12 @@ class MinutesTarget(WordTarget):
             new = change.new if isinstance(change.new, Paragraph) else Paragraph("")
             if change.old is None:
                 key = f"hand:{fingerprint_of((now, change.id, above))}"
-                yield Wish(key, new, after=above)
+                yield LineEdit(key, new, after=above)
                 above = key
                 continue
             entry = self.entries[change.at]
             if entry.seen != fingerprint_line(new):
-                yield Wish(entry.line.key, new, entry.seen)
+                yield LineEdit(entry.line.key, new, entry.seen)
             above = entry.line.key if new.text else above
 
 

@@ -4,7 +4,7 @@ from typing import NamedTuple
 from urllib.parse import quote
 
 from hub.meeting.state.meeting import Sitting
-from office.record.recordings.storage import Shelf
+from office.record.recordings.storage import RecordingFolder
 from office.session.access import SessionContext
 
 
@@ -13,7 +13,7 @@ class SittingContext(NamedTuple):
 
     held: SessionContext
     sitting: Sitting
-    shelf: Shelf
+    shelf: RecordingFolder
 
     @property
     def path(self) -> str:

@@ -24,7 +24,7 @@ from office.kit.jobs import Job, JobKind, enqueue
 from office.outgoing.operations import STANDING, State
 from office.outgoing.tables import outgoing
 from office.record.recordings.queries import retention_days
-from office.record.recordings.storage import Shelf
+from office.record.recordings.storage import RecordingFolder
 from office.record.recordings.tables import choices, deletions, periods, warnings
 
 if TYPE_CHECKING:
@@ -40,7 +40,7 @@ WARNING = timedelta(days=14)  # no recording is deleted sooner after Today first
 TRASH = ".deleted"  # in the folder of recordings: what is being deleted, as SESSION/SITTING
 
 
-class Hold(StrEnum):
+class KeepReason(StrEnum):
     """Why a recording is not deleted, however old it is."""
 
     RUNNING = auto()
@@ -55,7 +55,7 @@ class Recording(Struct, frozen=True, kw_only=True):
     title: str
     folder: Path
     ended_on: date | None
-    hold: Hold | None
+    hold: KeepReason | None
     delete_on: date | None
 
 
@@ -82,7 +82,7 @@ def recordings_of(
     for number, meeting in meetings.items():
         hold = _keep_reason(connection, number, meeting)
         for sitting in meeting.sittings.values():
-            folder = Shelf.of(settings, number, sitting.id).folder
+            folder = RecordingFolder.of(settings, number, sitting.id).folder
             if not folder.is_dir():
                 continue
             ended_on = localtime(sitting.closed_at).date() if sitting.closed_at else None
@@ -100,16 +100,16 @@ def recordings_of(
             )
 
 
-def _keep_reason(connection: Connection, number: int, meeting: Meeting) -> Hold | None:
+def _keep_reason(connection: Connection, number: int, meeting: Meeting) -> KeepReason | None:
     """Return why a meeting's recordings are exempt from deletion, or None if they are not."""
     if any(
         sitting.stage not in (Stage.PLANNED, Stage.CLOSED) for sitting in meeting.sittings.values()
     ):
-        return Hold.RUNNING
+        return KeepReason.RUNNING
     keep = connection.scalar(select(choices.c.keep).filter_by(session=number))
     if keep is not None:
-        return Hold.CHOSEN if keep else None
-    return None if _has_final_minutes(connection, number) else Hold.MINUTES
+        return KeepReason.CHOSEN if keep else None
+    return None if _has_final_minutes(connection, number) else KeepReason.MINUTES
 
 
 def _has_final_minutes(connection: Connection, session: int) -> bool:
@@ -177,7 +177,7 @@ def _warn_or_discard(
     if recording.delete_on is None or recording.delete_on > today + WARNING:
         return
     connection.execute(warnings.insert().values(**identity, delete_on=recording.delete_on))
-    if recording.delete_on <= today and not Shelf(recording.folder).is_being_cut:
+    if recording.delete_on <= today and not RecordingFolder(recording.folder).is_being_cut:
         trash = settings.recordings_dir / TRASH / str(recording.session)
         trash.parent.mkdir(mode=0o700, exist_ok=True)
         trash.mkdir(mode=0o700, exist_ok=True)

@@ -11,7 +11,7 @@ from hub.meeting.media.clips import Span
 from hub.meeting.public_record import public_record
 from office.documents.tables import paper_items
 from office.record.account_builder import with_children
-from office.record.recordings.storage import Shelf
+from office.record.recordings.storage import RecordingFolder
 from office.record.replay.process import times_of_items
 
 if TYPE_CHECKING:
@@ -21,12 +21,12 @@ if TYPE_CHECKING:
     from office.session.access import SessionContext
 
 
-def open_shelf(request: PageRequest, context: SessionContext, sitting: str) -> Shelf:
+def open_shelf(request: PageRequest, context: SessionContext, sitting: str) -> RecordingFolder:
     """Return a sitting's recording, limited to the files that pages may show.
 
     Nothing is erased, because an item may have been marked secret by mistake.
     """
-    shelf = Shelf.of(request.site.auth.settings, context.number, sitting)
+    shelf = RecordingFolder.of(request.site.auth.settings, context.number, sitting)
     if not shelf.is_there:
         return shelf
     if context.meeting.privacy.veils:
@@ -42,8 +42,8 @@ def open_shelf(request: PageRequest, context: SessionContext, sitting: str) -> S
 
 
 def without_items(
-    shelf: Shelf, secret: frozenset[str], times: Mapping[str, Sequence[Span]]
-) -> Shelf:
+    shelf: RecordingFolder, secret: frozenset[str], times: Mapping[str, Sequence[Span]]
+) -> RecordingFolder:
     """Return the recording without these items, which were under way in each room at these times.
 
     Times count as well as items: the chair speaks without a clip, and a vote's clip runs on into

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 Kind = TypeVar("Kind")
 
 
-class Shelf(Struct, frozen=True):
+class RecordingFolder(Struct, frozen=True):
     """The folder of one recorded sitting."""
 
     folder: Path
@@ -38,7 +38,7 @@ class Shelf(Struct, frozen=True):
     public: Meeting | None = None  # a plan that an earlier release stored may name closed business
 
     @classmethod
-    def of(cls, settings: Settings, meeting: int, sitting: str) -> Shelf:
+    def of(cls, settings: Settings, meeting: int, sitting: str) -> RecordingFolder:
         """Return the folder of a sitting's recording, which need not exist."""
         return cls(settings.recordings_dir / str(meeting) / folder_name(sitting))
 

@@ -24,7 +24,7 @@ from office.record.recordings.context import SittingContext
 from office.record.recordings.queries import deleted_on
 from office.record.recordings.rules import by_item, clock, file_name, film_of
 from office.record.recordings.secrecy import open_shelf
-from office.record.recordings.storage import Shelf
+from office.record.recordings.storage import RecordingFolder
 from office.record.transcripts.search import transcript_status
 from office.record.transcripts.views import TranscriptOverview, load_overview
 from office.session.access import SessionContext, get_session
@@ -121,7 +121,10 @@ def _default_sitting(
         return texts.unchecked[0].sitting
     spoken_in = {speech.sitting for speech in texts.speeches}
     for id in reversed(list(sittings)):
-        if id in spoken_in or Shelf.of(request.site.auth.settings, session.number, id).is_there:
+        if (
+            id in spoken_in
+            or RecordingFolder.of(request.site.auth.settings, session.number, id).is_there
+        ):
             return id
     return next(iter(sittings), None)
 

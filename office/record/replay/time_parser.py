@@ -14,7 +14,7 @@ from hub.clock import localtime
 from hub.errors import UserError
 from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
-from office.kit.tables.times import NOON, When, extract_times
+from office.kit.tables.times import NOON, ExtractedTimes, extract_times
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -64,7 +64,7 @@ def parse_typed_time(raw_value: str, sittings: Sequence[Block], shown: date, tod
     return next(sat, hours[0])
 
 
-def _when(raw_value: str, today: date) -> When:
+def _when(raw_value: str, today: date) -> ExtractedTimes:
     """Read the hours and the day in typed text, including days such as "hôm qua"."""
     when = extract_times(_BARE.sub(r"\1:\2", re.sub(r"\s*:\s*", ":", raw_value)))
     ago = next((days for text, days in _DAYS_AGO.items() if re.search(text, raw_value, re.I)), None)
@@ -92,7 +92,7 @@ def _with_slash(raw_value: str, sat: Sequence[date]) -> str:
     return f"{raw_value[: day.start()]}{day[1]}/{day[2]}{raw_value[day.end() :]}"
 
 
-def _days(when: When, sittings: Sequence[Block], shown: date) -> list[date]:
+def _days(when: ExtractedTimes, sittings: Sequence[Block], shown: date) -> list[date]:
     """Return the days that may be meant, the likeliest first."""
     days = [shown, *(localtime(block.since).date() for block in sittings)]
     if when.day is None:
@@ -101,7 +101,7 @@ def _days(when: When, sittings: Sequence[Block], shown: date) -> list[date]:
     return sorted(named, key=lambda day: day not in days)
 
 
-def _clock(when: When, raw_value: str) -> time:
+def _clock(when: ExtractedTimes, raw_value: str) -> time:
     """Return the typed time of day on a 24-hour clock."""
     typed, seconds = when.hours[0], _SECONDS.search(raw_value)
     later = NOON if when.part in ("chiều", "tối") and typed.hour < NOON else 0

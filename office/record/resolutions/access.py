@@ -14,7 +14,12 @@ from office.kit.roles import CLOSED_RECORD_READERS
 from office.record.account import Account, Part
 from office.record.loader import account_for
 from office.record.resolutions.resolution import VotedResolution, resolutions_of
-from office.record.resolutions.store import WRITERS, ResolutionWithText, lacks_details, rows_in
+from office.record.resolutions.store import (
+    WRITERS,
+    ResolutionWithText,
+    lacks_details,
+    resolutions_by_item,
+)
 from office.record.resolutions.submission import SUBMIT, SubmitArgs
 from office.record.resolutions.sync import follow_soon, is_followed
 from office.record.resolutions.voted_draft import lacks_voted
@@ -93,7 +98,10 @@ def visit(request: PageRequest) -> ResolutionsContext:
         account = account_for(request, context.number, Part.WHOLE)
     with request.site.office.connect() as connection:
         submitting = _being_submitted(connection, context.number)  # before the rows that it locks
-        listed, rows = resolutions_of(connection, account), rows_in(connection, context.number)
+        listed, rows = (
+            resolutions_of(connection, account),
+            resolutions_by_item(connection, context.number),
+        )
         if not may_read_closed:
             listed = [resolution for resolution in listed if not resolution.closed]
             rows = {item: row for item, row in rows.items() if not row.closed}

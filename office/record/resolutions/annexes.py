@@ -13,7 +13,7 @@ from office.documents.rules import Kind, State
 from office.documents.tables import VersionDetails, versions
 from office.kit.database.records import fetch_all
 from office.record.resolutions import sources
-from office.record.resolutions.store import ResolutionWithText, row_of, store_text
+from office.record.resolutions.store import ResolutionWithText, find_resolution, store_text
 from office.record.resolutions.text.extraction import extract_annex
 from office.record.resolutions.text.pieces import Piece
 
@@ -88,7 +88,10 @@ def read_annexes(office: Engine, settings: Settings, row: ResolutionWithText) ->
     before = attached_to(row)
     read = [_read(office, settings, annex) if annex.pieces is None else annex for annex in before]
     with write(office) as connection:
-        if read != before and attached_to(row_of(connection, row.session, row.item)) == before:
+        if (
+            read != before
+            and attached_to(find_resolution(connection, row.session, row.item)) == before
+        ):
             store_text(connection, row.id, annexes=read)
     return all(annex.pieces is not None for annex in read)
 

@@ -12,7 +12,7 @@ from office.official.document import Official
 from office.record.account import Account
 from office.record.loader import meeting_in
 from office.record.resolutions.decided import DraftDecision
-from office.record.resolutions.store import rows_in, store_text
+from office.record.resolutions.store import resolutions_by_item, store_text
 from office.record.resolutions.text.extraction import extract_draft
 
 
@@ -21,7 +21,10 @@ def compose_texts(
 ) -> dict[str, Official]:
     """Return the texts of newly adopted resolutions on elections, by the ids of their votes."""
     with office.connect() as connection:
-        known = {item: row.basis for item, row in rows_in(connection, account.session).items()}
+        known = {
+            item: row.basis
+            for item, row in resolutions_by_item(connection, account.session).items()
+        }
     votes = [
         decided.vote
         for decided in adopted

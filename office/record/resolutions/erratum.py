@@ -15,10 +15,10 @@ from office.outgoing.errata import ERRATUM
 from office.outgoing.operations import State
 from office.outgoing.series import LETTER
 from office.outgoing.tables import outgoing
-from office.paperwork.drafts import Draft, say
+from office.paperwork.drafts import PaperDraft, say
 from office.paperwork.figures import require_filled
 from office.paperwork.store import Edition, get_edition, last_editions
-from office.record.resolutions.store import ISSUED, READERS, WRITERS, path_of, rows_where
+from office.record.resolutions.store import ISSUED, READERS, WRITERS, list_resolutions, path_of
 from office.record.resolutions.tables import resolutions
 
 if TYPE_CHECKING:
@@ -46,14 +46,14 @@ def erratum_subjects(connection: Connection, subject: str) -> list[str]:
     return [erratum_subject(edition) for edition in editions]
 
 
-def load_erratum(request: PageRequest, key: str) -> Draft | None:
+def load_erratum(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the draft of the letter for the edition whose id is `key`, if the user may read it.
 
     A closed sitting's resolution has none, because letters are open.
     """
     with request.site.office.connect() as connection:
         edition = get_edition(connection, parse_id(key))
-        rows = rows_where(connection, resolutions.c.paper == parse_id(key))
+        rows = list_resolutions(connection, resolutions.c.paper == parse_id(key))
     if not (edition and edition.day and key == str(edition.id) and rows) or rows[0].withheld:
         return None
     row, roles = rows[0], request.user.roles_in(rows[0].session)
@@ -68,7 +68,7 @@ def load_erratum(request: PageRequest, key: str) -> Draft | None:
         territory=territory_of(row.locked["council"]),
     )
     page = f"{ISSUED}/{row.id}" if row.closed else path_of(row.session, row.item)
-    return Draft(
+    return PaperDraft(
         type=LETTER,
         title=say("resolutions.erratum_title", number=edition.notation),
         facts=facts,
@@ -85,7 +85,7 @@ def load_erratum(request: PageRequest, key: str) -> Draft | None:
 def section(request: PageRequest, subject: str) -> Erratum | None:
     """Return a resolution's issued letter for every reader, and its page for the office."""
     with request.site.office.connect() as connection:
-        rows = rows_where(
+        rows = list_resolutions(
             connection, (outgoing.c.subject == subject) & (outgoing.c.state == State.ISSUED)
         )
         if not rows or rows[0].withheld:

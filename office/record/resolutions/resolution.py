@@ -34,7 +34,7 @@ from office.record.resolutions.store import (
     ResolutionWithText,
     lacks_details,
     path_of,
-    rows_in,
+    resolutions_by_item,
     subject_of,
 )
 from office.record.resolutions.tables import usual_recipients
@@ -372,7 +372,7 @@ def find_voted_resolution(
 
 def resolutions_of(connection: Connection, account: Account) -> list[VotedResolution]:
     """Return each draft resolution that a session has voted on."""
-    rows = rows_in(connection, account.session)
+    rows = resolutions_by_item(connection, account.session)
     usual = {row.normative: row.recipients for row in connection.execute(select(usual_recipients))}
     return [
         VotedResolution(account, draft_decision, rows.get(draft_decision.item), usual)

@@ -12,7 +12,7 @@ from office.kit.search.index import index
 from office.paperwork.secrecy import erase_papers
 from office.paperwork.store import erase_texts
 from office.record.resolutions.erratum import erratum_subjects
-from office.record.resolutions.store import ResolutionWithText, rows_where, subject_of
+from office.record.resolutions.store import ResolutionWithText, list_resolutions, subject_of
 from office.record.resolutions.tables import resolutions, texts
 
 if TYPE_CHECKING:
@@ -35,12 +35,12 @@ def forget_secrets(tx: Change) -> None:
         .where(is_document_marked | (renditions.c.state == "erased"))
     )
     voted = texts.c.voted["version"].as_integer()
-    for row in rows_where(
+    for row in list_resolutions(
         tx.connection, is_item_marked | texts.c.version.in_(gone) | voted.in_(gone)
     ):
         forget(tx, row)
     lost = set(map(tuple, tx.connection.execute(gone.add_columns(versions.c.added_at))))
-    for row in rows_where(tx.connection, texts.c.annexes.is_not(None)) if lost else ():
+    for row in list_resolutions(tx.connection, texts.c.annexes.is_not(None)) if lost else ():
         if any((annex["version"], annex["added_at"]) in lost for annex in row.annexes or ()):
             forget(tx, row)
 
@@ -48,7 +48,7 @@ def forget_secrets(tx: Change) -> None:
 def forget_items(tx: Change, session: int, items: Collection[str]) -> None:
     """Forget the resolutions of an item that is marked, and of its parts."""
     of_items = (resolutions.c.session == session) & resolutions.c.item.in_(items)
-    for row in rows_where(tx.connection, of_items):
+    for row in list_resolutions(tx.connection, of_items):
         forget(tx, row)
     forget_secrets(tx)
 

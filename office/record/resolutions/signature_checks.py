@@ -20,7 +20,7 @@ from office.paperwork.figures import changed_figures
 from office.paperwork.signers import is_council_chair
 from office.record.loader import whole_account_since
 from office.record.resolutions.resolution import find_voted_resolution
-from office.record.resolutions.store import ResolutionWithText, path_of, rows_where
+from office.record.resolutions.store import ResolutionWithText, list_resolutions, path_of
 from office.record.resolutions.sync import DECIDING, UNISSUED
 from office.record.resolutions.tables import resolutions
 from office.record.resolutions.text.final_text import Edit, net_changes
@@ -43,7 +43,7 @@ def check_signing(office: Engine, settings: Settings, paper: int) -> None:
     The job that returns such a paper runs seconds later, and not at all without a worker.
     """
     with office.connect() as connection:
-        rows = rows_where(connection, resolutions.c.paper == paper)
+        rows = list_resolutions(connection, resolutions.c.paper == paper)
     for row in (entry for entry in rows if entry.state in UNISSUED):
         last = _last_decision(settings, row.session)
         account = whole_account_since(settings, office, row.session, last)
@@ -58,7 +58,7 @@ def check_signing(office: Engine, settings: Settings, paper: int) -> None:
 def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
     """Yield notes for the signer: an unusual certifier, and what the office changed in the text."""
     with request.site.office.connect() as connection:
-        rows = rows_where(connection, resolutions.c.paper == paper)
+        rows = list_resolutions(connection, resolutions.c.paper == paper)
     unsigned = (*UNISSUED, State.NUMBERED)  # on paper, the number may come first
     for row in rows:
         if row.state not in unsigned or not row.locked:

@@ -22,7 +22,7 @@ from office.kit.rendering import render
 from office.record.resolutions import sources
 from office.record.resolutions.access import visit
 from office.record.resolutions.actions import new_edit, submitted_text
-from office.record.resolutions.store import keep_typed
+from office.record.resolutions.store import store_typed_draft
 from office.record.resolutions.sync import choose_version, follow_soon
 
 if TYPE_CHECKING:
@@ -67,7 +67,7 @@ def choose(request: PageRequest) -> Response:
             if version := _version(tx, request, resolution, digest):
                 choose_version(tx.connection, row, version, chosen)
             else:
-                keep_typed(tx.connection, row.id, submitted_text(request), chosen)
+                store_typed_draft(tx.connection, row.id, submitted_text(request), chosen)
             follow_soon(tx.connection, row.session)
             return True
 

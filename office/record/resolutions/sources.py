@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import exists, select
 
 from hub.errors import UserError
-from office.documents.access import Reader, in_the_open, select_versions
+from office.documents.access import Reader, not_withheld, select_versions
 from office.documents.pipeline.tables import unfinished
 from office.documents.rules import Kind, State
 from office.documents.tables import VersionDetails, documents, pages, versions
@@ -31,7 +31,7 @@ if TYPE_CHECKING:
     from office.official.document import Block
     from office.record.resolutions.decided import DraftDecision
 
-KEPT = in_the_open(Reader(person="", roles=frozenset()))
+KEPT = not_withheld(Reader(person="", roles=frozenset()))
 
 
 def drafts_in(

@@ -94,29 +94,31 @@ def without_article(subject: str) -> str:
     return ":".join(subject.split(":")[:3])
 
 
-def rows_where(connection: Connection, condition: ColumnElement[bool]) -> list[ResolutionWithText]:
+def list_resolutions(
+    connection: Connection, condition: ColumnElement[bool]
+) -> list[ResolutionWithText]:
     """Return resolutions with their texts and the state of their last paper."""
     return fetch_all(connection, ResolutionWithText, _WITH_TEXT.where(condition))
 
 
-def rows_in(connection: Connection, session: int) -> dict[str, ResolutionWithText]:
+def resolutions_by_item(connection: Connection, session: int) -> dict[str, ResolutionWithText]:
     """Return a session's resolutions by item."""
-    return {row.item: row for row in rows_where(connection, resolutions.c.session == session)}
+    return {row.item: row for row in list_resolutions(connection, resolutions.c.session == session)}
 
 
-def row_of(connection: Connection, session: int, item: str) -> ResolutionWithText | None:
+def find_resolution(connection: Connection, session: int, item: str) -> ResolutionWithText | None:
     condition = (resolutions.c.session == session) & (resolutions.c.item == item)
     return fetch_first(connection, ResolutionWithText, _WITH_TEXT.where(condition))
 
 
-def get_or_create_row(tx: Change, session: int, item: str) -> ResolutionWithText:
+def get_or_create_resolution(tx: Change, session: int, item: str) -> ResolutionWithText:
     """Return an item's resolution, and create it with an empty text if there is none."""
     identity = {"session": session, "item": item}
     id = tx.connection.scalar(select(resolutions.c.id).filter_by(**identity))
-    if row_of(tx.connection, session, item) is None:
+    if find_resolution(tx.connection, session, item) is None:
         id = id or tx.insert(resolutions, **identity)
         tx.connection.execute(texts.insert().values(id=id, basis=""))
-    return rows_where(tx.connection, resolutions.c.id == id)[0]
+    return list_resolutions(tx.connection, resolutions.c.id == id)[0]
 
 
 def store_text(connection: Connection, id: int, **values: object) -> None:
@@ -135,7 +137,7 @@ def lacks_details(row: ResolutionWithText | None) -> bool:
     return bool(row and row.version and row.draft and row.details is None)
 
 
-def keep_typed(connection: Connection, id: int, words: str, chosen: Edit) -> None:
+def store_typed_draft(connection: Connection, id: int, words: str, chosen: Edit) -> None:
     """Store typed text as a resolution's draft. `chosen` says who typed it and why."""
     details, draft = extract_draft(parse_blocks(words))
     if not draft:

@@ -36,7 +36,7 @@ from office.record.resolutions.store import (
     HUB,
     ResolutionWithText,
     list_path,
-    rows_where,
+    list_resolutions,
     store_text,
     subject_of,
 )
@@ -148,7 +148,7 @@ def _submit_all(job: Job[SubmitArgs]) -> Outcome:
 def on_issued(tx: Change, paper_row: Row[Any]) -> None:
     """Add an issued resolution to the search, and queue its filing."""
     paper = OutgoingPaper.from_row(paper_row)
-    for row in rows_where(tx.connection, resolutions.c.paper == paper.id):
+    for row in list_resolutions(tx.connection, resolutions.c.paper == paper.id):
         store_text(tx.connection, row.id, notation=paper.notation, day=paper.day)
         if row.withheld:
             continue
@@ -160,7 +160,7 @@ def on_issued(tx: Change, paper_row: Row[Any]) -> None:
 def on_annulled(tx: Change, paper_row: Row[Any]) -> None:
     """Withdraw an annulled resolution's waiting correction, and follow any newer vote on it."""
     paper = OutgoingPaper.from_row(paper_row)
-    for row in rows_where(tx.connection, resolutions.c.paper == paper.id):
+    for row in list_resolutions(tx.connection, resolutions.c.paper == paper.id):
         withdraw_paper(tx, erratum_subject(paper.id), text("vi", "resolutions.erratum_needless"))
         if row.submitted_on != row.basis:
             store_text(tx.connection, row.id, basis="")
@@ -178,7 +178,7 @@ def _file(job: Job[FileArgs]) -> None:
     """File the signed PDF; once it has its pages, issue it to those who had the draft."""
     with change(job.office, HUB, job.now) as tx:
         job.require_lease(tx.connection)
-        rows = rows_where(tx.connection, resolutions.c.id == job.args.resolution)
+        rows = list_resolutions(tx.connection, resolutions.c.id == job.args.resolution)
         if not rows or not rows[0].pdf:  # it has been forgotten as a secret
             return
         if rows[0].state != outgoing_operations.State.ISSUED:  # annulled before it was filed

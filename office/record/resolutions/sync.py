@@ -36,11 +36,11 @@ from office.record.resolutions.store import (
     HUB,
     UNREAD,
     ResolutionWithText,
-    get_or_create_row,
+    find_resolution,
+    get_or_create_resolution,
     lacks_details,
     list_path,
-    row_of,
-    rows_in,
+    resolutions_by_item,
     store_text,
 )
 from office.record.resolutions.tables import resolutions, watched
@@ -93,13 +93,13 @@ def follow(office: Engine, settings: Settings, account: Account, now: int) -> No
     )
     composed = compose_texts(office, settings, account, adopted.values())
     with change(office, HUB, now) as tx:
-        for row in rows_in(tx.connection, account.session).values():
+        for row in resolutions_by_item(tx.connection, account.session).values():
             if row.item in account.secret:
                 forget(tx, row)
             else:
                 _check_votes(tx, row, adopted.get(row.item))
         for decided in adopted.values():
-            row = get_or_create_row(tx, account.session, decided.item)
+            row = get_or_create_resolution(tx, account.session, decided.item)
             _store_secrecy(tx, row, decided, openly_adopted.get(decided.item))
             _store_decision(tx, row, decided, composed.get(decided.vote))
             store_voted_version(tx.connection, account.session, decided)
@@ -198,7 +198,7 @@ def _store_decision(
 def _read_waiting(office: Engine, settings: Settings, session: int) -> None:
     """Read the drafts and annexes that are unread. Queue another run if some lack their pages."""
     with office.connect() as connection:
-        rows = rows_in(connection, session).values()
+        rows = resolutions_by_item(connection, session).values()
     done = [_read(office, settings, row) for row in rows if row.reading or lacks_details(row)]
     done += [read_annexes(office, settings, row) for row in rows if has_unread_annex(row)]
     done += [read_voted(office, settings, row) for row in rows if row.voted and lacks_voted(row)]
@@ -212,7 +212,7 @@ def _read(office: Engine, settings: Settings, row: ResolutionWithText) -> bool:
     if (result := sources.read_if_ready(office, settings, row.version)) is None:
         return False
     with write(office) as connection:
-        now = row_of(connection, row.session, row.item)
+        now = find_resolution(connection, row.session, row.item)
         if now and now.reading and now.version == row.version:
             result["doubts"] += now.doubts
             store_text(connection, row.id, **result, reading=False)

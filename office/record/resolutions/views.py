@@ -13,7 +13,7 @@ from hub.errors import NotFound, UserError
 from office.documents.access import findable, reader_of, select_versions
 from office.documents.compare.rules import ClauseDiff, diff_words
 from office.documents.compare.summary import encoded_lines
-from office.documents.compare.table import fate_told, label, stretches
+from office.documents.compare.table import describe_fate, label, stretches
 from office.documents.dossiers.paths import item_path, read_path
 from office.documents.tables import versions
 from office.documents.word_files import is_docx
@@ -36,7 +36,7 @@ from office.record.resolutions.annexes import available_annexes
 from office.record.resolutions.checks import NOTICE
 from office.record.resolutions.effect import KINDS, Effects
 from office.record.resolutions.register import NUMBERED
-from office.record.resolutions.store import list_path, path_of, rows_where, subject_of
+from office.record.resolutions.store import list_path, list_resolutions, path_of, subject_of
 from office.record.resolutions.submission import SUBMIT, full_title
 from office.record.resolutions.tables import resolutions
 from office.signing.issuing import load_issuing
@@ -77,7 +77,7 @@ def paper_page(request: PageRequest, paper_row: Row[Any]) -> str | None:
     """
     paper = OutgoingPaper.from_row(paper_row)
     with request.site.office.connect() as connection:
-        rows = rows_where(connection, resolutions.c.paper == paper.id)
+        rows = list_resolutions(connection, resolutions.c.paper == paper.id)
     may_read_closed = request.user.roles_in(paper.session) & CLOSED_RECORD_READERS
     readable = (row for row in rows if may_read_closed or not row.closed)
     current = (row for row in readable if row.submitted_on == row.basis)
@@ -154,7 +154,7 @@ def difference(request: PageRequest) -> Response:
     sides = resolution.voted.pieces or resolution.draft, resolution.revised.pieces
     old, new = ("\n".join(piece.text for piece in side) for side in sides)
     lines = msgspec.json.decode(make_file(encoded_lines, [old], [new]), type=list[ClauseDiff])
-    payload = {"label": partial(label, language), "fate_told": partial(fate_told, language)}
+    payload = {"label": partial(label, language), "fate_told": partial(describe_fate, language)}
     details = {
         "subject": (resolution.original.title, resolution.title),
         "recipients": ("; ".join(resolution.original.recipients), "; ".join(resolution.recipients)),
@@ -192,7 +192,7 @@ def send_signed(request: PageRequest) -> Response:
     """Send the signed PDF of an issued resolution, unless it was adopted in a closed sitting."""
     wanted = (resolutions.c.id == parse_id(request.path["id"])) & NUMBERED
     with request.site.office.connect() as connection:
-        row = next(iter(rows_where(connection, wanted)), None)
+        row = next(iter(list_resolutions(connection, wanted)), None)
     if row is None or not row.pdf or row.state != State.ISSUED:
         raise NotFound
     return send_file(request, row.pdf, f"{row.notation.replace('/', '-')}.pdf", inline=True)

@@ -8,7 +8,7 @@ from msgspec import Struct, convert, field
 
 from db.engine import write
 from office.record.resolutions import sources
-from office.record.resolutions.store import ResolutionWithText, row_of, store_text
+from office.record.resolutions.store import ResolutionWithText, find_resolution, store_text
 from office.record.resolutions.text.details import Details
 from office.record.resolutions.text.pieces import Piece
 
@@ -46,7 +46,7 @@ def lacks_voted(row: ResolutionWithText | None) -> bool:
 
 def store_voted_version(connection: Connection, session: int, decided: DraftDecision) -> None:
     """Store which version was voted on, if the office chose a draft and that is not known yet."""
-    row = row_of(connection, session, decided.item)
+    row = find_resolution(connection, session, decided.item)
     if row and row.chosen and not row.voted:
         results = [entry.id for entry in sources.at_the_vote(connection, session, decided)]
         version = row.version if row.version in results else next(reversed(results), None)
@@ -61,7 +61,7 @@ def read_voted(office: Engine, settings: Settings, row: ResolutionWithText) -> b
         return False
     voted = VotedDraft(version, result.get("draft", []), result.get("details", Details()))
     with write(office) as connection:
-        now = row_of(connection, row.session, row.item)
+        now = find_resolution(connection, row.session, row.item)
         if now and now.voted == row.voted:
             store_text(connection, row.id, voted=voted)
     return True

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
     from office.official.document import Block, Official
     from office.paperwork.file_changes import FileChange
-    from office.paperwork.word import Taken
+    from office.paperwork.word import ChosenChanges
 
 _VOTED = ("resolutions.person_fixed", "resolutions.verdict_fixed")
 
@@ -77,7 +77,7 @@ class _ResolutionTarget(WordTarget):
     def _edits(self, blocks: Sequence[Block], first: Edit) -> list[Edit]:
         return edits_from(blocks, self.resolution.revised.pieces, self.resolution.as_printed, first)
 
-    def store(self, tx: Change, taken: Taken) -> None:
+    def store(self, tx: Change, taken: ChosenChanges) -> None:
         """Save the accepted changes as edits, with any new title and recipients."""
         resolution = self.resolution
         id = resolution.row.id if resolution.row else 0

@@ -18,11 +18,11 @@ from office.kit.jobs.queue import run_again
 from office.ml_models.store import model_folder
 from office.places.queries import commune_names
 from office.record.loader import account_in
-from office.record.recordings.storage import Shelf
+from office.record.recordings.storage import RecordingFolder
 from office.record.transcripts import storage
 from office.record.transcripts.hints import hints_for
-from office.record.transcripts.model import lack
-from office.record.transcripts.process import PATIENCE, SLOWEST, RecogniserProcess, listener
+from office.record.transcripts.model import missing_requirement
+from office.record.transcripts.process import PATIENCE, SLOWEST, RecogniserProcess, start_recogniser
 from office.record.transcripts.queries import Word, clip_name
 from office.record.transcripts.rules import in_passages, split
 from office.record.transcripts.speeches import Speech, speeches_of
@@ -62,7 +62,7 @@ def untranscribed_clips(
     clips = []
     for file in settings.recordings_dir.glob(f"{session or '*'}/*/{MADE}/{clip_name('*')}.mp3"):
         key = parse_id(file.parents[2].name), file.stem.removeprefix(clip_name(""))
-        if key not in known and (result := Shelf(file.parents[1]).clip(file.stem)):
+        if key not in known and (result := RecordingFolder(file.parents[1]).clip(file.stem)):
             clips.append(Clip(*key, file.absolute(), result))
     return sorted(clips, key=lambda clip: (-clip.session, parse_id(clip.speech)))
 
@@ -72,7 +72,7 @@ def transcribe_clips(job: Job) -> None:
 
     Each is stored when it is done, so a job that is stopped loses only the one at hand.
     """
-    if not model_folder(job.settings, "speech") or lack(job.settings):
+    if not model_folder(job.settings, "speech") or missing_requirement(job.settings):
         return
     with job.office.connect() as connection:
         clips = untranscribed_clips(connection, job.settings)
@@ -80,7 +80,7 @@ def transcribe_clips(job: Job) -> None:
     done = 0
     while done < len(work) and (folder := model_folder(job.settings, "speech")):
         job.require_slot()
-        with listener(job.settings) as child:
+        with start_recogniser(job.settings) as child:
             alive = True
             while alive and done < len(work) and folder == model_folder(job.settings, "speech"):
                 alive = _transcribe(job, child, *work[done], (done, len(work)))

@@ -44,7 +44,7 @@ class Heard(Struct, frozen=True):
     probability: float
 
 
-def lack(settings: Settings) -> str:
+def missing_requirement(settings: Settings) -> str:
     """Return what recognition lacks, as the end of a catalogue key; nothing if all is there."""
     if processor_is_too_old():
         return "processor"

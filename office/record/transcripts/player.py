@@ -17,7 +17,7 @@ from office.record.transcripts.tables import Origin
 
 if TYPE_CHECKING:
     from hub.web.requests import PageRequest
-    from office.record.recordings.storage import Shelf
+    from office.record.recordings.storage import RecordingFolder
     from office.record.transcripts.speeches import Speech
     from office.session.access import SessionContext
 
@@ -62,7 +62,7 @@ def demo_sound(request: PageRequest, speech: Speech) -> DemoSound | None:
     )
 
 
-def _film(shelf: Shelf, name: str) -> tuple[str, float]:
+def _film(shelf: RecordingFolder, name: str) -> tuple[str, float]:
     """Return the film that shows a clip, and from which of its seconds."""
     plan = shelf.plan()
     wanted = next((entry for entry in (plan.wanted if plan else ()) if entry.id == name), None)

@@ -52,7 +52,7 @@ class RecogniserProcess:
 
 
 @contextmanager
-def listener(settings: Settings) -> Iterator[RecogniserProcess]:
+def start_recogniser(settings: Settings) -> Iterator[RecogniserProcess]:
     """Start the child process, and yield it once its model is loaded."""
     with start_child(child_command(recogniser.__name__, settings), child_environment()) as child:
         client = RecogniserProcess(child)

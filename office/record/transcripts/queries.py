@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from hub.meeting.media.clips import Subject
 from office.record.drafting.lines import SpeechText
-from office.record.recordings.storage import Shelf
+from office.record.recordings.storage import RecordingFolder
 from office.record.transcripts.tables import passages, transcripts
 
 if TYPE_CHECKING:
@@ -48,7 +48,7 @@ def words_in(connection: Connection, session: int) -> dict[str, list[Word]]:
 
 def clip_of(settings: Settings, session: int, sitting: str, speech: str) -> Path | None:
     """Return a speech's sound as MP3, if it is on this machine."""
-    return Shelf.of(settings, session, sitting).file(f"{clip_name(speech)}.mp3")
+    return RecordingFolder.of(settings, session, sitting).file(f"{clip_name(speech)}.mp3")
 
 
 def clip_name(speech: str) -> str:

@@ -15,7 +15,7 @@ from msgspec.structs import replace
 
 from hub.errors import UserError
 from hub.meeting.sitting.names import fold
-from office.record.transcripts.process import PATIENCE, listener
+from office.record.transcripts.process import PATIENCE, start_recogniser
 
 if TYPE_CHECKING:
     from hub.settings import Settings
@@ -32,7 +32,7 @@ def check_sample(settings: Settings, folder: Path, progress: Progress) -> None:
     if not find_spec("faster_whisper"):
         raise UserError("ml_models.no_library")
     try:
-        with listener(replace(settings, speech_model=str(folder.absolute()))) as child:
+        with start_recogniser(replace(settings, speech_model=str(folder.absolute()))) as child:
             progress(0, 0)
             heard = " ".join(word.text for words in child.hear(SOUND, PATIENCE) for word in words)
     except UserError as error:

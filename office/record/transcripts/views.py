@@ -21,7 +21,7 @@ from office.record.recordings.queries import deleted_on
 from office.record.recordings.rules import clock
 from office.record.transcripts import operations, storage
 from office.record.transcripts.jobs import WRITE_DOWN, untranscribed_clips
-from office.record.transcripts.model import lack
+from office.record.transcripts.model import missing_requirement
 from office.record.transcripts.player import demo_sound, player_of
 from office.record.transcripts.replacing.offers import offers_query, read_offers
 from office.record.transcripts.rules import runs, text_of
@@ -222,7 +222,7 @@ def _recognition_state(
     waiting = {clip.speech for clip in untranscribed_clips(connection, settings, context.number)}
     state = connection.scalar(select(jobs.c.state).filter_by(periodic=WRITE_DOWN.name))
     broken = waiting and state in (State.REFUSED, State.GIVEN_UP)
-    lacks = lack(settings) or ("working" if broken else "")
+    lacks = missing_requirement(settings) or ("working" if broken else "")
     return {"lacks": lacks, "waiting": set() if lacks else waiting}
 
 

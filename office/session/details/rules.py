@@ -24,7 +24,7 @@ WEEKDAYS = ("thứ Hai", "thứ Ba", "thứ Tư", "thứ Năm", "thứ Sáu", "t
 NOON = "12:00"
 
 
-def astray(meeting: Meeting, session: Session) -> list[Sitting]:
+def sittings_outside(meeting: Meeting, session: Session) -> list[Sitting]:
     """Return the sittings planned before the session's first day or after its last."""
     first, last = session.starts, session.ends or date.max.isoformat()
     dated = (sitting for sitting in meeting.sittings.values() if sitting.starts)
@@ -37,7 +37,7 @@ def sitting_moves(meeting: Meeting, details: Mapping[str, str]) -> list[CorrectS
     There are none if the sittings fit the new days already, or would not fit after the move.
     """
     was, new = meeting.session, replace(meeting.session, **details)
-    if not (was.starts and new.ends and astray(meeting, new)):
+    if not (was.starts and new.ends and sittings_outside(meeting, new)):
         return []
     first = _day(was.starts)
     dated = [sitting for sitting in meeting.sittings.values() if sitting.starts]

@@ -20,7 +20,7 @@ _BY_TITLE = ("sittings_added", "sittings_gone", "rooms_changed", "items_added", 
 LabelledValues = dict[str, str]  # values by the key of their label
 
 
-def sitting_said(sitting: Sitting) -> str:
+def format_sitting(sitting: Sitting) -> str:
     """Return a sitting's title, day and hours. The day is not repeated if the title has it."""
     when = format_iso_date(sitting.starts)
     title = (
@@ -47,7 +47,7 @@ def changes(
         "details": [
             describe(_detail(key, was), _detail(key, now)) for key, was, now in differences.details
         ],
-        "sittings": [" → ".join(map(sitting_said, pair)) for pair in differences.sittings],
+        "sittings": [" → ".join(map(format_sitting, pair)) for pair in differences.sittings],
         "presiding": [f"{_chair(old)} → {_chair(new)}"] if differences.presiding else [],
         **{key: list(getattr(differences, key)) for key in _BY_TITLE},
         "items_changed": [

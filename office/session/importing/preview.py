@@ -10,7 +10,7 @@ from office.kit.preview.view import View
 from office.kit.rendering import render
 from office.roster.queries import roster_on
 from office.session.convener import convener_of, guess_convener
-from office.session.importing.changes import changes, sitting_said
+from office.session.importing.changes import changes, format_sitting
 from office.session.importing.contacts import contact_changes
 from office.session.importing.differences import differences, resolved_differences
 from office.session.importing.labels import labels_in
@@ -57,7 +57,7 @@ def preview_page(
         lists={key: stored[key] for key in lists_offered(stored, plan.session.starts)},
         **_membership(request, prepared),
         kept=retained_staff(prepared.match.plan, prepared.before) if prepared.before else (),
-        sittings=[sitting_said(sitting) for sitting in plan.sittings],
+        sittings=[format_sitting(sitting) for sitting in plan.sittings],
         picture=picture_of(plan.seats, plan.people),
     )
 

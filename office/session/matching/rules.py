@@ -19,7 +19,7 @@ from hub.errors import UserError
 from hub.meeting.people import Person
 from hub.meeting.sitting.names import fold
 from hub.meeting.sitting.session import Plan
-from office.kit.same_person import Evidence, compare_births, format_birth, spelt
+from office.kit.same_person import Evidence, comparable_name, compare_births, format_birth
 from office.roster.rules import is_same_term
 
 if TYPE_CHECKING:
@@ -99,7 +99,9 @@ def existing_people(
     serving = set()
     for meeting in recent:
         for person in meeting.people.values():
-            if spelt(accounts.get(person.id, person.name)) != spelt(person.name):
+            if comparable_name(accounts.get(person.id, person.name)) != comparable_name(
+                person.name
+            ):
                 continue
             if is_same_term(meeting.session.term, term):
                 serving.add(person.id)
@@ -220,9 +222,9 @@ def _certain_matches(
     """Map the ids of rows to those of known people, where there is evidence for the match."""
     by_name: dict[Hashable, list[ExistingPerson]] = defaultdict(list)
     for known in existing_persons:
-        by_name[spelt(known.person.name)].append(known)
+        by_name[comparable_name(known.person.name)].append(known)
     ids: dict[str, str] = {}
-    for name, namesakes in _group_by(lambda person: spelt(person.name), rows).items():
+    for name, namesakes in _group_by(lambda person: comparable_name(person.name), rows).items():
         dated = _by_birth(namesakes, [known.person for known in by_name[name]])
         free = [known for known in by_name[name] if known.person.id not in dated.values()]
         listed = [known for known in free if known.listed] or free

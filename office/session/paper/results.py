@@ -9,7 +9,7 @@ from hub.meeting.votes.effective_results import results_of
 from hub.meeting.votes.vote_subjects import outcome_of
 from office.official.document import Paragraph, Style
 from office.session.paper.procedure import Annex
-from office.session.paper.sheet_minutes import Record
+from office.session.paper.sheet_minutes import CountingRecord
 
 if TYPE_CHECKING:
     from hub.meeting.state.vote_state import Vote
@@ -31,7 +31,7 @@ class Results(Annex):
         blocks: list[Block] = [self._grid(rows)] if rows else []
         blocks += self._boxes(vote for vote in declared if vote.sheet is None)
         for vote in (vote for vote in declared if vote.sheet):
-            record = Record(self.meeting, vote, self.language, counts=False)
+            record = CountingRecord(self.meeting, vote, self.language, counts=False)
             blocks += [
                 Paragraph(self._matter(vote), Style.HEADING),
                 *record.outcome(),

@@ -35,7 +35,7 @@ def person_words(name: str, posts: str, stands_for: str, language: str) -> str:
     return ", ".join(part for part in (name, posts, stands) if part)
 
 
-class Record:
+class CountingRecord:
     """Builds the counting record of one personnel ballot in one language.
 
     Figures appear once they are declared or, with `counts`, once the vote has closed.

@@ -45,7 +45,7 @@ from office.session.paper.results import Results
 from office.session.paper.rounds import heading_of
 from office.session.paper.sealing import sealing_record
 from office.session.paper.sheet_ballots import ballots_of, title_of
-from office.session.paper.sheet_minutes import Record
+from office.session.paper.sheet_minutes import CountingRecord
 
 if TYPE_CHECKING:
     from hub.meeting.people import Person
@@ -242,7 +242,7 @@ def _minutes(print_request: PrintRequest) -> Printout:
     """Return the counting committee's minutes of a vote."""
     printout = replace(blank("minutes", print_request), title=print_request.question)
     if print_request.vote and print_request.vote.sheet:
-        record = Record(
+        record = CountingRecord(
             print_request.meeting,
             print_request.vote,
             print_request.language,

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 import segno
 
 from hub.catalogue import text
-from office.kit.pdf import SANS, SERIF, Paper
+from office.kit.pdf import SANS, SERIF, A4PdfWriter
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -25,7 +25,9 @@ BORDER = 4  # modules of quiet around the code, as its standard asks
 
 def cards_pdf(cards: Sequence[PrintedCard], printing: Printing) -> bytes:
     """Return the sheets: five people on each, a card on the left, its slip on the right."""
-    paper = Paper(printing.language, text(printing.language, "office.way_cards"), printing.now)
+    paper = A4PdfWriter(
+        printing.language, text(printing.language, "office.way_cards"), printing.now
+    )
     paper.set_auto_page_break(auto=False)
     for number, card in enumerate(cards):
         if number % ROWS == 0:
@@ -39,7 +41,7 @@ def cards_pdf(cards: Sequence[PrintedCard], printing: Printing) -> bytes:
     return paper.done()
 
 
-def _draw_cuts(paper: Paper, rows: int) -> None:
+def _draw_cuts(paper: A4PdfWriter, rows: int) -> None:
     """Draw the lines along which the cards and slips are cut."""
     bottom = TOP + rows * HEIGHT
     for x in (LEFT, LEFT + WIDTH, LEFT + WIDTH + GAP, LEFT + 2 * WIDTH + GAP):
@@ -49,7 +51,9 @@ def _draw_cuts(paper: Paper, rows: int) -> None:
         paper.cut(LEFT - 4, y, LEFT + 2 * WIDTH + GAP + 4, y)
 
 
-def _draw_card(paper: Paper, x: float, y: float, card: PrintedCard, printing: Printing) -> None:
+def _draw_card(
+    paper: A4PdfWriter, x: float, y: float, card: PrintedCard, printing: Printing
+) -> None:
     language = printing.language
     wide, beside = WIDTH - 2 * PAD, QR_X - PAD - 2
     _draw_line(paper, x + PAD, y + 3.5, wide, printing.council, SANS, 8.5)
@@ -65,7 +69,9 @@ def _draw_card(paper: Paper, x: float, y: float, card: PrintedCard, printing: Pr
     _draw_code(paper, x + QR_X, y + QR_Y, card.card)
 
 
-def _draw_slip(paper: Paper, x: float, y: float, card: PrintedCard, printing: Printing) -> None:
+def _draw_slip(
+    paper: A4PdfWriter, x: float, y: float, card: PrintedCard, printing: Printing
+) -> None:
     language, wide = printing.language, WIDTH - 2 * PAD
     _draw_line(paper, x + PAD, y + 3.5, wide, printing.council, SANS, 8.5)
     _draw_line(paper, x + PAD, y + 10, wide, card.name, SERIF, 12)
@@ -84,7 +90,7 @@ def _draw_slip(paper: Paper, x: float, y: float, card: PrintedCard, printing: Pr
     _draw_line(paper, x + PAD, y + 48, wide, content, SANS, 7, bold=False)
 
 
-def _draw_name(paper: Paper, x: float, y: float, width: float, name: str) -> None:
+def _draw_name(paper: A4PdfWriter, x: float, y: float, width: float, name: str) -> None:
     """Write a name on at most two lines, as large as it fits."""
     for size in (14, 13, 12, 11, 10, 9):
         paper.write_in(SERIF, size, bold=True)
@@ -96,7 +102,7 @@ def _draw_name(paper: Paper, x: float, y: float, width: float, name: str) -> Non
 
 
 def _draw_line(
-    paper: Paper,
+    paper: A4PdfWriter,
     x: float,
     y: float,
     width: float,
@@ -113,7 +119,7 @@ def _draw_line(
     paper.put(width, size * 0.45, content, align)
 
 
-def _draw_code(paper: Paper, x: float, y: float, digits: str) -> None:
+def _draw_code(paper: A4PdfWriter, x: float, y: float, digits: str) -> None:
     """Draw a QR code of the card's digits as squares, so that it prints sharply at any size."""
     rows = [list(row) for row in segno.make(digits, error="m", micro=False).matrix]
     side = QR / (len(rows) + 2 * BORDER)

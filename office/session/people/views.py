@@ -19,7 +19,7 @@ from office.kit.hooks import Slot
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.roles import ADMINISTRATOR, CARD_ISSUERS
-from office.kit.same_person import spelt
+from office.kit.same_person import comparable_name
 from office.session.access import (
     SessionContext,
     command_id,
@@ -29,7 +29,7 @@ from office.session.access import (
 )
 from office.session.clerks import office_clerks, with_role
 from office.session.people import rules
-from office.session.start.rules import has_both
+from office.session.start.rules import has_card_and_pin
 
 if TYPE_CHECKING:
     from starlette.responses import Response
@@ -150,7 +150,7 @@ def _change(
 def _refuse_anothers_account(request: PageRequest, person: Person) -> None:
     """Refuse an id that somebody had in another session: their PIN would open this tablet."""
     holder = accounts.names(request.site.auth).get(person.id, person.name)
-    if spelt(holder) != spelt(person.name):
+    if comparable_name(holder) != comparable_name(person.name):
         raise UserError("office.id_of_another", id=person.id, name=holder)
 
 
@@ -162,7 +162,11 @@ def _refuse_handing_on(request: PageRequest, person: Person, wanted: Person) -> 
         if account.person == person.id
     )
     signs_in = any(account.has_pin or account.has_password for account in theirs)
-    if signs_in and spelt(person.name) != spelt(wanted.name) and "same" not in request.form:
+    if (
+        signs_in
+        and comparable_name(person.name) != comparable_name(wanted.name)
+        and "same" not in request.form
+    ):
         raise UserError("office.renamed_or_another", name=person.name)
 
 
@@ -202,7 +206,7 @@ def render_people(
         refusal=error,
         people=listed,
         issuable=issuable,
-        ticked={person for person in issuable if only or not has_both(known, person)},
+        ticked={person for person in issuable if only or not has_card_and_pin(known, person)},
         what=request.form.get("what", "both"),
         adding=request.user.path.endswith("/people"),
         remote_rooms=rules.remote_rooms(context.meeting),

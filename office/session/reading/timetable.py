@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from office.kit.tables.cells import abbreviate_value, as_date, format_value
 from office.kit.tables.findings import literal_choice
-from office.kit.tables.times import LUNAR_DAY, When, extract_times
+from office.kit.tables.times import LUNAR_DAY, ExtractedTimes, extract_times
 from office.kit.tables.words import canonical_words, parse_numeral, search_words, split_marker
 from office.session.reading.hours import on_twelve_hours, read_hours
 from office.session.reading.outline import DAY_NUMBER, tells_time
@@ -90,7 +90,7 @@ class Timetable:
             self.part, self.name = self.part if self.day is None else "", ""
         self.day, self.dated = day, True
 
-    def _apply_time(self, when: When, row: Row, field: str) -> None:
+    def _apply_time(self, when: ExtractedTimes, row: Row, field: str) -> None:
         """Take over a parsed day and half-day. Report a lunar or impossible date."""
         if when.day == LUNAR_DAY:
             if "date" not in row.corrected:
@@ -105,7 +105,7 @@ class Timetable:
             self.start = None if self.part else self.start
             self.part, self.name = when.part, ""
 
-    def _day_of(self, when: When, row: Row, field: str) -> date | None:
+    def _day_of(self, when: ExtractedTimes, row: Row, field: str) -> date | None:
         """Return a parsed date with its year. The clerk is asked if no year is known yet."""
         if not self.year and when.day and not when.day[2]:
             years = (str(date.today().year + ahead) for ahead in (0, 1, -1))
@@ -125,7 +125,7 @@ class Timetable:
             self._set_day(stated)
         for field in ("date", "sitting", "time", "start"):
             when = extract_times(row.written(field))
-            self._apply_time(When(part=when.part) if stated else when, row, field)
+            self._apply_time(ExtractedTimes(part=when.part) if stated else when, row, field)
             if not stated and not when.day and _implied(row.written(field), self.first, self.day):
                 self._announce(row.written(field), row)
         name = row.written("sitting")

@@ -8,7 +8,7 @@ from itertools import takewhile
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text
-from office.kit.tables.times import HOUR, LUNAR_DATE, When, extract_times, in_figures
+from office.kit.tables.times import HOUR, LUNAR_DATE, ExtractedTimes, extract_times, in_figures
 from office.kit.tables.words import is_dateline, parse_numeral, search_words
 from office.official.texts import session_ordinal
 
@@ -132,6 +132,7 @@ def days_in(line: str) -> list[date]:
     for match in reversed(list(_DAYS.finditer(HOUR.sub(" ", line[:500])))):
         year = int(match[3] or year)
         days += [
-            When(day=(int(entry), int(match[2]), year)) for entry in re.findall(r"\d+", match[1])
+            ExtractedTimes(day=(int(entry), int(match[2]), year))
+            for entry in re.findall(r"\d+", match[1])
         ]
     return [day for when in days or [extract_times(line)] if (day := when.on())]

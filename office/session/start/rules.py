@@ -16,7 +16,7 @@ from hub.meeting.sitting.attendance import suspended_delegates
 from hub.meeting.sitting.discussion import group_rooms, groups_places
 from office.kit.hooks import ChecklistItem, Phase
 from office.session.agenda import agenda_items
-from office.session.details.rules import astray
+from office.session.details.rules import sittings_outside
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping
@@ -52,7 +52,7 @@ def checklist(
     """Return the steps from the agenda to the displays, for a session whose pages are at `path`."""
     attending = [person for person in meeting.people.values() if ATTENDING & set(person.roles)]
     delegates = [person for person in meeting.people.values() if person.mandate]
-    carded = sum(has_both(accounts, person.id) for person in attending)
+    carded = sum(has_card_and_pin(accounts, person.id) for person in attending)
     seats = {seat.id for seat in meeting.plan.seats}
     seated = sum(person.seat in seats for person in delegates)
     expected = [person for person in meeting.people.values() if person.roles]
@@ -118,7 +118,9 @@ def _groups(meeting: Meeting, path: str) -> tuple[Step, ...]:
 def _days(meeting: Meeting, path: str) -> tuple[Step, ...]:
     """Return a line for sittings still to come that lie outside the session's days, if any do."""
     wrong = [
-        sitting for sitting in astray(meeting, meeting.session) if sitting.stage is Stage.PLANNED
+        sitting
+        for sitting in sittings_outside(meeting, meeting.session)
+        if sitting.stage is Stage.PLANNED
     ]
     if not wrong:
         return ()
@@ -126,7 +128,7 @@ def _days(meeting: Meeting, path: str) -> tuple[Step, ...]:
     return (Step("days", 0, 1, first, name="; ".join(sitting.title for sitting in wrong)),)
 
 
-def has_both(accounts: Mapping[str, Account], person: str) -> bool:
+def has_card_and_pin(accounts: Mapping[str, Account], person: str) -> bool:
     """Say whether somebody has a card and a PIN, so that they can sign in."""
     account = accounts.get(person)
     return account is not None and account.has_card and account.has_pin and not account.closed

@@ -15,7 +15,7 @@ from pyhanko.pdf_utils import generic
 from pyhanko.pdf_utils.form_tools import annot_width_height, get_single_field_annot
 from pyhanko.pdf_utils.reader import PdfFileReader
 
-from office.kit.pdf import Paper
+from office.kit.pdf import A4PdfWriter
 from office.official.texts import dated
 from office.signing.pdf.certificates import is_test, name_in
 from office.signing.stamps import TEST_MARK, Look, Stamp
@@ -66,7 +66,7 @@ def draw_into(
     update.update_container(widget)
 
 
-class _Sheet(Paper):
+class _Sheet(A4PdfWriter):
     """A page as large as the field."""
 
     def __init__(self, width: float, height: float, picture: bytes) -> None:

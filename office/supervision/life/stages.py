@@ -9,7 +9,7 @@ from msgspec import Struct
 from sqlalchemy import func, select
 
 from hub.clock import localtime
-from office.documents.access import in_the_open, select_versions
+from office.documents.access import not_withheld, select_versions
 from office.documents.dossiers.paths import READ
 from office.documents.rules import Kind, State
 from office.documents.tables import documents, versions
@@ -20,7 +20,7 @@ from office.record.life.publication import adopted_on
 from office.record.life.rules import DRAFTS, DraftState, Stage
 from office.record.life.tables import drafts, stages
 from office.record.resolutions.register import UNDATED
-from office.record.resolutions.store import ResolutionWithText, rows_where
+from office.record.resolutions.store import ResolutionWithText, list_resolutions
 from office.record.resolutions.tables import resolutions
 from office.tasks.store import COUNTED
 from office.tasks.tables import tasks
@@ -84,7 +84,7 @@ def course_of(connection: Connection, life: Life, reader: Reader) -> dict[Stage,
     rows = connection.execute(select(stages).filter_by(resolution=life.key))
     marks = {Stage(row.stage): Mark(row.day, row.paper, id=row.id) for row in rows}
     if life.subject:
-        row = rows_where(connection, resolutions.c.id == life.id)[0]
+        row = list_resolutions(connection, resolutions.c.id == life.id)[0]
         if not row.closed:
             drafted_in = select(documents.c.item).join_from(versions, documents)
             items = {row.item, *connection.scalars(drafted_in.where(versions.c.id == row.version))}
@@ -127,7 +127,7 @@ def _dossier_stages(connection: Connection, session: int, items: set[str], reade
     The earliest paper of a kind is yielded last, so that it wins.
     """
     own = (documents.c.session == session) & documents.c.item.in_(items - {""})
-    public = (versions.c.state == State.ISSUED) & documents.c.to_all & in_the_open(reader)
+    public = (versions.c.state == State.ISSUED) & documents.c.to_all & not_withheld(reader)
     query = select_versions(own & public & documents.c.kind.in_(OF_KIND))
     for entry in connection.execute(query.order_by(versions.c.issued_at.desc())):
         day = entry.day or localtime(entry.added_at).date()

@@ -51,7 +51,7 @@ from office.record.life.tables import entered, links, stages
 from office.record.resolutions.articles import articles_of
 from office.record.resolutions.effect import Effects
 from office.record.resolutions.register import key_conditions
-from office.record.resolutions.store import path_of, rows_where, without_article
+from office.record.resolutions.store import list_resolutions, path_of, without_article
 from office.record.resolutions.tables import resolutions
 from office.supervision.life.lists import issuer_choices, matching_keys
 from office.supervision.life.marked_text import mark_text, section_statuses
@@ -253,7 +253,7 @@ def _text(
     values: dict[str, Any] = {"act": act, "refusal": refusal, "row": None, "original": None}
     values["of_district"] = life.issued.normative and is_district(act.issuer, life.issued.day)
     if life.subject:
-        row = rows_where(connection, resolutions.c.id == life.id)[0]
+        row = list_resolutions(connection, resolutions.c.id == life.id)[0]
         sections = official_sections(convert(row.locked, Official)) if row.locked else []
         values |= {"row": row, "work": path_of(row.session, row.item)}
     else:

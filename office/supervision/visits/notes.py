@@ -33,7 +33,7 @@ MOST = {NOTE: 1000, PHOTO: 300}  # on one visit, so that its record can be made 
 SIDES = (1600, 800)
 
 
-class Sending(Struct, frozen=True, kw_only=True):
+class SentEntry(Struct, frozen=True, kw_only=True):
     """One state of an entry, as its device has it."""
 
     person: str
@@ -53,7 +53,7 @@ def of_visit(connection: Connection, visit: int, **having: object) -> Sequence[V
     return fetch_all(connection, VisitEntry, query.order_by(entries.c.at, entries.c.id))
 
 
-def stored(connection: Connection, visit: int, sent: Sending) -> VisitEntry | None:
+def stored(connection: Connection, visit: int, sent: SentEntry) -> VisitEntry | None:
     """Return the stored entry of which this is a sending, if there is one."""
     query = select(entries).filter_by(visit=visit, person=sent.person, key=sent.key)
     return fetch_first(connection, VisitEntry, query)
@@ -69,7 +69,7 @@ def is_locked(visit: FieldVisit, entry: VisitEntry) -> bool:
     return visit.closed_at is not None and not is_late(visit, entry)
 
 
-def save(tx: Change, visit: FieldVisit, sent: Sending, files: dict[str, str]) -> None:
+def save(tx: Change, visit: FieldVisit, sent: SentEntry, files: dict[str, str]) -> None:
     """Store a sending, unless the same or a later revision is stored. `files` are its photo's."""
     old = stored(tx.connection, visit.id, sent)
     if old and old.revision >= sent.revision:
@@ -92,7 +92,7 @@ def save(tx: Change, visit: FieldVisit, sent: Sending, files: dict[str, str]) ->
     tx.insert(entries, visit=visit.id, omitted=False, **identity, **content)
 
 
-def _require_content(sent: Sending, *, has_photo: bool) -> None:
+def _require_content(sent: SentEntry, *, has_photo: bool) -> None:
     if len(sent.text) > LONGEST:
         raise UserError("parts.too_long", count=len(sent.text), limit=LONGEST)
     if not (sent.removed or (has_photo if sent.kind == PHOTO else sent.text)):

@@ -112,7 +112,7 @@ def _letterhead(site: Site, supervision: int) -> str:
     """Return the letterhead of a supervision's notice: a committee's, group's or the council's."""
     with site.office.connect() as connection:
         notice = store.papers_of(connection, supervision).get(Kind.NOTICE)
-        key = paper_issuer(connection, store.read(connection, supervision), notice)
+        key = paper_issuer(connection, store.load_supervision(connection, supervision), notice)
         issuer = get_issuer(connection, key, site.council())
     return issuer.letterhead if issuer.kind in OWN_SERIES else issuer.council
 

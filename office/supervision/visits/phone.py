@@ -28,7 +28,7 @@ from office.kit.tables.cells import tidy
 from office.supervision.permissions import READ
 from office.supervision.visits import notes, papers, store
 from office.supervision.visits.devices import note_device
-from office.supervision.visits.notes import NOTE, PHOTO, Sending
+from office.supervision.visits.notes import NOTE, PHOTO, SentEntry
 from office.supervision.visits.overview import build_visit_views
 from office.supervision.visits.store import OWN, Visit
 from office.supervision.visits.tables import visits
@@ -158,14 +158,14 @@ def _name(request: PageRequest) -> str:
     return accounts.find(request.site.auth, request.session.person).name
 
 
-def _sending(request: PageRequest) -> Sending:
+def _sending(request: PageRequest) -> SentEntry:
     """Read a sending from the form, or refuse a malformed one."""
     key, revision, kind, at = (
         request.form.get(value, "") for value in ("key", "revision", "kind", "at")
     )
     if not (_KEY.fullmatch(key) and _NUMBER.fullmatch(revision) and kind in notes.MOST):
         raise UserError("doors.form_expired")
-    return Sending(
+    return SentEntry(
         person=request.session.person,
         name=_name(request),
         key=key,
@@ -178,7 +178,7 @@ def _sending(request: PageRequest) -> Sending:
     )
 
 
-def _save(request: PageRequest, sent: Sending) -> Visit:
+def _save(request: PageRequest, sent: SentEntry) -> Visit:
     """Store a sending with its photo, and return the visit."""
     with request.site.office.connect() as connection:
         old = notes.stored(connection, store.get_writable_visit(connection, request).id, sent)

@@ -43,14 +43,14 @@ def with_subject() -> Select[Any]:
     return select(visits, supervisions.c.title, supervisions.c.basis).join(supervisions)
 
 
-def read(connection: Connection, id: int) -> Visit:
+def load_visit(connection: Connection, id: int) -> Visit:
     """Return a visit, or raise NotFound."""
     return or_404(fetch_first(connection, Visit, with_subject().where(visits.c.id == id)))
 
 
 def get_visit(connection: Connection, request: PageRequest) -> Visit:
     """Return the visit in the address. Whoever passes the office's guard may read all."""
-    return read(connection, parse_id(request.path["id"]))
+    return load_visit(connection, parse_id(request.path["id"]))
 
 
 def keeps(connection: Connection, request: PageRequest, supervision: int) -> bool:

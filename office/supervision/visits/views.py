@@ -142,13 +142,13 @@ def act(request: PageRequest) -> Response:
     # These change nothing when they come again, and a notice cannot be taken back.
     with change(request.site.office, request.acting_user, request.now) as tx:
         if name in (notifications.GOING, notifications.HOST):
-            notifications.notify_audience(tx, store.read(tx.connection, visit.id), name)
+            notifications.notify_audience(tx, store.load_visit(tx.connection, visit.id), name)
             return request.redirect(f"{PATH}/{visit.id}")
         return request.redirect(f"{PATH}/{visit.id}#entry-{_omit(tx, request)}")
 
 
 def _move(tx: Change, id: int, to: State) -> bool:
-    store.move(tx, store.read(tx.connection, id), to)
+    store.move(tx, store.load_visit(tx.connection, id), to)
     return True
 
 
@@ -169,7 +169,7 @@ def _undo(request: PageRequest, visit: Visit) -> Response:
     undo_action(request, visits, entries)
     try:
         with request.site.office.connect() as connection:
-            store.read(connection, visit.id)
+            store.load_visit(connection, visit.id)
     except UserError:  # it was its planning that was taken back
         return request.redirect(f"{permissions.PATH}/{visit.supervision}")
     return request.redirect(f"{PATH}/{visit.id}?done={submission_key(request)}")

@@ -175,7 +175,7 @@ def _sync_supervision(tx: Change, line: Line, owner: str) -> None:
     if line.dropped:
         _close(tx, id, line.dropped)
         return
-    current = supervision_store.read(tx.connection, id)
+    current = supervision_store.load_supervision(tx.connection, id)
     if current.closed_on:
         if not current.remark.startswith(say("year.why_dropped", reason="")):
             return
@@ -227,7 +227,7 @@ def _has_papers(connection: Connection, id: int) -> bool:
 
 def _close(tx: Change, id: int, reason: str) -> None:
     """Close the supervision of a dropped line, and cancel the reports that it is owed."""
-    if not supervision_store.read(tx.connection, id).closed_on:
+    if not supervision_store.load_supervision(tx.connection, id).closed_on:
         remark = say("year.why_dropped", reason=reason)
         tx.update(supervisions, id, closed_on=localtime(tx.now).date(), remark=remark)
         hooks.release(tx, id, remark)

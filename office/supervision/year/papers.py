@@ -10,7 +10,7 @@ from office.official.document import Official
 from office.official.prose import CELLS, blocks_of
 from office.official.texts import place_of
 from office.outgoing.series import LETTER, OFFICE
-from office.paperwork.drafts import Draft, say
+from office.paperwork.drafts import PaperDraft, say
 from office.supervision.dossier import overseer_of
 from office.supervision.rules import COUNCIL, DELEGATE, STANDING_COMMITTEE
 from office.supervision.year import store
@@ -123,7 +123,7 @@ def _submission_text(programme: Programme) -> str:
     return "\n".join((opening, *summary, say("year.paper_planned"), *planned))
 
 
-def programme_paper(request: PageRequest, key: str) -> Draft | None:
+def programme_paper(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the draft of the paper that adopts or submits the round that `key` names."""
     with request.site.office.connect() as connection:
         found = store.find_round(connection, key)
@@ -141,7 +141,7 @@ def programme_paper(request: PageRequest, key: str) -> Draft | None:
     heading = f"year.heading_change_{type}" if number else f"year.heading_{type}"
     recipients = "year.recipients_committee" if body.unit else "year.recipients"
     lacks = "year.adopted_already" if typed else "" if programme.pending else "year.lacks_lines"
-    return Draft(
+    return PaperDraft(
         type=type,
         title=say(heading, year=programme.year, by=body.name("vi")),
         issuer=body.issuer,
@@ -161,7 +161,7 @@ def _plan_row(line: Line) -> tuple[str, ...]:
     return subject, proposal.scope, proposal.bodies, overseer_of("vi", proposal), days
 
 
-def plan_paper(request: PageRequest, key: str) -> Draft | None:
+def plan_paper(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the draft of the one plan for the council's and Standing Committee's programmes."""
     with request.site.office.connect() as connection:
         found = store.find_round(connection, key)
@@ -177,7 +177,7 @@ def plan_paper(request: PageRequest, key: str) -> Draft | None:
         facts.append(f"{at}. {programme.body.name('vi')}")
         lines = (_plan_row(line) for line in programme.lines.values() if not line.dropped)
         facts += table("year.heads_plan", lines)
-    return Draft(
+    return PaperDraft(
         type="plan",
         title=say("year.heading_plan", year=standing.year),
         facts="\n".join(facts),
@@ -189,7 +189,7 @@ def plan_paper(request: PageRequest, key: str) -> Draft | None:
     )
 
 
-def letter_paper(request: PageRequest, key: str) -> Draft | None:
+def letter_paper(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the draft of the letter that asks for opinions on both draft programmes."""
     with request.site.office.connect() as connection:
         found = store.find_round(connection, key)
@@ -203,7 +203,7 @@ def letter_paper(request: PageRequest, key: str) -> Draft | None:
         facts += list(_numbered(programme, 0)) or [say("year.paper_none")]
     opening = adopting_session(regular_openings(request.site.sessions.schedule()), council.year)
     day = say("year.paper_opening", day=format_value(opening)) if opening else ""
-    return Draft(
+    return PaperDraft(
         type=LETTER,
         title=say("year.heading_letter", year=council.year),
         issuer=OFFICE,

@@ -14,7 +14,7 @@ from office.kit.tables.cells import format_value
 from office.outgoing.operations import State as PaperState
 from office.outgoing.operations import active_edition
 from office.outgoing.series import OFFICE
-from office.paperwork.drafts import Draft, say
+from office.paperwork.drafts import PaperDraft, say
 from office.paperwork.store import StoredText, last_editions, stored_text
 from office.supervision.dossier import overseer_of
 from office.supervision.permissions import delegation_of
@@ -226,7 +226,7 @@ def _sections(**sections: Iterable[Iterable[object]]) -> list[str]:
     return lines or [say("year.paper_none")]
 
 
-def report_paper(request: PageRequest, key: str) -> Draft | None:
+def report_paper(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the draft of a body's monthly return or yearly report.
 
     Only that body reads it until it is issued. Then everybody inside the council does.
@@ -251,7 +251,7 @@ def report_paper(request: PageRequest, key: str) -> Draft | None:
     by = body.name("vi") if body.unit else say("year.paper_everybody")
     heading = "year.heading_month" if month else "year.heading_year"
     recipients = "year.recipients_committee" if body.unit else "year.recipients"
-    return Draft(
+    return PaperDraft(
         type="report",
         title=say(heading, month=month, year=programme.year, by=by),
         issuer=body.issuer,
@@ -264,7 +264,7 @@ def report_paper(request: PageRequest, key: str) -> Draft | None:
     )
 
 
-def coordination_paper(request: PageRequest, key: str) -> Draft | None:
+def coordination_paper(request: PageRequest, key: str) -> PaperDraft | None:
     """Return the draft of the office's December report, which is read as the others are."""
     with request.site.office.connect() as connection:
         found = store.find_round(connection, key)
@@ -275,7 +275,7 @@ def coordination_paper(request: PageRequest, key: str) -> Draft | None:
         if not (keeps or _is_issued(connection, programme.subject("coordination", 0))):
             return None
         facts = "\n".join(ReportWriter(connection, request, programme).of_coordination())
-    return Draft(
+    return PaperDraft(
         type="report",
         title=say("year.heading_coordination", year=programme.year),
         issuer=OFFICE,

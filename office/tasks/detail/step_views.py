@@ -53,7 +53,7 @@ def take(request: PageRequest) -> Response:
             return None
         step.do(tx, target, form.data)
         name = request.path["step"]
-        status = store.read(tx.connection, target.task.id).status
+        status = store.get_task(tx.connection, target.task.id).status
         if name == "withdraw" and status == Status.NOT_IMPLEMENTED:
             name = "give_up"
         return _result_of(target.task.id, name)
@@ -101,7 +101,7 @@ def undo(request: PageRequest) -> Response:
             raise UserError("data.changed_since")
         _delete_unread_notices(tx, task.id, tx.undo(change)[0].at)
         if step not in ("refer", "correct", "keep", "hand_over"):
-            restored = store.read(tx.connection, task.id)
+            restored = store.get_task(tx.connection, task.id)
             notifications.notify_lead(tx.connection, restored, "tasks.notice_undone", tx.now)
         return task.id
 

@@ -196,7 +196,7 @@ def _decide(tx: Change, target: DecisionTarget, data: FormData) -> None:
     """Grant the deadline in `data`, or refuse the request if `data` has none."""
     task_extensions.decide(tx, target.extension.id, data.get("due"), data["remark"])
     state = ExtensionState.GRANTED if data.get("due") else ExtensionState.REFUSED
-    task = store.read(tx.connection, target.task.id)
+    task = store.get_task(tx.connection, target.task.id)
     notifications.notify_owner(tx, task, f"tasks.notice_extension_{state}", reason=data["remark"])
 
 
@@ -261,7 +261,7 @@ def _redate(tx: Change, target: DecisionTarget, data: FormData) -> None:
         raise UserError("detail.too_late_to_redate", days=DAYS_TO_REDATE)
     basis = text("vi", "detail.by_redating", reason=reason)  # it is stored with the task
     store.amend(tx, id, due=due, first_due=due, due_basis=basis)
-    task, key = store.read(tx.connection, id), "tasks.notice_redated"
+    task, key = store.get_task(tx.connection, id), "tasks.notice_redated"
     notifications.notify_lead(tx.connection, task, key, tx.now, reason=reason)
     for helper in store.helpers_of(tx.connection, id):
         notifications.notify_body(

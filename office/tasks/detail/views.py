@@ -28,7 +28,7 @@ from office.tasks.erased import erased_titles
 from office.tasks.escalation.steps import load_escalation
 from office.tasks.links import body_link, list_link
 from office.tasks.permissions import DECIDE_REFERRED, assigned_to, giver_has_left, may_decide
-from office.tasks.reminders.absence import warning
+from office.tasks.reminders.absence import absence_warning
 from office.tasks.reminders.record import reminders_of
 from office.tasks.review.queries import review_of
 from office.tasks.rules import OPEN, UNDECIDED, ReportState
@@ -61,7 +61,7 @@ def one(request: PageRequest) -> Response:
             "escalation": (escalation := load_escalation(connection, task, request.today)),
             "review": review_of(connection, request, task),
             "urging": escalation.next,
-            "away": warning(connection, language, task.unit, task.person, task.due),
+            "away": absence_warning(connection, language, task.unit, task.person, task.due),
             "reach": describe_reach(connection, request, task),
             "reminders": reminders_of(connection, task.id, request.today),
             "giver_has_left": connection.scalar(

@@ -90,7 +90,7 @@ def get_visitor(request: PageRequest, connection: Connection) -> TaskVisitor:
     """
     if "key" in request.path:
         return _by_link(request, connection)
-    task = store.read(connection, parse_id(request.path["id"]))
+    task = store.get_task(connection, parse_id(request.path["id"]))
     if request.user.path.startswith(PATH):
         return _on_paper(request, connection, require(actor_of(request), ENTER, task))
     return _signed_in(request, connection, task)

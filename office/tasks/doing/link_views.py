@@ -44,7 +44,7 @@ def page(request: PageRequest, links: dict[str, Any] | None = None) -> Response:
     links = links or LINK_PANEL.context(request)
     with request.site.office.connect() as connection:
         task = _get_task_for_body(connection, request)
-        bodies = [store.read(connection, task.id).body]
+        bodies = [store.get_task(connection, task.id).body]
         bodies += [helper.body for helper in store.helpers_of(connection, task.id)]
         context = {
             "task": task,
@@ -61,7 +61,9 @@ def act(request: PageRequest) -> Response:
 
 def _get_task_for_body(connection: Connection, request: PageRequest) -> Task:
     """Return the task, with the co-operating body that the query names in the lead's place."""
-    task = require(actor_of(request), ENTER, store.read(connection, parse_id(request.path["id"])))
+    task = require(
+        actor_of(request), ENTER, store.get_task(connection, parse_id(request.path["id"]))
+    )
     if (name := request.query.get("body") or task.body) == task.body:
         return task
     for helper in store.helpers_of(connection, task.id):
@@ -91,7 +93,7 @@ def _helped_tasks(connection: Connection, body: str) -> Sequence[int]:
 
 def _mail_helper(tx: Change, task: int, link: int) -> None:
     """Queue the mail that brings a co-operating body its link."""
-    facts = notifications.facts_of(store.read(tx.connection, task))
+    facts = notifications.facts_of(store.get_task(tx.connection, task))
     OUTBOX.post(tx.connection, link, LINK_PANEL.notice, facts, tx.now)
 
 

@@ -10,7 +10,7 @@ from office.kit.rights import actor_of, may
 from office.kit.subjects import PartKey
 from office.kit.tables.cells import format_value
 from office.outgoing.operations import STANDING, UNISSUED, State
-from office.paperwork.drafts import Draft, own_issuer, own_leaders, say
+from office.paperwork.drafts import PaperDraft, own_issuer, own_leaders, say
 from office.paperwork.figures import require_filled
 from office.tasks.escalation import operations
 from office.tasks.escalation.lists import LIST
@@ -37,7 +37,7 @@ if TYPE_CHECKING:
     from office.tasks.escalation.steps import Escalation, StepWithPaper
 
 
-def load_draft(request: PageRequest, key: str) -> Draft | None:
+def load_draft(request: PageRequest, key: str) -> PaperDraft | None:
     """Return a step's paper. Until it is issued, only those who may write one get it."""
     subject, actor = f"escalation:{key}", actor_of(request)
     with request.site.office.connect() as connection:
@@ -59,7 +59,7 @@ def load_draft(request: PageRequest, key: str) -> Draft | None:
     standing = step if step and step.state in STANDING else None
     is_obsolete = step is not None and step.state in UNISSUED and escalation.is_outdated(step)
     signers, language = usual_signers(request, words), request.user.language
-    return Draft(
+    return PaperDraft(
         type=SERIES[rung],
         title=say(f"escalation.title_{rung}", body=body),
         issuer=own_issuer(),

@@ -27,14 +27,16 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 
-def ladder_in(tx: Change, task: int) -> Escalation:
+def load_escalation_in(tx: Change, task: int) -> Escalation:
     """Load a task's escalation as it stands within a change."""
-    return load_escalation(tx.connection, store.read(tx.connection, task), localtime(tx.now).date())
+    return load_escalation(
+        tx.connection, store.get_task(tx.connection, task), localtime(tx.now).date()
+    )
 
 
 def add_paper(shown: Escalation, rung: Rung, tx: Change, edition: int) -> None:
     """Begin the step of a submitted paper, unless the task has changed while it was typeset."""
-    escalation = ladder_in(tx, shown.task.id)
+    escalation = load_escalation_in(tx, shown.task.id)
     if escalation.obstacle:
         raise UserError(escalation.obstacle)
     if escalation.task != shown.task:
@@ -74,7 +76,7 @@ def issued(tx: Change, row: Row[Any]) -> None:
     paper = OutgoingPaper.from_row(row)
     if step := _find_step(tx, paper):
         assert paper.day is not None  # an issued paper is dated
-        escalation = ladder_in(tx, step.task)
+        escalation = load_escalation_in(tx, step.task)
         if any(
             other.id == step.id and escalation.is_outdated(other) for other in escalation.papers
         ):
@@ -90,7 +92,7 @@ def annulled(tx: Change, row: Row[Any]) -> None:
     """Notify the lead that a step's paper is annulled, if it was told of that paper."""
     paper = OutgoingPaper.from_row(row)
     step = _find_step(tx, paper)
-    if step and step.day and (task := store.read(tx.connection, step.task)).body == step.body:
+    if step and step.day and (task := store.get_task(tx.connection, step.task)).body == step.body:
         key = "escalation.notice_annulled"
         notifications.notify_lead(tx.connection, task, key, tx.now, number=paper.notation)
 

@@ -18,7 +18,7 @@ from office.tasks.giving.queries import address_of, open_drafts_of
 from office.tasks.giving.sheet import Sheet, State
 from office.tasks.giving.sources import passages_of
 from office.tasks.giving.tables import drafts
-from office.tasks.reminders.absence import warning
+from office.tasks.reminders.absence import absence_warning
 from office.tasks.tables import tasks
 
 if TYPE_CHECKING:
@@ -141,7 +141,7 @@ def _warnings(connection: Connection, request: PageRequest, sheet: Sheet) -> dic
     units = {line.draft.lead: directory.body(line.draft.lead)["unit"] for line in sheet.open}
     wanted = {(line.draft.lead, line.draft.person, line.draft.due) for line in sheet.ready}
     absences = {
-        (lead, person, due): warning(connection, language, units[lead], person, due)
+        (lead, person, due): absence_warning(connection, language, units[lead], person, due)
         for lead, person, due in wanted
         if due
     }

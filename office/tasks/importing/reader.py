@@ -10,7 +10,7 @@ import msgspec
 from office.kit.doubles import wording
 from office.kit.fingerprints import fingerprint_of
 from office.kit.forms.fields import EMPTY_INPUTS
-from office.kit.imports.draft import DUPLICATE, Record
+from office.kit.imports.draft import DUPLICATE, ImportRecord
 from office.kit.imports.readers import FormReader, leave_out_finished, reject_future
 from office.kit.imports.surroundings import join_merged_rows
 from office.kit.tables.cells import abbreviate_value, format_value
@@ -36,7 +36,7 @@ _LINE_BREAK = re.compile(r"\n(?![-–+] |Sở |Ban |UBND |Phối hợp)")  # ins
 
 
 class TaskReader(FormReader, frozen=True, dict=True):
-    """Reads a file's rows. Each resulting `Record` holds an `OldTask` as JSON."""
+    """Reads a file's rows. Each resulting `ImportRecord` holds an `OldTask` as JSON."""
 
     subjects: set[str]  # of the imported tasks
     codes: dict[tuple[str, str], str]  # of all tasks, by `likeness_of`
@@ -49,7 +49,7 @@ class TaskReader(FormReader, frozen=True, dict=True):
             join_merged_rows(block, {field: field for field in ("helping", "product", "remark")})
         super().arrange(blocks)
 
-    def records(self, rows: list[Row]) -> dict[str, Record]:
+    def records(self, rows: list[Row]) -> dict[str, ImportRecord]:
         """Return the record of each usable row, by the row's id."""
         for row in rows:
             _take_body_from_heading(row)
@@ -59,7 +59,7 @@ class TaskReader(FormReader, frozen=True, dict=True):
         self.spellings.report_unlisted([row for row in rows if row.id in records])
         return records
 
-    def _record(self, row: Row) -> Record | None:
+    def _record(self, row: Row) -> ImportRecord | None:
         """Return a row's record, or None if the task has ended or the row cannot be used."""
         status = self._settle_status(row)
         if status in STATUSES.ended:  # whatever its other cells hold
@@ -75,7 +75,7 @@ class TaskReader(FormReader, frozen=True, dict=True):
         named = wording(values["title"]), body_key(values["body"]), values["due"].isoformat()
         old = OldTask(subject=f"{Source.IMPORTED}:{fingerprint_of(named)}", **values)
         is_double = self._check_double(row, old)
-        return None if row.why else Record(msgspec.json.encode(old).decode(), is_double)
+        return None if row.why else ImportRecord(msgspec.json.encode(old).decode(), is_double)
 
     def _settle_status(self, row: Row) -> str:
         """Return the status that a row's cell, its headings or its note on progress name."""

@@ -17,7 +17,7 @@ from hub.meeting.kinds import Form, ItemKind, RequestKind, Stage, VoteStage
 from hub.meeting.sitting.terms import name_with_term
 from hub.meeting.state.question_state import QuestionStage
 from hub.record.sketch import council_journals
-from office.documents.access import secrets_of
+from office.documents.access import secret_items_marker
 from office.kit.database.live import read_live
 from office.kit.database.records import fetch_all
 from office.kit.jobs import Job, JobKind
@@ -48,7 +48,8 @@ def count(job: Job) -> None:
     with read_live(settings) as journals, office.connect() as connection:
         seen = {row.id: row for row in fetch_all(connection, CountedSession, select(sessions))}
         secrets = {
-            meeting: secrets_of(connection, meeting) for meeting in council_journals(journals)
+            meeting: secret_items_marker(connection, meeting)
+            for meeting in council_journals(journals)
         }
         stale = [
             value

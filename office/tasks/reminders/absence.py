@@ -47,7 +47,9 @@ class Clash(Record, frozen=True):
     name: str
 
 
-def warning(connection: Connection, language: str, unit: int | None, person: str, due: date) -> str:
+def absence_warning(
+    connection: Connection, language: str, unit: int | None, person: str, due: date
+) -> str:
     """Return a warning if those who answer for a task are away or gone on its deadline, or ""."""
     if merger := merger_of(connection, unit):
         names = {"old": merger.old_name, "heir": merger.heir_name}

@@ -82,7 +82,7 @@ def _mark(tx: Change, updates: Updates) -> None:
     ids = [id for id, values in updates.items() if values.get("source_change")]
     if not (ids and tx.request):
         return
-    marked = [store.read(tx.connection, id) for id in ids]
+    marked = [store.get_task(tx.connection, id) for id in ids]
     if tx.choice == Choice.ASK:
         raise ConfirmationNeeded({whole_of(task.subject) for task in marked})
     operations.apply_choice(tx, tx.request, marked)

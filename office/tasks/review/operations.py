@@ -117,7 +117,7 @@ def update(tx: Change, task: Task, state: SourceState, terms: Mapping[str, Any])
         in_error = SourceChange.LEAD in changes and task.source == Source.PROMISE
         person = state.passage.person if is_named else ""
         operations.reassign(tx, id, lead, person, in_error=in_error)
-    updated = store.read(tx.connection, id)
+    updated = store.get_task(tx.connection, id)
     if lead.body == task.body:
         notifications.notify_lead(tx.connection, updated, "tasks.notice_updated", tx.now)
     for helper in store.helpers_of(tx.connection, id):

@@ -15,7 +15,7 @@ from hub.meeting.state.meeting import Scene
 from hub.meeting.viewers import ViewerKind
 from office.publishing.sessions.annulments import overturned
 from office.publishing.sessions.removals import without_overturned
-from office.publishing.sessions.serializers import Telling
+from office.publishing.sessions.serializers import SessionSerializer
 from office.record.archive.akoma import debate_xml
 from office.record.drafting.minutes import draft
 from office.record.resolutions.decided import draft_decisions
@@ -133,7 +133,9 @@ def check_papers(walk: TroubledSession, account: Account) -> None:
 
 def check_portal(walk: TroubledSession, account: Account) -> None:
     standing, rows = walk.standing, walk.batch.chain.rows
-    public = without_overturned(Telling(account, names=True).session(), overturned(walk.meeting))
+    public = without_overturned(
+        SessionSerializer(account, names=True).session(), overturned(walk.meeting)
+    )
     assert not public.outdated
     assert {one.id: one.passed for one in public.votes} == {
         vote: walk.book[vote][1] for vote in standing.values()
@@ -143,7 +145,9 @@ def check_portal(walk: TroubledSession, account: Account) -> None:
     assert count_verdicts(public) == {one: outcomes.count(one) for one in ("adopted", "rejected")}
     # What was published halfway keeps no result that has fallen since.
     opened = [row.number for row in rows if row.name == "VotePrepared"]
-    early = Telling(account_of_rows(rows[: opened[len(opened) // 2]]), names=True).session()
+    early = SessionSerializer(
+        account_of_rows(rows[: opened[len(opened) // 2]]), names=True
+    ).session()
     early = without_overturned(early, overturned(walk.meeting))
     assert early.vote_by_id.keys() <= set(standing.values())
     assert all(early.item_by_id[item].vote in ("", standing[item]) for item in DRAFTS)

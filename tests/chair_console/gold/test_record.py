@@ -10,11 +10,11 @@ from hub.meeting.viewers import ViewerKind
 from hub.record.proof import verify_journal
 from office.kit.hooks import PromiseResults
 from office.official.document import Table
-from office.proceedings.papers import Kind, Paper
+from office.proceedings.papers import Kind, MeetingPaperKey
 from office.proceedings.wording import Writer
-from office.publishing.sessions.serializers import Telling
+from office.publishing.sessions.serializers import SessionSerializer
 from office.record.account import Part
-from office.record.annexes.files import subjects_of
+from office.record.annexes.files import annex_contents
 from office.record.drafting.minutes import draft
 from office.record.recordings.rules import AudioTimeline, plan_of
 from office.session.paper.sheets import ANNEXES, PrintRequest, sheet
@@ -40,8 +40,8 @@ class Record:
         rows, audio = walk.batch.chain.rows, AudioTimeline(SITTING)
         self.account = account_of_rows(rows)
         self.whole = account_of_rows(rows, part=Part.WHOLE)
-        self.annexes = {one.key: one for one in subjects_of(self.account, "vi")}
-        self.portal = Telling(self.account, names=True).session()
+        self.annexes = {one.key: one for one in annex_contents(self.account, "vi")}
+        self.portal = SessionSerializer(self.account, names=True).session()
         self.recordings = plan_of(verify_journal(rows, {}, audio.see).meeting, 1, audio)
         request = PrintRequest(
             meeting=walk.meeting, language="vi", now=walk.now, digest="", sitting=SITTING
@@ -52,7 +52,7 @@ class Record:
         self.minutes = {line.key: line.text for line in lines}
 
     def paper(self, kind, item=""):
-        return Writer(self.account, self.account.host, {}).lines(Paper(1, kind, item))
+        return Writer(self.account, self.account.host, {}).lines(MeetingPaperKey(1, kind, item))
 
 
 def marks(value):

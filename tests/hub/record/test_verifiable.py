@@ -19,7 +19,7 @@ from hub.record.replay import VerificationError
 from hub.verifiable import group
 from hub.verifiable.record import record_of
 from office.record.archive import verify
-from office.record.archive.record import Record, write_record
+from office.record.archive.record import JournalWithBoxes, write_record
 from tests.hub.record.boxed import Boxed
 from tests.hub.record.records import everything, saying, written
 from tests.hub.served import a_hub
@@ -172,6 +172,6 @@ def test_an_archive_has_no_ballots_and_its_restored_session_says_so(held, tmp_pa
 )
 def test_the_archives_checker_sets_a_count_against_the_trackers(held, tmp_path, name, lie):
     rows = written(saying(row, **lie) if row.name == name else row for row in held.rows)
-    write_record(tmp_path, Record(rows, {}, held.meeting))
+    write_record(tmp_path, JournalWithBoxes(rows, {}, held.meeting))
     with pytest.raises(verify.Misfit, match="differs from the box"):
         verify.read_journal(tmp_path, [])

@@ -21,7 +21,7 @@ from office.library.slice import SEARCH
 from office.library.tables import vectors
 from office.ml_models.store import installed_folder
 from office.record.loader import account_in
-from office.record.recordings.storage import Shelf
+from office.record.recordings.storage import RecordingFolder
 from office.record.transcripts.speeches import speeches_of
 from office.record.transcripts.tables import Origin, transcripts
 from tests.nghitruong.cli.running import running
@@ -65,7 +65,7 @@ def _has_jobs(office: Engine) -> bool:
 def _transcribe(settings: Settings, office: Engine) -> None:
     """Give the last speech a clip, and wait until the worker has written it down."""
     speech = list(speeches_of(account_in(settings, office, 1)))[-1]
-    name, folder = f"speech-{speech}", Shelf.of(settings, 1, "B1").folder / "made"
+    name, folder = f"speech-{speech}", RecordingFolder.of(settings, 1, "B1").folder / "made"
     folder.mkdir(parents=True, exist_ok=True)
     shutil.copy(min(FOLDER.glob("*.mp3"), key=lambda it: it.stat().st_size), folder / f"{name}.mp3")
     (folder / f"{name}.json").write_bytes(json.encode(Made(id=name, wish="1", length=30 * SECOND)))

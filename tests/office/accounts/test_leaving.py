@@ -93,7 +93,7 @@ class Office(Workshop):
 
     def works(self, secret: str) -> bool:
         with self.house.office.connect() as connection:
-            return keys.valid(connection, secret, keys.Purpose.DATA) is not None
+            return keys.find_valid(connection, secret, keys.Purpose.DATA) is not None
 
     def is_permitted(self) -> bool:
         with self.house.office.connect() as connection:

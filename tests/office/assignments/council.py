@@ -36,7 +36,9 @@ class Council(Street):
                 **body._asdict(),
             )
             paper = operations.enter(tx, {"series": "transfer", "title": "kiến nghị"}, CLERK)
-            note_letter(tx, paper, Kind.TRANSFER, [petitions.read(tx.connection, petition)])
+            note_letter(
+                tx, paper, Kind.TRANSFER, [petitions.load_petition(tx.connection, petition)]
+            )
             operations.issue(tx, paper, next_number(tx.connection, "transfer", self.today), None)
             petitions.amend(tx, petition, due=self.today + days * DAY, **values)
         return petition

@@ -182,7 +182,7 @@ def test_letters_keep_their_first_limit_and_their_secrets(street, year):
             street.do(
                 operations.take,
                 letter,
-                operations.Step(act=act, day=street.today, body="Thanh tra"),
+                operations.NewStep(act=act, day=street.today, body="Thanh tra"),
             )
 
     said = {"writer": Writer(name="Kiều Thị Xuyến"), "summary": "Nhận hối lộ"}

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from hub.errors import UserError
-from office.centre.periods import Scope, parse_period, scope_in
+from office.centre.periods import Scope, parse_period, parse_scope
 from office.centre.rules import Count, Stars, StoredDeadline, rank_bodies
 
 TODAY = date(2028, 2, 9)
@@ -31,12 +31,12 @@ def test_what_is_no_period_and_no_scope_is_refused(typed):
     with pytest.raises(UserError, match="no_period"):
         parse_period(typed, TODAY)
     with pytest.raises(UserError, match="no_scope"):
-        scope_in(typed)
+        parse_scope(typed)
 
 
 def test_a_scope_is_read_as_it_is_written():
     for scope in (Scope(), Scope(commune=12), Scope(body="Sở: Y tế")):
-        assert scope_in(str(scope)) == scope
+        assert parse_scope(str(scope)) == scope
 
 
 def test_a_percentage_needs_twenty_cases_and_never_rounds_up_to_all():

@@ -102,7 +102,7 @@ def handle_case(street, case: int) -> None:
         dispatch.route(tx, case, street.health, urgent=True)
         link = {"feedback": case, "body": street.health.body, "address": ADDRESS}
         tx.connection.execute(links.insert().values(link))
-        notify_lead(tx, cases.read(tx.connection, case), "feedback.notice_given")
+        notify_lead(tx, cases.get_case(tx.connection, case), "feedback.notice_given")
         cases.take_step(tx, case, Step.RELAYED, "Người báo đang chạy thận.")
 
 

@@ -12,7 +12,7 @@ from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.session import OpenSitting
 from office.convening.calendar_file import calendar_file
-from office.convening.queries import Issue
+from office.convening.queries import SentNotice
 from office.convening.rules import AgendaLine, Event, events_of, lines_of, readiness
 from tests.hub.meeting.sentences import CHAIR, CLERK, Sitting85
 from tests.office.convening.notices import MEETING, SUMMONS
@@ -76,7 +76,7 @@ def test_an_item_needs_a_look_while_documents_are_to_come(lacks, issued, total, 
 
 
 def calendar_of(summons) -> bytes:
-    issue = Issue(session=1, uid="u", sequence=0, sent_at=at("11-18T09:00"), summons=summons)
+    issue = SentNotice(session=1, uid="u", sequence=0, sent_at=at("11-18T09:00"), summons=summons)
     return calendar_file(issue, "https://hdnd.example.test/my/convening/1", "")
 
 

@@ -13,7 +13,7 @@ from hub.errors import UserError
 from hub.web.rendering import error_message
 from office.convening.paper import usual_template
 from office.convening.placeholders import placeholders_by_label
-from office.convening.word_file import UNPACKED_LIMIT, checked, filled
+from office.convening.word_file import UNPACKED_LIMIT, check_docx, filled
 from office.kit.tables.limits import PARTS_LIMIT
 from tests.office.convening.notices import saved, template
 from tests.office.members.council import words_of
@@ -29,7 +29,7 @@ def test_placeholders_survive_split_runs_and_values_stay_text():
     document.add_table(1, 1).cell(0, 0).text = "[Signer]"
     values = {"name": "<b>[tổ]&", "group": "Tổ 3", "council": "Hội đồng", "signer": "Ký\x01"}
     content = saved(document)
-    assert len(checked(content, "vi")) == 2
+    assert len(check_docx(content, "vi")) == 2
     made = filled(content, values | {"note": "Một\nHai"}, ROWS, "THỬ")
     assert words_of(made).split("\n") == [
         "Gửi <b>[tổ]&, Tổ 3 [1] {{ 7*7 }} ${x}",
@@ -43,7 +43,7 @@ def test_placeholders_survive_split_runs_and_values_stay_text():
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_built_in_template_passes_the_check(language):
-    assert checked(usual_template(language), language)
+    assert check_docx(usual_template(language), language)
 
 
 def tracked() -> bytes:
@@ -72,20 +72,20 @@ def inflating() -> bytes:
 )
 def test_a_wrong_template_is_told_in_the_clerks_words(make, told):
     with pytest.raises(UserError) as refusal:
-        checked(make(), "vi")
+        check_docx(make(), "vi")
     assert told in error_message("vi", refusal.value)
 
 
 def test_hidden_text_reaches_no_delegate():
     document = template("[tổ]| nháp [")
     document.paragraphs[0].runs[1].font.hidden = True
-    assert checked(saved(document), "vi") == ["[tổ]"]
+    assert check_docx(saved(document), "vi") == ["[tổ]"]
     assert "nháp" not in words_of(filled(saved(document), {"group": "Tổ 3"}, ROWS, ""))
 
 
 def test_the_excerpt_keeps_line_breaks_and_tabs():
     content = saved(template("[chức vụ]\n[người ký]\tký"))
-    assert checked(content, "vi") == ["[chức vụ]\n[người ký] ký"]
+    assert check_docx(content, "vi") == ["[chức vụ]\n[người ký] ký"]
 
 
 def test_a_day_without_an_hour_is_not_announced_as_an_hour():
@@ -115,4 +115,4 @@ def test_a_template_of_too_many_parts_is_refused():
         for number in range(PARTS_LIMIT):
             package.writestr(f"filler/{number}", b"")
     with pytest.raises(UserError, match="template_unreadable"):
-        checked(file.getvalue(), "vi")
+        check_docx(file.getvalue(), "vi")

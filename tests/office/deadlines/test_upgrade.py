@@ -7,7 +7,7 @@ import pytest
 from msgspec.structs import asdict
 
 from db.engine import write
-from office.convening.queries import Customs, customs_of
+from office.convening.queries import NoticeSettings, load_notice_settings
 from office.deadlines.calculator import Deadlines
 from office.deadlines.tables import rules, upgrades
 from office.kit.changes import change
@@ -75,13 +75,13 @@ def test_document_days_are_corrected_unless_they_were_saved(backoffice, only_tem
     template = save_file(office, settings, io.BytesIO(b"x"), 0) if only_template else None
     with change(office, THE_HUB, 0) as tx:
         tx.connection.exec_driver_sql("ALTER TABLE convening_setting DROP COLUMN days_unchosen")
-        stored = asdict(Customs(document_days=5, template=template))
+        stored = asdict(NoticeSettings(document_days=5, template=template))
         tx.insert(reflect(tx.connection, "convening_setting"), **stored)
     with write(office) as connection:
         migrate_again(connection, "convening/0002_correct_the_document_days")
-        assert customs_of(connection).document_days == days
+        assert load_notice_settings(connection).document_days == days
     verify_tables(office, settings.data_dir)
     backoffice.clerk.open("/office/convening")
     backoffice.clerk.fill_in("/office/convening", document_days="6")
     with office.connect() as connection:
-        assert customs_of(connection).document_days == 6
+        assert load_notice_settings(connection).document_days == 6

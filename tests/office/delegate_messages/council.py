@@ -66,7 +66,9 @@ class Council:
             public.Topic(id=it.id, title=it.title, item="cv", respondents=()) for it in groups
         )
         content = replace(session(AGENDA), delegates=roll, topics=topics, **changes)
-        draft = editions.Draft(title=content.name, day=localtime(self.now).date(), content=content)
+        draft = editions.EditionDraft(
+            title=content.name, day=localtime(self.now).date(), content=content
+        )
         with change(self.office, THE_HUB, self.now - DAY) as tx:  # whatever the hub's clock says
             editions.publish(tx, public.SESSIONS, "1", draft, 0)
 

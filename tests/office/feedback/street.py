@@ -61,7 +61,7 @@ class Street(Workshop):
 
     def case(self, case: int):
         with self.house.office.connect() as connection:
-            return store.read(connection, case)
+            return store.get_case(connection, case)
 
     def mark(self, case: int) -> Mark:
         return mark_of(self.case(case), self.today)

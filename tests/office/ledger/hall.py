@@ -26,7 +26,7 @@ from hub.meeting.state.meeting import Item
 from office.kit.changes import change
 from office.official.document import Official
 from office.outgoing.tables import outgoing
-from office.record.resolutions.store import get_or_create_row, store_text
+from office.record.resolutions.store import get_or_create_resolution, store_text
 from office.record.resolutions.tables import resolutions
 from office.record.resolutions.text.pieces import parse_blocks
 from tests.hub.auth.hall import THE_HUB
@@ -99,7 +99,7 @@ def issue(office, item, **more):
             | {"series": "resolution", "state": "issued", "recipients": [], "submitted_at": NOW},
             day=date(2026, 12, 9),
         )
-        made = get_or_create_row(tx, 1, item).id
+        made = get_or_create_resolution(tx, 1, item).id
         tx.update(resolutions, made, paper=paper, **more)
         locked = Official(
             kind="NGHỊ QUYẾT",

@@ -11,7 +11,7 @@ from office.kit.changes import change
 from office.kit.database.verify import verify_tables
 from office.letters.personal_data import erase_unfiled
 from office.letters.tables import letters, looks
-from office.outgoing.queries import IN_THE_OPEN
+from office.outgoing.queries import NOT_ABOUT_LETTER
 from office.outgoing.tables import outgoing
 from office.paperwork.tables import texts
 from tests.hub.auth.hall import THE_HUB
@@ -90,7 +90,7 @@ def test_a_paper_is_edited_numbered_and_corrected(backoffice):
     assert "02/PC-HĐND" in read(clerk, PAGE)
     assert backoffice.rows(letters, "state", "due") == [("monitoring", date(2026, 12, 30))]
     with backoffice.office.connect() as connection:
-        assert connection.execute(outgoing.select().where(IN_THE_OPEN)).all() == []
+        assert connection.execute(outgoing.select().where(NOT_ABOUT_LETTER)).all() == []
     assert backoffice.rows(outgoing, "pdf", "docx") == [(None, None)] * 2
     assert traces(backoffice) == []
 

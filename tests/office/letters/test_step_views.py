@@ -11,8 +11,8 @@ from sqlalchemy import select
 
 from db.engine import write
 from nghitruong.demo.office.letters import add_demo_letters
-from office.centre.figures import classes_of
-from office.centre.rules import Klass, Work
+from office.centre.figures import category_conditions
+from office.centre.rules import Category, Work
 from office.centre.work_kinds import shape_of
 from office.kit.jobs import Job
 from office.letters.annulment import RETURN_MISSED
@@ -161,7 +161,9 @@ def test_a_suspension_stops_the_bodys_clock(backoffice):
 
     def in_centre():
         shape = shape_of(Work.LETTERS, today)
-        query = select(shape.due, classes_of(shape, today)[Klass.OVERDUE]).select_from(shape.source)
+        query = select(shape.due, category_conditions(shape, today)[Category.OVERDUE]).select_from(
+            shape.source
+        )
         with backoffice.office.connect() as connection:
             return connection.execute(query).one()
 

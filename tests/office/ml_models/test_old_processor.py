@@ -11,7 +11,7 @@ from office.kit.processes import python_environment
 from office.ml_models import store
 from office.ml_models.processor import processor_is_too_old
 from office.petitions.likeness import meaning
-from office.record.transcripts.model import lack
+from office.record.transcripts.model import missing_requirement
 from tests.nghitruong.cli.typed import asked, stopped
 from tests.office.admin.test_settings import administrator
 from tests.office.kit.files.sending import post
@@ -92,7 +92,7 @@ def test_installed_models_are_off_on_an_old_processor(settings, replace_numpy, n
     install(settings)
     replace_numpy(numpy)
     assert meaning.has_model(settings) is not is_old
-    assert lack(settings) == ("processor" if is_old else "files")
+    assert missing_requirement(settings) == ("processor" if is_old else "files")
 
 
 @pytest.mark.parametrize("numpy", [RAISES, DIES])

@@ -19,7 +19,7 @@ from office.ledger.sync import follow
 from office.ledger.tables import links, promises
 from office.petitions.tables import answers
 from office.publishing.sessions.public import delegate_key
-from office.record.resolutions.store import get_or_create_row, store_text
+from office.record.resolutions.store import get_or_create_resolution, store_text
 from office.record.resolutions.tables import resolutions
 from office.submissions import store
 from tests.days import day_ahead
@@ -118,7 +118,7 @@ def test_nothing_comes_from_a_closed_sitting_or_a_secret_item(office, papers) ->
     hall.issue(papers.office, "b", closed=True)
     with papers.change() as tx:
         for item, closed in (("c", False), ("d", True)):
-            adopted = get_or_create_row(tx, 1, item).id
+            adopted = get_or_create_resolution(tx, 1, item).id
             tx.update(resolutions, adopted, closed=closed)
             store_text(tx.connection, adopted, basis="v", title=f"Zz{item}")
     petition = raised(papers.office, "Bờ sông lở.", commune=1, state="sent")

@@ -145,7 +145,7 @@ def test_somebody_who_cannot_sign_in_to_a_task_is_mailed_a_link(shop, has_pin):
     assert house.rows(reports, "body", "state") == [("Ban Pháp chế", "sent")]
 
     with shop.change() as tx:
-        task = store.read(tx.connection, 1)
+        task = store.get_task(tx.connection, 1)
         notifications.notify_lead(tx.connection, task, "reminders.notice_by_hand", tx.now)
     ((again,),) = mailed_links(house)
     assert guest.open(again).status_code == 200
@@ -168,7 +168,7 @@ def test_a_personal_link_ends(shop, cause):
             keep_address(tx, HA, "other@example.test", "vi")
         elif cause == "clerk":
             LINKS.revoke(tx, 1)
-            task = store.read(tx.connection, 1)
+            task = store.get_task(tx.connection, 1)
             notifications.notify_lead(tx.connection, task, "reminders.notice_by_hand", tx.now)
     assert guest.open(link).status_code == 400
     assert mailed_links(house) == []

@@ -7,7 +7,7 @@ from msgspec.structs import asdict
 
 from hub.errors import UserError
 from office.convening import queries, registration
-from office.convening.mail import keep_details
+from office.convening.mail import store_details
 from office.convening.rules import Details, Summons
 from office.outgoing import operations
 from office.outgoing.recipients import deliveries_of
@@ -68,7 +68,7 @@ def test_a_clerk_numbers_the_notice_on_its_own_page(office):
 def test_a_notice_loses_only_the_number_that_was_annulled(office_db):
     with on(office_db) as tx:
         for typed in ("7/GTT-HĐND", "Số: 8/GTT-HĐND"):
-            keep_details(tx, 1, asdict(notice(typed).details))
+            store_details(tx, 1, asdict(notice(typed).details))
             registration.record_sending(tx, 1, notice(typed), DAY)
         for paper, left in ((1, "Số: 8/GTT-HĐND"), (2, "")):
             operations.annul(tx, paper, "Nhầm")

@@ -149,7 +149,7 @@ def test_some_papers_and_their_corrections_never_follow(office_db, subject, seri
     with on(office_db) as tx:
         paper = submitted(tx, subject, series)
         for id in (paper, submitted(tx, f"correction:{paper}", "notice")):
-            assert in_accounts.may_follow(tx.connection, id) == follows
+            assert in_accounts.may_send_automatically(tx.connection, id) == follows
 
 
 @pytest.mark.slow

@@ -6,7 +6,7 @@ import pytest
 
 from hub.errors import UserError
 from office.outgoing import operations
-from office.outgoing.numbers import go_on_from
+from office.outgoing.numbers import continue_series_from
 from office.outgoing.recipients import addressees
 from office.outgoing.series import RESOLUTION, Allotment, next_number
 from office.registers.notation import tidy_notation
@@ -38,7 +38,7 @@ def test_typed_numbers_and_recipients_are_read_as_on_paper():
 
 def test_a_series_goes_on_from_paper_for_one_year_and_passes_over_a_typed_number(office_db):
     with on(office_db) as tx:
-        go_on_from(tx, RESOLUTION, 2026, 116)
+        continue_series_from(tx, RESOLUTION, 2026, 116)
         typed = [operations.enter(tx, {"series": RESOLUTION, "title": it}, "C1") for it in "ab"]
         operations.issue_as_written(tx, typed[0], "118/NQ-HĐND", DAY)
         with pytest.raises(UserError, match="number_used"):
@@ -76,10 +76,10 @@ def test_annulling_a_paper_from_the_future_frees_its_series(office_db):
 
 def test_a_mistyped_start_is_corrected_and_its_annulled_number_skipped(office_db):
     with on(office_db) as tx:
-        go_on_from(tx, RESOLUTION, 2026, 120)
+        continue_series_from(tx, RESOLUTION, 2026, 120)
         operations.annul(tx, issued(tx, "a"), "Nhầm số")
         assert next_number(tx.connection, RESOLUTION, DAY).number == 122
-        go_on_from(tx, RESOLUTION, 2026, 12)
+        continue_series_from(tx, RESOLUTION, 2026, 12)
         papers = [issued(tx, it) for it in "ab"]
         assert next_number(tx.connection, RESOLUTION, DAY, after=120).number == 122
     assert [row_of(office_db, it).number for it in papers] == [13, 14]

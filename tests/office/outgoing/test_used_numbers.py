@@ -8,7 +8,7 @@ from sqlalchemy import select
 from hub.errors import UserError
 from office.convening.registration import record_sending
 from office.outgoing import operations
-from office.outgoing.numbers import go_on_from
+from office.outgoing.numbers import continue_series_from
 from office.outgoing.series import check_typed_number, next_number
 from office.outgoing.tables import codes, outgoing
 from office.record.life.operations import keep
@@ -52,7 +52,7 @@ def test_spellings_of_a_number_share_a_key_that_no_other_has():
 
 def test_letters_share_a_counter_whoever_drafts_them(office_db):
     with on(office_db) as tx:
-        go_on_from(tx, "letter", DAY.year, 487)
+        continue_series_from(tx, "letter", DAY.year, 487)
         written(tx, "letter", "488/HĐND-ĐT")
         assert next_number(tx.connection, "letter", DAY, "VP").notation == "489/HĐND-VP"
         for notation in ("488/hdnd-vp", "488"):
@@ -80,7 +80,7 @@ def test_only_the_same_paper_may_cite_a_registered_number(office_db):
 def test_settings_free_no_number(office_db):
     with on(office_db) as tx:
         operations.annul(tx, issued(tx, "a", "notice"), "Sai")
-        go_on_from(tx, "notice", DAY.year, 0)
+        continue_series_from(tx, "notice", DAY.year, 0)
         tx.insert(codes, id="council", code="HĐT")
         tx.insert(codes, id="office", code="HĐND")
         assert next_number(tx.connection, "notice", DAY).notation == "02/TB-HĐT"
@@ -118,7 +118,7 @@ def test_one_letter_urges_two_tasks_but_is_not_two_letters(backoffice):
     tasks = [shop.give(days=-1) for _ in range(2)]
     with shop.change() as tx:
         for task in tasks:
-            ladder = escalation.ladder_in(tx, task)
+            ladder = escalation.load_escalation_in(tx, task)
             escalation.enter(tx, ladder, Rung.URGE, shop.today, "1/HĐND-VP")
         with pytest.raises(UserError, match="number_typed"):
             escalation.enter(tx, ladder, Rung.URGE_AGAIN, shop.today, "01/HDND")

@@ -6,7 +6,7 @@ import pytest
 from msgspec.structs import replace
 
 from office.paperwork import drafts
-from office.paperwork.drafts import Draft
+from office.paperwork.drafts import PaperDraft
 from office.paperwork.slice import SLICE
 from tests.hub.auth.hall import CLERK
 
@@ -14,7 +14,7 @@ from tests.hub.auth.hall import CLERK
 @pytest.fixture
 def record(monkeypatch):
     record = SimpleNamespace(
-        draft=Draft(
+        draft=PaperDraft(
             type="notice",
             title="Kết quả lấy ý kiến",
             facts="Có 3 phiếu tán thành.",

@@ -10,7 +10,7 @@ from office.official.document import Paragraph, Signer, Style
 from office.outgoing.issuers import Issuer
 from office.outgoing.operations import add_signature
 from office.paperwork import drafts
-from office.paperwork.paper import Paper
+from office.paperwork.paper import AssembledPaper
 from office.paperwork.store import StoredText
 from office.tasks.operations import NewTask
 from office.tasks.requests import request_origin, request_work
@@ -61,7 +61,7 @@ def test_a_resolution_begins_with_the_body_that_enacts_it(record, name):
     issuer = Issuer("standing", name, "HĐND tỉnh Nghệ An")
     draft = replace(record.draft, facts="Căn cứ A;", text="")
     notice, resolution = (
-        Paper(SUBJECT, replace(draft, type=type), issuer, StoredText(), None, None, False)
+        AssembledPaper(SUBJECT, replace(draft, type=type), issuer, StoredText(), None, None, False)
         for type in ("notice", "resolution")
     )
     heading = Paragraph("THƯỜNG TRỰC HỘI ĐỒNG NHÂN DÂN TỈNH NGHỆ AN", Style.CENTRED)

@@ -157,7 +157,7 @@ def test_the_portal_gives_each_their_own_sessions(joined):
             title="", group="", delegate=FIVE, at=localtime(joined.now), seconds=1,
         )  # fmt: skip
         content = replace(session(()), id=number, delegates=roll, speeches=(speech,))
-        draft = editions.Draft(title=content.name, day=day, content=content)
+        draft = editions.EditionDraft(title=content.name, day=day, content=content)
         with change(joined.office, THE_HUB, joined.now - DAY) as tx:
             editions.publish(tx, public.SESSIONS, str(number), draft, 0)
     submit(joined.clerk, PART)

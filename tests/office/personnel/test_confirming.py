@@ -6,7 +6,7 @@ from hub.meeting.kinds import Stage
 from hub.meeting.people import Group
 from office.paperwork.drafts import paper_path
 from office.personnel.papers import compose_resolution, request_facts, request_text
-from office.personnel.queries import Business
+from office.personnel.queries import PersonnelBusiness
 from office.record.resolutions.text.extraction import extract_draft
 from tests.office.personnel.council import COUNCIL_CHAIR, PAGE, Hall, serve
 
@@ -56,7 +56,7 @@ def test_the_request_for_ratification_says_that_the_resolution_is_missing(backof
 
     def words():
         with backoffice.office.connect() as connection:
-            business = Business(connection, 1, hall.meeting)
+            business = PersonnelBusiness(connection, 1, hall.meeting)
         [request] = business.matters[0].requests
         return request_facts(business, request) + request_text(business, request)
 
@@ -73,6 +73,6 @@ def test_the_list_of_signers_tells_namesakes_apart(backoffice):
     namesake = replace(people["A8"], name=people["A1"].name)
     hall.meeting = replace(hall.meeting, people=people | {"A8": namesake})
     with backoffice.office.connect() as connection:
-        [request] = Business(connection, 1, hall.meeting).matters[0].requests
+        [request] = PersonnelBusiness(connection, 1, hall.meeting).matters[0].requests
     clerk.open(paper_path(request.subject))
     assert "Người ký A1 (Tổ 1)" in clerk.text()

@@ -11,7 +11,7 @@ from office.kit.changes import change
 from office.kit.rights.tables import post
 from office.personnel import roster
 from office.personnel.following import ResultFollower
-from office.personnel.queries import Business
+from office.personnel.queries import PersonnelBusiness
 from office.personnel.tables import entries
 from office.record.account_builder import elected_posts
 from tests.hub.auth.hall import THE_HUB
@@ -56,7 +56,7 @@ def test_results_that_an_earlier_release_entered_together_are_told_apart(backoff
     hall, votes = three_elections()
     serve(backoffice, hall)
     with change(backoffice.office, THE_HUB, backoffice.now) as tx:
-        for decision in Business(tx.connection, 1, hall.meeting).decisions:
+        for decision in PersonnelBusiness(tx.connection, 1, hall.meeting).decisions:
             roster._apply(tx, decision, roster.plan_update(tx.connection, decision))
             tx.insert(entries, session=1, decision=decision.key, change=tx.id)
     follow(backoffice, hall.annuls(votes["A9"]))

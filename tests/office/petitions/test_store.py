@@ -22,7 +22,7 @@ def test_petitions_are_numbered_and_take_no_step_out_of_turn(office_db: Engine) 
         store.move(tx, second, State.CLASSIFIED, body="Sở Xây dựng")
         with pytest.raises(UserError, match="moved_on"):
             store.move(tx, first, State.ANSWERED)
-        row = store.read(tx.connection, second)
+        row = store.load_petition(tx.connection, second)
         words = tx.connection.scalar(select(petitions.c.words).filter_by(id=second))
     assert row.code == "KN-0002"
     assert "so xay dung" in words

@@ -17,7 +17,7 @@ from nghitruong.app.signed_results import refuse_signed
 from office.meetings.rules import Guest
 from office.outgoing.operations import check_signing
 from office.outgoing.tables import outgoing
-from office.proceedings.papers import Kind, Paper
+from office.proceedings.papers import Kind, MeetingPaperKey
 from office.proceedings.wording import Writer
 from office.record.loader import strictly_open_account
 from office.tasks.tables import tasks
@@ -68,7 +68,7 @@ def hold(clerk, *script):
 def papers(clerk, number, item=FIRST):
     account = strictly_open_account(clerk.office.hub.doors.settings, clerk.engine, number)
     writer = Writer(account, account.host, {})
-    return {kind: writer.lines(Paper(number, kind, item)) for kind in Kind}
+    return {kind: writer.lines(MeetingPaperKey(number, kind, item)) for kind in Kind}
 
 
 @pytest.mark.slow

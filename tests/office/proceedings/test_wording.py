@@ -11,8 +11,8 @@ from hub.meeting.sitting.notes import WriteNote
 from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.state.host_state import MeetingPurpose, Note, NoteKind
 from office.documents.rules import Kind as DocumentKind
-from office.proceedings.appraisals import Target, set_target
-from office.proceedings.papers import Kind, Paper
+from office.proceedings.appraisals import AppraisalTarget, set_target
+from office.proceedings.papers import Kind, MeetingPaperKey
 from office.proceedings.wording import TOPICS, Line, Writer, printed_lines, say, with_terms
 from office.record.loader import strictly_open_account
 from tests.office.documents.papers import papers_in
@@ -63,7 +63,7 @@ def test_minutes_name_each_speaker_once_and_guess_nobodys_sex(clerk):
     script.append(WriteNote(item="1", speaker="A12", text="Cần rà soát"))
     number = clerk.office.hub.prepare(plan, *opening(plan), *(("A10", one) for one in script))
     account = strictly_open_account(clerk.office.hub.doors.settings, clerk.engine, number)
-    lines = Writer(account, account.host, {}).lines(Paper(number, Kind.MINUTES))
+    lines = Writer(account, account.host, {}).lines(MeetingPaperKey(number, Kind.MINUTES))
     assert [line.text for line in lines if line.text.startswith("- ")] == [
         "- Ông Vũ Hà, Ủy viên phát biểu.",
         "- Hồ Thị Mai, Ủy viên phát biểu.",
@@ -79,7 +79,9 @@ def test_an_appraisal_cites_its_submission_and_prints_no_empty_heading(clerk, of
             facts = {"number": f"4{item}/TTr-UBND", "day": date(2026, 11, 5), "body": "UBND xã"}
             dossier.add(item=item, kind=DocumentKind.SUBMISSION, **facts)
     with clerk.change() as tx:
-        set_target(tx, Paper(number, Kind.APPRAISAL, "1"), Target(1, "7", "", ""))
+        set_target(
+            tx, MeetingPaperKey(number, Kind.APPRAISAL, "1"), AppraisalTarget(1, "7", "", "")
+        )
     clerk.start()
     words = clerk.read(path_of(number, "appraisal-1"))
     for phrase in (

@@ -13,8 +13,8 @@ from office.publishing import editions, secrecy, tables
 from tests.hub.auth.hall import THE_HUB
 
 
-def draft(words: str, **more) -> editions.Draft:
-    return editions.Draft(title=words, day=date(2026, 12, 8), content=words, **more)
+def draft(words: str, **more) -> editions.EditionDraft:
+    return editions.EditionDraft(title=words, day=date(2026, 12, 8), content=words, **more)
 
 
 def publish(office, now: int, words: str, shows_at: int = 0) -> int:

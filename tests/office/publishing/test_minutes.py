@@ -5,7 +5,7 @@ from msgspec.structs import replace
 
 from office.publishing.sessions.jobs import _minutes
 from office.publishing.sessions.removals import within, without_votes
-from office.publishing.sessions.serializers import Telling
+from office.publishing.sessions.serializers import SessionSerializer
 from office.record.loader import strictly_open_account
 
 pytestmark = pytest.mark.slow
@@ -14,7 +14,7 @@ pytestmark = pytest.mark.slow
 def test_minutes_go_with_whatever_is_left_out(council) -> None:
     papers = council.papers
     account = strictly_open_account(papers.settings, papers.office, 1)
-    told = Telling(account, names=True).session()
+    told = SessionSerializer(account, names=True).session()
     whole, in_public = replace(account, secret=frozenset()), replace(told, sittings=())
     closed = replace(told, sittings=(replace(told.sittings[0], closed=True),))
     with papers.office.connect() as connection:

@@ -10,7 +10,7 @@ from hub.meeting.agenda.agenda import FinishItem
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.membership import ChangePerson
 from office.publishing.sessions.public import delegate_key, delegates
-from office.publishing.sessions.serializers import Telling
+from office.publishing.sessions.serializers import SessionSerializer
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.documents.papers import Papers
 from tests.office.publishing.published import ASKED, PLANTED, PROMISED, Planted, published, sat
@@ -41,11 +41,13 @@ def test_the_open_part_is_told_and_nothing_that_only_minutes_know(backoffice) ->
 def test_names_need_both_the_rule_and_the_clerk() -> None:
     forbidden = account_of(Planted(show_names_after_declaring=False).sit())
     for account, names in ((forbidden, True), (sat()[1], False)):
-        assert {one.names for one in Telling(account, names=names).session().votes} == {None}
+        assert {one.names for one in SessionSerializer(account, names=names).session().votes} == {
+            None
+        }
 
 
 def test_attendance_adds_up_over_sessions() -> None:
-    first = Telling(sat()[1], names=True).session()
+    first = SessionSerializer(sat()[1], names=True).session()
     staying = tuple(one for one in first.delegates if one.key != delegate_key("A6"))
     every = delegates([replace(first, id=2, delegates=staying), first])
     found = {one.key: (one.attended, one.sittings, one.in_office) for one in every}
@@ -77,5 +79,5 @@ def test_a_question_runs_into_a_closed_period_until_its_item_is_finished(finishe
     if finished:
         record.ask(CHAIR, FinishItem(item="cv"))
     record.ask(CHAIR, DecidePrivacy(sitting="B1", closed=True, reason="Nhân sự"))
-    (question,) = Telling(account_of(record), names=False).session().questions
+    (question,) = SessionSerializer(account_of(record), names=False).session().questions
     assert question.partly_private is not finished

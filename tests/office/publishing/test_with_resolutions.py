@@ -11,7 +11,7 @@ from office.outgoing.tables import outgoing
 from office.publishing.tables import editions
 from office.record.account import Part
 from office.record.archive.jobs import PACK
-from office.record.resolutions.store import row_of
+from office.record.resolutions.store import find_resolution
 from office.record.resolutions.submission import FILE
 from office.record.resolutions.tables import resolutions
 from tests.days import day_ahead
@@ -33,7 +33,9 @@ def file_signed_paper(papers) -> str:
     with papers.change() as tx:
         tx.connection.execute(jobs.delete().filter_by(kind=FILE.name))
         tx.update(
-            resolutions, row_of(tx.connection, 1, "nq").id, document=papers.documents[version]
+            resolutions,
+            find_resolution(tx.connection, 1, "nq").id,
+            document=papers.documents[version],
         )
     return str(version)
 

@@ -8,7 +8,7 @@ import msgspec
 
 from hub.record.proof import verify_journal
 from office.record.account import Account, Part
-from office.record.account_builder import Teller
+from office.record.account_builder import AccountBuilder
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -25,7 +25,7 @@ def account_of_rows(
     secret: Iterable[str] = (),
 ) -> Account:
     """Return the account as a page gets it from its child."""
-    teller = Teller()
+    teller = AccountBuilder()
     made = teller.account(1, verify_journal(rows, boxes or {}, teller.see), part, secret)
     return msgspec.json.decode(msgspec.json.encode(made), type=Account)
 

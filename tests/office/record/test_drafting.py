@@ -22,7 +22,7 @@ from hub.meeting.votes.vote_end import CloseVote
 from hub.record.proof import VerifiedSession
 from hub.record.replay import replay
 from office.record.account import Part
-from office.record.account_builder import Teller
+from office.record.account_builder import AccountBuilder
 from office.record.drafting import SpeechText, Wording, draft
 from office.record.drafting.floor import respondent
 from office.record.minutes.settings_views import spelled, stored_form
@@ -154,7 +154,7 @@ def golden_account(path: Path, part: Part) -> Account:
         Row(*line[:5], line[5].encode(), bytes.fromhex(line[6]), bytes.fromhex(line[7]))
         for line in lines_of(path)
     ]
-    teller = Teller()
+    teller = AccountBuilder()
     for step in replay(rows):
         teller.see(step)
     head = rows[-1].number, rows[-1].digest

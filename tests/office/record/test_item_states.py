@@ -8,7 +8,7 @@ from hub.meeting.kinds import ItemKind
 from hub.meeting.sitting.session import PlanSession
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from hub.meeting.state.meeting import Item
-from office.publishing.sessions.serializers import Telling
+from office.publishing.sessions.serializers import SessionSerializer
 from office.record.drafting import draft
 from tests.hub.meeting.sentences import CHAIR, plan
 from tests.hub.record.records import Recorded
@@ -25,7 +25,9 @@ ITEMS = (
 
 
 def states(record):
-    return [item.state for item in Telling(account_of(record), names=False).session().agenda]
+    return [
+        item.state for item in SessionSerializer(account_of(record), names=False).session().agenda
+    ]
 
 
 def test_what_the_minutes_call_unfinished_is_unfinished_on_the_portal():

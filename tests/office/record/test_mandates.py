@@ -46,7 +46,7 @@ def test_each_sitting_has_its_own_delegates():
     assert rows["Hà Duyên"] == (False, True, "Took office during the session")
     assert rows["Dự Thay"] == (True, False, "For Nguyễn Văn A85")
 
-    public = serializers.Telling(account, names=False).session().delegate_by_key
+    public = serializers.SessionSerializer(account, names=False).session().delegate_by_key
     both = (public[delegate_key(person)] for person in ("A9", "N1"))
     assert [(it.attended, it.sittings, it.in_office) for it in both] == [
         (1, 1, False),
@@ -84,5 +84,9 @@ def test_the_suspended_are_named_apart_from_the_absent_and_stay_in_office():
     table = attendance(AnnexContext(account, "en")).sections[1].contents[1]
     remarks = {row[1]: row[4] for row in table.rows}
     assert remarks["Nguyễn Văn A9"] == "Suspended during the session"
-    public = serializers.Telling(account, names=False).session().delegate_by_key[delegate_key("A9")]
+    public = (
+        serializers.SessionSerializer(account, names=False)
+        .session()
+        .delegate_by_key[delegate_key("A9")]
+    )
     assert (public.attended, public.sittings, public.in_office) == (1, 1, True)

@@ -4,7 +4,7 @@ import pytest
 
 from hub.meeting.votes.vote_results import DeclareResult
 from office.record.account import Part
-from office.record.annexes.files import subjects_of
+from office.record.annexes.files import annex_contents
 from office.record.archive.akoma import debate_xml
 from office.record.drafting import draft
 from tests.hub.golden.journals import FOLDER
@@ -71,7 +71,7 @@ def test_exports_keep_them_in_not_voted_and_name_nobody_of_a_secret_ballot(held)
 
 
 def test_the_annex_names_them_under_their_own_heading(held):
-    (votes,) = (subject for subject in subjects_of(held[0], "vi") if subject.key == "votes")
+    (votes,) = (subject for subject in annex_contents(held[0], "vi") if subject.key == "votes")
     _, names, groups = votes.data
     cut_off = [row[3] for row in names.rows if row[-1] == "Mất kết nối, không có phiếu"]
     assert cut_off == ["Nguyễn Văn A69", "Nguyễn Văn A70"]

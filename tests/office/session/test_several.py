@@ -310,7 +310,9 @@ def test_deleting_keeps_the_register_and_a_sound_record(
     request.addfinalizer(tables.dispose)
     with change(tables, ActingUser(CLERK, ""), hub.clock.now()) as tx:
         publish(tx, 2, SUMMONS, ())
-        editions.publish(tx, SESSIONS, "2", editions.Draft(title="", day=date.min, content={}))
+        editions.publish(
+            tx, SESSIONS, "2", editions.EditionDraft(title="", day=date.min, content={})
+        )
     version = Papers(tables, hub.doors.settings).add(["Điều 1"], session=2)
     delegate = office.visitor("A12", Door.SEAT)
     assert statuses(delegate, f"/shelf/versions/{version}") == {200}

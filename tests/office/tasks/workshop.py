@@ -72,7 +72,7 @@ class Workshop:
 
     def read(self, task: int, *columns: str) -> tuple:
         with self.house.office.connect() as connection:
-            row = store.read(connection, task)
+            row = store.get_task(connection, task)
         return tuple(getattr(row, name) for name in columns)
 
     def notices(self, person: str) -> list[str]:

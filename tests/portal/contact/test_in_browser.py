@@ -97,9 +97,9 @@ def test_a_petition(page, public, street, house):
     took(house.clerk, f"{INBOX}/1", "petition")
     with street.change() as tx:
         petitions.amend(tx, 1, state="sent", sent_on=street.today, **street.health._asdict())
-        draft = answering.open_draft(tx, petitions.read(tx.connection, 1))
+        draft = answering.open_draft(tx, petitions.load_petition(tx.connection, 1))
         tx.update(petition_answers, draft, text="Đã bố trí hai bác sĩ.", day=street.today)
-        answering.send(tx, petitions.read(tx.connection, 1), draft)
+        answering.send(tx, petitions.load_petition(tx.connection, 1), draft)
     look_up(page, public.origin, code)
     sees(page, "Hội đồng đang xem xét")
     assert "hai bác sĩ" not in page.content()
@@ -135,7 +135,7 @@ def test_a_complaint(page, public, street, house):
     house.clerk.follow(house.clerk.fill_in("/office/letters/1/signed"))
     with street.change() as tx:
         for act in (Act.TRANSFER, Act.ANSWER, Act.ACCEPT, Act.TELL):
-            letters.take(tx, 1, letters.Step(act=act, day=street.today, body="Sở Y tế"))
+            letters.take(tx, 1, letters.NewStep(act=act, day=street.today, body="Sở Y tế"))
     look_up(page, public.origin, code)
     sees(page, "Đã có kết quả")
     sees(page, "đã ghi nhận chữ ký")

@@ -181,7 +181,9 @@ def test_a_rejected_draft_and_an_annulled_vote_are_told(public, street, it):
     assert "Dự thảo đã được thông qua" in look_up(guest, code)
     lost = replace(session, votes=tuple(replace(vote, passed=False) for vote in session.votes))
     with it.change() as tx:
-        editions.publish(tx, "sessions", "1", editions.Draft(title="", day=it.closes, content=lost))
+        editions.publish(
+            tx, "sessions", "1", editions.EditionDraft(title="", day=it.closes, content=lost)
+        )
     assert "Dự thảo không được thông qua" in read(guest, it.path)
     with write(street.house.office) as connection:
         vote = session.item_by_id["nq"].vote

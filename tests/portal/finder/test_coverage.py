@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from office.calendars.tables import choices
 from office.publishing import editions
-from office.publishing.editions import Draft
+from office.publishing.editions import EditionDraft
 from office.publishing.meetings.offers import draft_of
 from office.publishing.meetings.public import MEETINGS, Meeting
 from office.publishing.sessions.public import SESSIONS, Session
@@ -40,7 +40,7 @@ def test_a_line_of_a_schedule_is_found_unless_it_was_taken_back(public, street) 
         titles = {kept: "Giao ban quý", kept + 1: "Giao ban zzrut"}
         lines = (Line(choice=n, title=it, tentative=False, **blank) for n, it in titles.items())
         week = Week(first=day, last=day, lines=tuple(lines))
-        editions.publish(tx, WEEKS, week.key, Draft(title="", day=day, content=week))
+        editions.publish(tx, WEEKS, week.key, EditionDraft(title="", day=day, content=week))
     citizen = public.guest()
     assert hits(citizen, q="giao ban", kind="schedule") == [week.path]
     assert hits(citizen, q="zzrut") == []
@@ -52,7 +52,7 @@ def test_minutes_and_the_portals_own_pages_are_found(public, backoffice) -> None
     with public.street.change() as tx:
         old = editions.one(tx.connection, SESSIONS, "1", tx.now, Session)
         new = replace(old.content, minutes=Minutes(("Chủ tọa rung chuông khai mạc.",), True))
-        editions.publish(tx, SESSIONS, "1", Draft(title=old.title, day=old.day, content=new))
+        editions.publish(tx, SESSIONS, "1", EditionDraft(title=old.title, day=old.day, content=new))
     citizen = public.guest()
     assert hits(citizen, q="rung chuong") == ["/sessions/1/minutes"]
     assert hits(citizen, q="du lieu mo") == ["/data"]

@@ -31,7 +31,7 @@ def session(planned: tuple[Planned, ...] = AGENDA) -> Session:
 
 
 def publish(tx: Change, shows_at: int = 0, planned: tuple[Planned, ...] = AGENDA) -> None:
-    draft = editions.Draft(
+    draft = editions.EditionDraft(
         title=session().name, day=localtime(tx.now).date(), content=session(planned)
     )
     editions.publish(tx, SESSIONS, "1", draft, shows_at)

@@ -18,7 +18,7 @@ KEY = "k" * 32
 def test_a_reporter_agrees_hears_of_the_answer_and_stops(zalo, street, public):
     case = street.reported(key=KEY)
     with street.change() as tx:
-        path = f"/feedback/{store.read(tx.connection, case).code}"
+        path = f"/feedback/{store.get_case(tx.connection, case).code}"
     citizen = public.guest()
 
     def choose(act="zalo_agree", key=KEY, phone="0912 345 678"):

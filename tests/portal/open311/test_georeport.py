@@ -98,7 +98,7 @@ def test_an_app_sends_within_its_limit_and_nothing_is_fetched(public, street, se
     assert street.house.rows(cases, "channel", "place") == [("open311", "xã Tân An")]
     ((said, landmark, contact),) = street.house.rows(reporters, "said", "landmark", "contact")
     assert (len(said), landmark.split()[-1]) == (4000, url)
-    assert identity.unsealed(street.seal, contact).phone == "0912345678"
+    assert identity.unseal_contact(street.seal, contact).phone == "0912345678"
     code = first.json()[0]["service_request_id"]
     assert app.get(f"{V2}/tokens/{code}.json").json()[0]["service_request_id"] == code
     assert "xã Tân An" in app.get(f"{V2}/services/road.xml").text

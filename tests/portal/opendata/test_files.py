@@ -20,7 +20,7 @@ MESSY = '=1+1, "<b>" & \x0b -->\n\nhết'
 
 
 def publish(public, kind: str, key: str, content: object) -> None:
-    draft = editions.Draft(title="x", day=public.street.today, content=content)
+    draft = editions.EditionDraft(title="x", day=public.street.today, content=content)
     with public.street.change() as tx:
         editions.publish(tx, kind, key, draft)
 

@@ -41,7 +41,7 @@ def test_the_plain_form_keeps_what_was_typed_and_makes_one_case(public, street):
     receipt, again = (browser.post(NEW, data=typed, files=files) for _ in range(2))
     (case,), (reporter,) = rows(street, cases), rows(street, reporters)
     assert (case["place"], case["village"]) == ("xã Phúc Lĩnh", "Bến Đò")
-    assert identity.unsealed(street.seal, reporter["contact"]).phone == "0912345678"
+    assert identity.unseal_contact(street.seal, reporter["contact"]).phone == "0912345678"
     assert len(rows(street, photos)) == 1
     assert all(f"/feedback/{case['code']}#k={key}" in it.text for it in (receipt, again))
     assert ["từ lần gửi trước" in it.text for it in (receipt, again)] == [False, True]

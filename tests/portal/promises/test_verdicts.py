@@ -6,7 +6,7 @@ from msgspec.structs import force_setattr, replace
 from office.ledger.suggestions import Link
 from office.ledger.sync import follow
 from office.ledger.tables import links, promises
-from office.ledger.work import hear
+from office.ledger.work import store_feedback
 from office.tasks import operations, store
 from office.tasks.rules import Status
 from tests.office.ledger import hall
@@ -79,7 +79,9 @@ def test_a_kept_promise_stays_kept_after_its_day_until_voters_deny_it(promise, s
     assert "Sở Y tế: Hoàn thành, 42 trong 42 hộ" in report
     assert "Chưa có trong sổ theo dõi" not in report  # the closed sitting's promise is left out
     with street.change() as tx:
-        hear(tx, promise.task, street.today, place="thôn 5", word="not_done", remark="Chưa.")
+        store_feedback(
+            tx, promise.task, street.today, place="thôn 5", word="not_done", remark="Chưa."
+        )
     promise.assert_verdict("not_kept")
 
 

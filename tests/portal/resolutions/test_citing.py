@@ -97,7 +97,9 @@ def test_the_page_links_to_each_unit_under_its_id(public, street) -> None:
     force = {"normative": False, "effective": day, "expires": None, "force": "in_force"}
     content = PublishedResolution(**facts, **force, session=1, item="a", official=official)
     with street.change() as tx:
-        editions.publish(tx, RESOLUTIONS, KEY, editions.Draft(title="", day=day, content=content))
+        editions.publish(
+            tx, RESOLUTIONS, KEY, editions.EditionDraft(title="", day=day, content=content)
+        )
     page = html.fromstring(public.guest().open(PAGE).raise_for_status().text)
     cited = [it for it in units(official) if "art_" in it and it != "art_2__cl_2_2"]
     assert page.xpath("//a[@class='cite']/@href") == [f"#{it}" for it in cited]

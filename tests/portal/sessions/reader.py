@@ -31,6 +31,6 @@ class Reader:
 
     def publish(self, shows_at: int = 0, **changes: object) -> None:
         made = replace(self.session, **changes)
-        draft = editions.Draft(title=made.name, day=date(2026, 12, 8), content=made)
+        draft = editions.EditionDraft(title=made.name, day=date(2026, 12, 8), content=made)
         with self.street.change() as tx:
             editions.publish(tx, SESSIONS, str(made.id), draft, shows_at)

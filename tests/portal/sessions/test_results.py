@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from db.engine import write
 from hub.meeting.kinds import VoteKind
 from hub.meeting.votes.descriptions import Description
-from office.publishing.sessions.serializers import Telling
+from office.publishing.sessions.serializers import SessionSerializer
 from office.publishing.tables import annulled_votes
 from tests.hub.record.test_election_export import played
 from tests.office.record.accounts import account_of_rows
@@ -29,7 +29,7 @@ def rows(reader, name):
 def publish_election(reader, **changes):
     play = played()
     play.by_hands(CONFIRMING)
-    told = Telling(account_of_rows(play.chain.rows), names=False).session()
+    told = SessionSerializer(account_of_rows(play.chain.rows), names=False).session()
     votes = tuple(replace(vote, item="nq", **changes) for vote in told.votes[-3:])
     agenda = (replace(reader.session.item_by_id["nq"], vote=votes[-1].id, title="Bầu cử"),)
     reader.publish(votes=votes, agenda=agenda)

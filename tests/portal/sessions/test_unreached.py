@@ -7,7 +7,7 @@ from msgspec.structs import asdict
 
 from hub.bulletin import Bulletin
 from nghitruong.app.bulletins import public_summary
-from office.publishing.sessions.serializers import Telling
+from office.publishing.sessions.serializers import SessionSerializer
 from tests.office.record.accounts import account_of
 from tests.office.record.test_unreached import with_two_votes
 
@@ -17,7 +17,7 @@ CUT_OFF = "Mất kết nối, không có phiếu"
 @pytest.mark.slow
 def test_pages_count_them_apart_and_open_data_keep_their_meaning(reader, public):
     record, named, _ = with_two_votes()
-    session = Telling(account_of(record), names=True).session()
+    session = SessionSerializer(account_of(record), names=True).session()
     reader.publish(**asdict(session))
     public.rebuilt(lambda: 0.0)
     public.portal.heard.take(Bulletin(record.meeting.at, 1, *public_summary(record.meeting)))
@@ -39,5 +39,5 @@ def test_pages_count_them_apart_and_open_data_keep_their_meaning(reader, public)
 
 def test_nobody_is_named_where_names_are_not_published():
     record, named, _ = with_two_votes()
-    vote = Telling(account_of(record), names=False).session().vote_by_id[named]
+    vote = SessionSerializer(account_of(record), names=False).session().vote_by_id[named]
     assert (vote.unreached, vote.unreached_names) == ({"cut_off": 2}, {})

@@ -9,7 +9,7 @@ from msgspec.structs import asdict
 from hub.bulletin import Bulletin
 from nghitruong.app.bulletins import public_summary
 from office.publishing.sessions.public import Vote
-from office.publishing.sessions.serializers import Telling
+from office.publishing.sessions.serializers import SessionSerializer
 from tests.hub.record.boxed import Boxed
 from tests.hub.served import a_hub
 from tests.office.record.accounts import account_of
@@ -25,7 +25,7 @@ def held(tmp_path_factory):
 
 @pytest.fixture
 def vote(held, reader, public):
-    session = Telling(account_of(held), names=True).session()
+    session = SessionSerializer(account_of(held), names=True).session()
     reader.publish(**asdict(session))
     public.rebuilt(lambda: 0.0)  # a bulletin is soon forgotten
     public.portal.heard.take(Bulletin(held.meeting.at, 1, *public_summary(held.meeting)))

@@ -5,7 +5,7 @@ from msgspec.structs import asdict, replace
 
 from hub.meeting.kinds import Form
 from office.publishing.sessions.public import CHOICES, Candidate
-from office.publishing.sessions.serializers import Telling
+from office.publishing.sessions.serializers import SessionSerializer
 from office.record.account import Part
 from tests.hub.golden.journals import FOLDER
 from tests.office.record.test_drafting import golden_account
@@ -61,7 +61,9 @@ def test_elections_and_ratings_have_a_row_for_each_person(reader):
 @pytest.mark.long
 @pytest.mark.parametrize("name", ["v3-personnel", "v3-procedure", "v3-questioning", "v6-places"])
 def test_the_pages_of_any_journal_are_whole_in_english(reader, name):
-    told = Telling(golden_account(FOLDER / f"{name}.jsonl", Part.OPEN), names=True).session()
+    told = SessionSerializer(
+        golden_account(FOLDER / f"{name}.jsonl", Part.OPEN), names=True
+    ).session()
     reader.publish(**asdict(told))
     reader.guest.open("/choose?language=en&back=/")
     for vote in told.votes:

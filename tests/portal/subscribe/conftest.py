@@ -95,7 +95,7 @@ class Readers:
         key = str(self._articles)
         words = {"title": title, "summary": "", "html": "", "text": ""}
         article = Article(kind=NEWS, slug=f"tin-{key}", category=category, **words)
-        draft = editions.Draft(title=title, day=self.street.today, content=article)
+        draft = editions.EditionDraft(title=title, day=self.street.today, content=article)
         with self.street.change() as tx:
             editions.publish(tx, NEWS, key, draft, shows_at)
         return key

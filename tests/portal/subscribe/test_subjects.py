@@ -107,7 +107,9 @@ def test_a_delegate_is_followed_through_a_published_session(readers):
     link = readers.follow("/subscribe", delegate=delegate_key("A5"))
     assert "Đại biểu: Nguyễn Văn A5" in read(readers.citizen, link)
     assert readers.work(days=1) == []
-    later = editions.Draft(title="", day=readers.street.today, content=as_session(session, 2))
+    later = editions.EditionDraft(
+        title="", day=readers.street.today, content=as_session(session, 2)
+    )
     with readers.street.change() as tx:
         editions.publish(tx, "sessions", "2", later)
     [digest] = readers.work(days=1)

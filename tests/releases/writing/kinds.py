@@ -8,7 +8,7 @@ from typing import NamedTuple
 from office.letters import operations as letters
 from office.letters.rules import Act
 from office.paperwork.drafts import paper_path
-from office.personnel.queries import Business
+from office.personnel.queries import PersonnelBusiness
 from office.petitions.report.editions import Reports, fingerprint_of_round
 from office.petitions.report.figures import usual_round
 from office.record.resolutions.store import path_of
@@ -68,7 +68,7 @@ def _worded(office):
     """Yield the papers of `office.paperwork`."""
     year = matters.today_of(office).year
     with office.office.connect() as connection:
-        [matter] = Business(connection, SECOND_HELD, office.meeting(SECOND_HELD)).matters
+        [matter] = PersonnelBusiness(connection, SECOND_HELD, office.meeting(SECOND_HELD)).matters
         reports = Reports(connection, fingerprint_of_round(usual_round(connection)))
     subjects = {
         "appraisers": f"appraisers:{COMING}-1",
@@ -157,5 +157,5 @@ def _take_step(office, act):
     signed = {"capacity": "TM. Thường trực HĐND", "signer": "Hồ Viết Lực"}
     said = {"body": "Thanh tra tỉnh", "text": "Đề nghị xem xét."}
     with office.change() as tx:
-        step = letters.Step(act=act, day=matters.today_of(office), **signed, **said)
+        step = letters.NewStep(act=act, day=matters.today_of(office), **signed, **said)
         letters.take(tx, LETTERS[act], step)

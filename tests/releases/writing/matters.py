@@ -15,7 +15,7 @@ from office.opinions.decisions.queries import get_decision
 from office.paperwork.drafts import paper_path
 from office.record.loader import account_in
 from office.record.resolutions import submission
-from office.record.resolutions.store import row_of, store_text
+from office.record.resolutions.store import find_resolution, store_text
 from office.record.resolutions.sync import follow
 from office.record.resolutions.text.pieces import Piece
 from office.supervision.year import operations as year
@@ -55,7 +55,9 @@ def prepare(office):
     with office.change() as tx:
         tasks.amend(tx, LATE_TASKS[-1], due=today_of(office) - timedelta(days=5))
         for act in (Act.ANSWER, Act.ACCEPT):
-            letters.take(tx, 3, letters.Step(act=act, day=today_of(office), text="Đã giải quyết."))
+            letters.take(
+                tx, 3, letters.NewStep(act=act, day=today_of(office), text="Đã giải quyết.")
+            )
 
 
 def submit_worded(office, path):
@@ -89,7 +91,7 @@ def _add_resolution_texts(office):
         account = account_in(office.settings, office.office, session)
         follow(office.office, office.settings, account, office.now)
         with office.change() as tx:
-            store_text(tx.connection, row_of(tx.connection, session, item).id, draft=draft)
+            store_text(tx.connection, find_resolution(tx.connection, session, item).id, draft=draft)
 
 
 def _issue_first_minutes(office):

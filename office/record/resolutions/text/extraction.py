@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from office.documents.compare.breaks import DRAFT_LABEL, unbroken
+from office.documents.compare.breaks import DRAFT_LABEL, body_paragraphs
 from office.documents.content import Word
 from office.official.document import Annex, Block, Paragraph, Style, Table
 from office.record.resolutions.text.details import Details, details_in
@@ -145,7 +145,7 @@ def read_pages(pages: Sequence[Sequence[Sequence[Sequence[object]]]]) -> list[Bl
     """Return the blocks of stored pages, each a list of paragraphs of words with their boxes."""
     texts = ["\n".join(_lines([[Word._make(w) for w in p] for p in page if p])) for page in pages]
     lines: list[str] = []
-    for page, text in unbroken(texts):
+    for page, text in body_paragraphs(texts):
         if page and lines and _continues(lines[-1], text):
             lines[-1] += f" {text}"
         elif page:  # page 0 holds the running heads

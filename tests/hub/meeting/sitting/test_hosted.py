@@ -29,7 +29,7 @@ from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from hub.record.proof import verify_journal
-from office.record.archive.record import Record, write_record
+from office.record.archive.record import JournalWithBoxes, write_record
 from office.record.archive.verify import read_journal
 from tests.hub.meeting.hosted import body, hosted, meet
 from tests.hub.meeting.sentences import CHAIR, CLERK, START, Sitting85, plan
@@ -107,7 +107,7 @@ def test_the_head_breaks_a_tie_and_both_verifiers_agree(
     assert passes(room, 0, choices) is passed
     assert verify_journal(room.chain.rows, {}).declared == 1
     for withheld in (frozenset(), frozenset({1})):
-        write_record(tmp_path, Record(room.chain.rows, {}, room.meeting, withheld))
+        write_record(tmp_path, JournalWithBoxes(room.chain.rows, {}, room.meeting, withheld))
         assert read_journal(tmp_path, []).read["ResultDeclared"] == 1
 
 

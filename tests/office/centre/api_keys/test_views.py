@@ -18,7 +18,7 @@ def test_a_key_is_made_once_and_revoked(backoffice) -> None:
     def opens(purpose: str) -> bool:
         with backoffice.office.connect() as connection:
             assert secret not in str(connection.execute(changed_rows.select()).all())
-            return bool(keys.valid(connection, secret, purpose))
+            return bool(keys.find_valid(connection, secret, purpose))
 
     admin = backoffice.signed_in(ADMIN, Door.DESK)
     admin.open(PATH)

@@ -10,7 +10,7 @@ import pytest
 from db.engine import write
 from hub.auth.service import Door
 from office.documents.compare.summary import COUNT_CHANGES, Source, changes_between, lines_of
-from office.documents.compare.table import fate_told, label
+from office.documents.compare.table import describe_fate, label
 from office.documents.compare.tables import responses, version_changes
 from office.kit.fingerprints import fingerprint_of
 from office.kit.jobs.worker import Worker
@@ -59,7 +59,7 @@ Nơi nhận:
 
 def told(old: list[str], new: list[str]) -> list[tuple[str, str]]:
     lines = [line for line in lines_of(old, new) if line.fate != "same"]
-    said = ((label("vi", line.new or line.old), fate_told("vi", line)) for line in lines)
+    said = ((label("vi", line.new or line.old), describe_fate("vi", line)) for line in lines)
     return [tuple(" ".join(one.split()) for one in both) for both in said]
 
 

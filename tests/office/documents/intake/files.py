@@ -13,7 +13,7 @@ from hub.meeting.state.meeting import Item
 from nghitruong.demo.office.document_layout import typeset
 from nghitruong.demo.office.document_samples import Sample
 from office.documents.rules import Kind
-from office.kit.pdf import SERIF, Paper
+from office.kit.pdf import SERIF, A4PdfWriter
 from tests.hub.meeting.sentences import plan
 from tests.pace import PATIENCE
 
@@ -61,7 +61,7 @@ def until(holds: Callable[[], object]) -> None:
 
 
 def locked(password: str) -> bytes:
-    paper = Paper("vi", "", 1_796_000_000_000_000)
+    paper = A4PdfWriter("vi", "", 1_796_000_000_000_000)
     paper.set_encryption(owner_password=password, user_password=password)
     paper.add_page()
     paper.write_in(SERIF, 12)

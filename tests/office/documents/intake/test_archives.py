@@ -10,7 +10,7 @@ import pytest
 
 from hub.errors import UserError
 from hub.settings import Settings
-from office.documents.intake.archives import Piece, Unpacking
+from office.documents.intake.archives import Piece, Unpacker
 from tests.office.documents.intake.files import zipped
 
 PDF = b"%PDF-1.4"
@@ -18,7 +18,7 @@ PDF = b"%PDF-1.4"
 
 def unpacked(folder: Path, content: bytes, **settings: int) -> dict[str, bytes | str]:
     """Return each file's content, or the reason why there is none."""
-    unpacking = Unpacking(Settings(data_dir=folder, files_spare_mb=0, **settings), len(content))
+    unpacking = Unpacker(Settings(data_dir=folder, files_spare_mb=0, **settings), len(content))
     found, places = {}, set()
     for piece in unpacking.pieces(Piece("u", "gửi.zip", len(content), io.BytesIO(content))):
         assert piece.place not in places

@@ -14,7 +14,7 @@ import xlrd
 
 from office.documents.pipeline import libre_office
 from office.documents.pipeline.children import start_parser
-from office.documents.pipeline.converter import Bench, convert
+from office.documents.pipeline.converter import Workspace, convert
 from office.kit.files.file_types import detect_type
 from tests.machine import needs
 from tests.office.documents.pipeline import unclean
@@ -40,7 +40,7 @@ def converted(content: bytes, password: str = "") -> Pdf:
         source.write(content)
         with start_parser(source, made) as child:
             result = convert(
-                Bench(source, made, child, lambda: None), detect_type(source), password
+                Workspace(source, made, child, lambda: None), detect_type(source), password
             )
         made.seek(0)
         pdf = made.read()

@@ -83,7 +83,7 @@ def test_slips_printed_without_network_arrive_once_with_their_own_day(street, ho
     assert (case.kind, case.place, case.channel) == ("water", "xã Ưu Lộc", "counter")
     assert len(house.rows(photos, "id")) == 1
     ((sealed, consents),) = house.rows(reporters, "contact", "consents")
-    assert (identity.unsealed(street.seal, sealed).phone, consents) == ("0912345678", True)
+    assert (identity.unseal_contact(street.seal, sealed).phone, consents) == ("0912345678", True)
     ask(clerk, "lines", **line(block["slips"][1], at=block["now"], said="Cháy nhà"))
     assert (
         slips.format_spoken_day("vi", street.case(2).due)

@@ -15,7 +15,7 @@ from nghitruong.demo.office.feedback_messages import link_to_judge
 from office.feedback import answers, dispatch
 from office.feedback.identity import Contact
 from office.feedback.intake import Report, join
-from office.feedback.links import holder
+from office.feedback.links import find_key_holder
 from office.feedback.messages.erasure import erase_contacts
 from office.feedback.messages.sender import notify_reporters
 from office.feedback.messages.tables import mails, texts
@@ -87,8 +87,8 @@ def test_mail_waits_for_its_server_and_brings_a_link_that_opens_the_case(street,
     link = re.search(r"http\S+", smtp.mails[1].get_content())[0]
     assert link == link_to_judge(street.house.site)
     with street.house.office.connect() as connection:
-        assert holder(connection, street.seal, case, link).decides
-        assert holder(connection, street.seal, case, link[:-1]) is None
+        assert find_key_holder(connection, street.seal, case, link).decides
+        assert find_key_holder(connection, street.seal, case, link[:-1]) is None
     assert link.partition("#k=")[2] not in str(street.house.rows(mails, *mails.c.keys()))
 
 

@@ -6,11 +6,11 @@ from datetime import date
 import msgspec
 import pytest
 
-from office.feedback.old_cases.lookup import Naming
+from office.feedback.old_cases.lookup import NameLookup
 from office.feedback.old_cases.old_case import OldCase
 from office.feedback.old_cases.parser import CaseReader
 from office.feedback.old_cases.schema import RowForm, schema
-from office.kit.imports.draft import Draft
+from office.kit.imports.draft import ImportDraft
 from office.kit.tables.messages import format_problem
 from office.kit.tables.problems import Unreadable
 from office.kit.tables.review import Decisions
@@ -52,9 +52,11 @@ def read(street):
         directory = Directory(connection)
     directory.places = Gazetteer(PLACES)
 
-    def reading(content: bytes, stored=(), **answers: str) -> tuple[Draft, list[OldCase]]:
-        reader = CaseReader(schema(), RowForm, "vi", dict(stored), Naming(directory), street.today)
-        draft = reader.read(Draft(name="cu", decisions=Decisions(answers=answers)), content)
+    def reading(content: bytes, stored=(), **answers: str) -> tuple[ImportDraft, list[OldCase]]:
+        reader = CaseReader(
+            schema(), RowForm, "vi", dict(stored), NameLookup(directory), street.today
+        )
+        draft = reader.read(ImportDraft(name="cu", decisions=Decisions(answers=answers)), content)
         return draft, [
             msgspec.json.decode(it.values, type=OldCase) for it in draft.records.values()
         ]
@@ -62,7 +64,7 @@ def read(street):
     return reading
 
 
-def _faults(draft: Draft) -> set[tuple[int, str]]:
+def _faults(draft: ImportDraft) -> set[tuple[int, str]]:
     assert all(format_problem(it, "en") for it in draft.problems)
     return {(it.row, it.key.rpartition(".")[2]) for it in draft.problems if it.severity != "note"}
 

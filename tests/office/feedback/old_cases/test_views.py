@@ -25,7 +25,7 @@ def _check_stored(street) -> None:
     assert street.case(2).unit == street.health.unit
     said, contact = house.rows(reporters, "said", "contact")[1]
     assert "Lê Thị Hoa" in said
-    assert identity.unsealed(street.seal, contact).phone == "0912345678"
+    assert identity.unseal_contact(street.seal, contact).phone == "0912345678"
     with house.office.connect() as connection:
         logged = str(connection.execute(changed_rows.select()).all())
     assert "ngập" in logged

@@ -4,7 +4,7 @@ from datetime import date
 
 import msgspec
 
-from office.kit.imports.draft import Draft
+from office.kit.imports.draft import ImportDraft
 from office.kit.tables.review import Decisions
 from office.letters.importing import forms as letter_forms
 from office.letters.importing.reader import LetterReader
@@ -26,12 +26,12 @@ def letter(summary, state="", due="30/06/2027", kind="Phản ánh"):
 
 def read_tasks(content, **answers):
     reader = TaskReader(task_forms.schema(), task_forms.RowForm, "vi", set(), {}, TODAY)
-    return reader.read(Draft(name="so", decisions=Decisions(answers=answers)), content)
+    return reader.read(ImportDraft(name="so", decisions=Decisions(answers=answers)), content)
 
 
 def read_letters(content):
     reader = LetterReader(letter_forms.schema(), letter_forms.RowForm, "vi", [], TODAY, b"key")
-    return reader.read(Draft(name="so"), content)
+    return reader.read(ImportDraft(name="so"), content)
 
 
 def stored(draft, *fields):

@@ -27,7 +27,7 @@ from office.members import mail
 from office.publishing import editions
 from office.publishing.meetings import offers, public
 from office.tasks.reminders import leave
-from office.tasks.reminders.absence import warning
+from office.tasks.reminders.absence import absence_warning
 from office.tasks.tables import tasks
 from office.units import appointments
 from tests.hub.auth.hall import ADMIN, THE_HUB
@@ -213,7 +213,7 @@ def test_closing_a_deputys_account_asks_who_stands_in(backoffice, choice, said):
     assert f'value="to:{HEAD}"' not in office.admin.page
     office.admin.fill_in(CLOSE, **{"held:reminders.held_deputyships:1": choice})
     with backoffice.office.connect() as connection:
-        assert said in warning(connection, "vi", office.unit.unit, HEAD, office.today)
+        assert said in absence_warning(connection, "vi", office.unit.unit, HEAD, office.today)
     assert LAN not in {
         *backoffice.rows(absences, "deputy")[0],
         *sum(backoffice.rows(deputy, "person"), ()),
@@ -226,7 +226,7 @@ def test_a_deputy_whose_account_an_older_version_closed_does_not_stand_in(counci
         leave.enter(tx, person=TOAI, name="Toại", deputy=NGA, deputy_name="Ngà", **period)
     council.close(NGA)
     with council.house.office.connect() as connection:
-        said = warning(connection, "vi", council.group, TOAI, council.today)
+        said = absence_warning(connection, "vi", council.group, TOAI, council.today)
     assert "chưa có người làm thay" in said
     assert UNATTENDED in council.house.clerk.open("/office").text
     assert submit(council.house.clerk, f"{ROSTER}/3/leave", day="01/01/2025", review=None)

@@ -222,7 +222,7 @@ def test_a_link_holder_is_told_of_mail_but_not_of_its_key(backoffice, zalo, stre
     smtp.start()
     case = street.routed()
     with street.change() as tx:
-        link = LINKS.grant(tx, case, store.read(tx.connection, case).body, ADDRESS)
+        link = LINKS.grant(tx, case, store.get_case(tx.connection, case).body, ADDRESS)
         path = f"/case/{LINKS.keys.new(tx.connection, link, tx.now)}"
         OUTBOX.post(tx.connection, link, "feedback.notice_given", {}, tx.now)
     holder = backoffice.guest()

@@ -111,7 +111,7 @@ class Marked:
             self.issue(tx, 1)
             late = self.today - timedelta(days=40)
             store.amend(tx, 1, given_on=late, first_due=late, due=late)
-            self.queries["/tasks/new"] = ["subject=" + store.read(tx.connection, 1).subject]
+            self.queries["/tasks/new"] = ["subject=" + store.get_task(tx.connection, 1).subject]
 
     def issue(self, tx: Change, paper: int) -> None:
         row = tx.connection.execute(select(outgoing).filter_by(id=paper)).one()

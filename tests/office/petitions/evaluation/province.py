@@ -72,13 +72,16 @@ class Province:
         return made
 
     def answer(self, c, petition, text):
-        row, blank = store.read(c.connection, petition), {"claim_reason": "", "verdict": ""}
+        row, blank = (
+            store.load_petition(c.connection, petition),
+            {"claim_reason": "", "verdict": ""},
+        )
         said = {"text": text, "claim": "resolved", "notation": "12/SYT", "state": "sent"}
         c.insert(answers, petition=petition, owner="so", body=row.body, **said, **blank)
 
     def of(self, petition, *columns):
         with self.house.office.connect() as connection:
-            row = store.read(connection, petition)
+            row = store.load_petition(connection, petition)
         return tuple(getattr(row, name) for name in columns)
 
     def notices(self):

@@ -174,7 +174,7 @@ def test_after_a_return_only_those_who_denied_are_asked_again(province):
 
     with province.change() as tx:
         judge(tx, other, lead, "unmerged")
-        assert store.read(tx.connection, lead).confirmation == "done"
+        assert store.load_petition(tx.connection, lead).confirmation == "done"
     assert "bác sĩ" not in there.open(ASKED).text
 
 

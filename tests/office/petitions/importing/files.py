@@ -7,7 +7,7 @@ from datetime import date
 
 import msgspec
 
-from office.kit.imports.draft import Draft
+from office.kit.imports.draft import ImportDraft
 from office.petitions.importing.forms import RowForm
 from office.petitions.importing.parser import PetitionReader
 from office.petitions.importing.schema import schema
@@ -65,16 +65,16 @@ def as_docx(*parts: str | Rows) -> bytes:
     return written.getvalue()
 
 
-def read(content: bytes, *communes: Commune, stored: Sequence[dict] = (), **draft) -> Draft:
+def read(content: bytes, *communes: Commune, stored: Sequence[dict] = (), **draft) -> ImportDraft:
     reader = PetitionReader(schema(), RowForm, "vi", list(stored), Gazetteer(communes), TODAY)
-    return reader.read(Draft(name="tong-hop", **draft), content)
+    return reader.read(ImportDraft(name="tong-hop", **draft), content)
 
 
-def cells(draft: Draft, *names: str) -> list[tuple]:
+def cells(draft: ImportDraft, *names: str) -> list[tuple]:
     records = (msgspec.json.decode(it.values) for it in draft.records.values())
     return [tuple(it[name] for name in names) for it in records]
 
 
-def as_stored(draft: Draft) -> list[dict]:
+def as_stored(draft: ImportDraft) -> list[dict]:
     records = enumerate((msgspec.json.decode(it.values) for it in draft.records.values()), 1)
     return [it | {"code": f"KN-{number:04}"} for number, it in records]

@@ -18,4 +18,4 @@ def raised(office, text, place="xã Ưu Lộc", **more):
 
 def row(office, petition):
     with office.connect() as connection:
-        return store.read(connection, petition)
+        return store.load_petition(connection, petition)

@@ -59,7 +59,7 @@ def test_the_real_model_finds_other_wording_and_follows_changes(office_db, with_
     pipes = raised(office_db, "Cần xây hệ thống đường ống cung cấp nước uống.")
     assert swept(office_db) == set()
     with office_db.connect() as connection:
-        twin = undecided_twin(connection, with_model, store.read(connection, pipes))
+        twin = undecided_twin(connection, with_model, store.load_petition(connection, pipes))
     assert twin.row.id == water
     sweep_by_meaning(office_db, with_model)
     assert swept(office_db) == {(pipes, water)}

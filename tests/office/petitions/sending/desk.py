@@ -49,7 +49,7 @@ class Desk:
 
     def read(self, petition: int, *columns: str) -> tuple:
         with self.house.office.connect() as connection:
-            row = store.read(connection, petition)
+            row = store.load_petition(connection, petition)
         return tuple(getattr(row, name) for name in columns)
 
     def submit(self, petition: int, kind: str = "transfer", **fields) -> int:
@@ -71,7 +71,7 @@ class Desk:
         """Send by a letter that has no file, which saves typesetting one."""
         with self.change() as tx:
             paper = operations.enter(tx, {"series": "transfer", "title": "kiến nghị"}, "thuky")
-            rows = [store.read(tx.connection, one) for one in petitions]
+            rows = [store.load_petition(tx.connection, one) for one in petitions]
             note_letter(tx, paper, Kind.TRANSFER, rows)
             operations.issue(tx, paper, next_number(tx.connection, "transfer", self.today), None)
         return paper

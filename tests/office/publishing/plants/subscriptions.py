@@ -3,7 +3,7 @@
 from db.engine import write
 from office.news.public import CATEGORIES
 from office.subscriptions import store
-from office.subscriptions.subjects import Kind, Subject
+from office.subscriptions.subjects import FollowedSubject, Kind
 from office.subscriptions.tables import State, digests, subscriptions
 from office.subscriptions.timeline import last_event, number_new_events
 from tests.office.publishing.council import soon
@@ -22,16 +22,16 @@ def plant(council):
     """One reader's own pages are crawled. They follow private things too, and have all events."""
     office, settings, now = council.papers.office, council.papers.settings, soon()
     followed = [
-        *(Subject(Kind.PETITION, f"KN-000{number}") for number in (1, 2)),
-        *(Subject(Kind.DRAFT, str(number)) for number in (1, 2, 3)),
-        *(Subject(Kind.DELEGATE, key) for key in DELEGATES),
-        *(Subject(Kind.CATEGORY, name) for name in CATEGORIES),
-        *(Subject(Kind.WORDS, words) for words in SEARCHES),
-        Subject(Kind.COMMUNE, "1"),
+        *(FollowedSubject(Kind.PETITION, f"KN-000{number}") for number in (1, 2)),
+        *(FollowedSubject(Kind.DRAFT, str(number)) for number in (1, 2, 3)),
+        *(FollowedSubject(Kind.DELEGATE, key) for key in DELEGATES),
+        *(FollowedSubject(Kind.CATEGORY, name) for name in CATEGORIES),
+        *(FollowedSubject(Kind.WORDS, words) for words in SEARCHES),
+        FollowedSubject(Kind.COMMUNE, "1"),
     ]
     readers = {
         "zznguoidoc@example.test": followed,
-        "zzkhac@example.test": [Subject(Kind.WORDS, "zztukhoa")],
+        "zzkhac@example.test": [FollowedSubject(Kind.WORDS, "zztukhoa")],
     }
     number_new_events(office, now)
     key = store.key_of(settings)

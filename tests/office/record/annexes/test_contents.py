@@ -8,7 +8,7 @@ from hub.meeting.votes.vote_end import CloseVote
 from office.official.document import Table
 from office.record.account import Part
 from office.record.annexes import annex_files, annexes_of
-from office.record.annexes.files import makers_of, subjects_of
+from office.record.annexes.files import annex_contents, makers_of
 from tests.hub.golden.journals import FOLDER
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.record.records import Recorded, everything
@@ -24,7 +24,7 @@ def told(anything):
 
 
 def subjects(account, language="vi"):
-    return {one.key: one for one in subjects_of(account, language)}
+    return {one.key: one for one in annex_contents(account, language)}
 
 
 @pytest.fixture(scope="module")
@@ -118,7 +118,7 @@ def test_the_annexes_of_any_journal_are_whole(name, language):
     account = golden_account(FOLDER / f"{name}.jsonl", Part.OPEN)
     annexes = annexes_of(account, language)
     tables = [one for annex in annexes for one in annex.blocks if isinstance(one, Table)]
-    tables += [one for subject in subjects_of(account, language) for one in subject.data]
+    tables += [one for subject in annex_contents(account, language) for one in subject.data]
     assert tables
     assert all(len(row) == len(one.heads) for one in tables for row in one.rows)
     assert "None" not in told(tables)

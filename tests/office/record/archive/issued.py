@@ -15,7 +15,7 @@ from office.record.minutes import submission as minutes
 from office.record.minutes.queries import minutes_of
 from office.record.minutes.rules import fingerprint_minutes
 from office.record.resolutions import submission as resolutions
-from office.record.resolutions.store import row_of, store_text
+from office.record.resolutions.store import find_resolution, store_text
 from office.record.resolutions.sync import follow
 from office.record.resolutions.text.pieces import Piece
 from tests.office.documents.dossiers.sittings import work_off
@@ -42,7 +42,7 @@ def issue_all(data: Path) -> None:
         follow(office, settings, account, 0)
         with papers.change() as tx:
             draft = [Piece(str(key), block) for key, block in enumerate(DRAFT)]
-            store_text(tx.connection, row_of(tx.connection, 1, "nq").id, draft=draft)
+            store_text(tx.connection, find_resolution(tx.connection, 1, "nq").id, draft=draft)
             seen = fingerprint_minutes(minutes_of(tx.connection, account, "vi").entries)
             chosen = {"seen": seen, "recipients": "Lưu: VT", "signers": {}}
             enqueue(tx.connection, minutes.SUBMIT, {"session": 1, **chosen}, owner="S1")

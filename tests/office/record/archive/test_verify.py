@@ -29,7 +29,7 @@ from hub.meeting.state.vote_state import Frozen, Vote
 from hub.record.boxes import Box
 from hub.record.replay import replay
 from office.record.archive import verify
-from office.record.archive.record import Record, read_record, write_record
+from office.record.archive.record import JournalWithBoxes, read_record, write_record
 from tests.hub.golden.journals import FOLDER, lines_of
 from tests.hub.record import test_hands_afar as afar
 from tests.hub.record.records import everything, saying, written
@@ -46,7 +46,7 @@ RECORDS = {"all": everything(), "rated": Rated(), "afar": afar.recorded()}
 
 
 def put(folder: Path, record: Recorded, rows: list[Row] | None = None) -> Path:
-    write_record(folder, Record(rows or record.rows, record.boxes, record.meeting))
+    write_record(folder, JournalWithBoxes(rows or record.rows, record.boxes, record.meeting))
     return folder
 
 
@@ -85,7 +85,7 @@ def test_every_golden_journal_is_recounted(path: Path, tmp_path: Path) -> None:
         counted = (row for row in rows if row.name in ("VoteCounted", "SheetsCounted"))
         true = {row: saying(row, proof=proofs[json.loads(row.body)["vote"]]) for row in counted}
         rows = written(true.get(row, row) for row in rows)
-    write_record(tmp_path, Record(rows, boxes, last.after))
+    write_record(tmp_path, JournalWithBoxes(rows, boxes, last.after))
     found = verify.read_journal(tmp_path, [rows[-1].digest.hex()])
     assert {name: one.stage == "declared" for name, one in found.votes.items()} == {
         name: one.stage == "declared" for name, one in last.after.votes.items()

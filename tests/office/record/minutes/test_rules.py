@@ -12,7 +12,7 @@ from office.official.document import Paragraph, Picture, Style, Table
 from office.official.files import official_docx
 from office.official.word.round_trip import returned_in
 from office.paperwork.file_changes import body_changes
-from office.paperwork.word import Taken
+from office.paperwork.word import ChosenChanges
 from office.record.drafting import DraftLine, Wording
 from office.record.minutes import margin_notes, operations, paper, word
 from office.record.minutes.handouts import record_export
@@ -91,7 +91,7 @@ def taken_back(office_db, account, returned):
     target = word.MinutesTarget(account, "vi", reason="Word")
     with change(office_db, THE_HUB, 1) as tx:
         own = [it for it in changes_in(tx.connection, target, returned) if it.source != "here"]
-        target.store(tx, Taken(own, [], "", ""))
+        target.store(tx, ChosenChanges(own, [], "", ""))
     return len(own)
 
 
@@ -121,9 +121,9 @@ def test_a_count_from_the_journal_cannot_be_changed_or_left_out(office_db, accou
     now = minutes(office_db, account)
     entry = next(one for one in now.entries if one.line.figures and one.line.bold)
     for words in ("", f"{entry.line.text} 3 phiếu.", f"Không {entry.line.text}"):
-        wish = operations.Wish(entry.line.key, Paragraph(words), entry.seen)
+        wish = operations.LineEdit(entry.line.key, Paragraph(words), entry.seen)
         with change(office_db, THE_HUB, 1) as tx, pytest.raises(UserError, match="counts_fixed"):
-            operations.keep(tx, now, [wish], "r")
+            operations.save_edits(tx, now, [wish], "r")
 
 
 def test_a_new_line_cannot_take_back_the_result_above_it():
@@ -134,10 +134,10 @@ def test_a_new_line_cannot_take_back_the_result_above_it():
 
 
 def test_a_new_line_stays_in_place_when_the_one_above_is_taken_back(office_db, account):
-    first = operations.Wish("hand:1", Paragraph("Một"), after="opening")
-    second = operations.Wish("hand:2", Paragraph("Hai"), after="hand:1")
+    first = operations.LineEdit("hand:1", Paragraph("Một"), after="opening")
+    second = operations.LineEdit("hand:2", Paragraph("Hai"), after="hand:1")
     with change(office_db, THE_HUB, 1) as tx:
-        operations.keep(tx, minutes_of(tx.connection, account, "vi"), [first, second], "r")
+        operations.save_edits(tx, minutes_of(tx.connection, account, "vi"), [first, second], "r")
         now = minutes_of(tx.connection, account, "vi")
         operations.take_back(tx, now, "hand:1", now.entries[2].seen)
     assert [one.line.key for one in minutes(office_db, account).entries[1:3]] == [

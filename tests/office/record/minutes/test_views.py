@@ -24,7 +24,7 @@ from office.outgoing import operations
 from office.outgoing.tables import outgoing, signers
 from office.record.loader import account_in
 from office.record.minutes.files import final_lines, minutes_files
-from office.record.recordings.storage import MADE, Shelf
+from office.record.recordings.storage import MADE, RecordingFolder
 from office.record.transcripts.queries import clip_name
 from office.registers.books import OUT
 from tests.hub.auth.hall import THE_HUB
@@ -100,7 +100,7 @@ def test_a_running_sitting_is_edited_beside_its_journal(office, papers):
 
 def heard(secretary, papers, speech):
     assert secretary.open(clip := f"{MINUTES}/clip/{speech[7:]}").status_code == 404
-    (folder := Shelf.of(papers.settings, 1, "B1").folder / MADE).mkdir(parents=True)
+    (folder := RecordingFolder.of(papers.settings, 1, "B1").folder / MADE).mkdir(parents=True)
     (folder / f"{clip_name(speech[7:])}.mp3").write_bytes(b"sound")
     assert "Nghe 0 giây" in page(secretary, f"{MINUTES}?line={speech}")
     assert secretary.open(clip).content == b"sound"

@@ -14,7 +14,7 @@ from office.kit.changes import change
 from office.kit.jobs import enqueue
 from office.outgoing.tables import outgoing
 from office.record.recordings.retention import EXPIRE, TRASH
-from office.record.recordings.storage import Shelf
+from office.record.recordings.storage import RecordingFolder
 from office.record.recordings.tables import deletions
 from tests.hub.auth.hall import ADMIN, CLERK
 from tests.office.backoffice import THE_HUB
@@ -126,7 +126,7 @@ def test_a_kept_recording_gets_a_new_warning_and_is_not_deleted_while_it_is_cut(
     send(house, ADMIN, PATH, choice="release")
     wait(house, 0)
     assert folder.exists()
-    Shelf(folder).request_clips()
+    RecordingFolder(folder).request_clips()
     wait(house, 14)
     assert folder.exists()
     (folder / MADE / ASKED).unlink()

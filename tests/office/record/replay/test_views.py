@@ -31,7 +31,7 @@ from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from office.documents.tables import paper_items
-from office.record.recordings.storage import Shelf
+from office.record.recordings.storage import RecordingFolder
 from office.record.replay.process import JournalLocation, load_replay
 from tests.hub.meeting.sentences import (
     ADMIN,
@@ -181,7 +181,7 @@ def record_speech(office: Secretariat, speech: str, at: int) -> str:
     """Lay a clip on the shelf that has run for seven seconds at this moment."""
     spans = (Span(at - 20 * SECOND, at - 15 * SECOND), Span(at - 2 * SECOND, at + SECOND))
     clip = Wanted(subject=Subject.SPEECH, of=speech, spans=spans)
-    folder = Shelf.of(office.hub.doors.settings, 1, "B1").folder / MADE
+    folder = RecordingFolder.of(office.hub.doors.settings, 1, "B1").folder / MADE
     folder.mkdir(parents=True)
     (folder / PLAN).write_bytes(msgspec.json.encode(Plan(meeting=1, sitting="B1", wanted=(clip,))))
     (folder / f"{clip.id}.mp3").touch()

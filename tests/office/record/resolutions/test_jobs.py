@@ -6,7 +6,7 @@ from db.engine import write
 from office.documents.tables import documents
 from office.kit.jobs import enqueue
 from office.kit.jobs.worker import Worker
-from office.record.resolutions.store import rows_in
+from office.record.resolutions.store import resolutions_by_item
 from office.record.resolutions.submission import FILE, SUBMIT
 from office.record.resolutions.sync import FOLLOW, WATCH
 from tests.office.record.resolutions import council
@@ -23,7 +23,7 @@ def test_drafts_are_read_once_and_only_what_is_ready_is_submitted_and_filed(pape
     council.issue(papers, "roads")
     Worker(papers.office, papers.settings, [FILE]).run_due()
     with papers.office.connect() as connection:
-        rows = rows_in(connection, 1)
+        rows = resolutions_by_item(connection, 1)
         filed = connection.scalars(select(documents.c.number).filter_by(kind="resolution")).all()
     assert {item: (bool(row.draft), row.state) for item, row in rows.items()} == {
         "closed": (False, None),

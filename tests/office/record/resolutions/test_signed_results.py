@@ -12,7 +12,7 @@ from office.kit.changes import change
 from office.outgoing import operations
 from office.outgoing.series import RESOLUTION
 from office.outgoing.tables import outgoing
-from office.record.resolutions.store import HUB, get_or_create_row, store_text
+from office.record.resolutions.store import HUB, get_or_create_resolution, store_text
 from tests.hub.meeting.votes.test_effective_results import ON_FEES, WHY, Council
 
 CLOSING = CloseSitting(sitting="B1"), CloseSession()
@@ -59,7 +59,7 @@ def test_signed_minutes_make_a_result_without_a_resolution_final(office_db):
     draft, other = (AnnulVote(vote=one, reason=WHY) for one in votes)
     hall.do(*CLOSING)
     with change(office_db, HUB, 1) as tx:
-        store_text(tx.connection, get_or_create_row(tx, 1, "fees").id, basis="adopted")
+        store_text(tx.connection, get_or_create_resolution(tx, 1, "fees").id, basis="adopted")
     assert refusal(office_db, hall, other) is None
     add_paper(office_db, "minutes:1", "issued")
     assert [refusal(office_db, hall, one) for one in (draft, other)] == [None, "minutes_signed"]

@@ -7,10 +7,10 @@ from sqlalchemy import select
 
 from hub.errors import UserError
 from office.documents.dossiers.paths import item_path
-from office.exchange.operations import hindrance
+from office.exchange.operations import why_not_sendable
 from office.official.document import Paragraph, Picture
 from office.outgoing import operations
-from office.outgoing.in_accounts import may_follow
+from office.outgoing.in_accounts import may_send_automatically
 from office.outgoing.recipients import Delivery, with_delivery
 from office.outgoing.tables import outgoing
 from office.paperwork.drafts import paper_path
@@ -228,8 +228,8 @@ def test_the_letter_of_an_annulled_resolution_is_no_longer_sent(office, papers, 
         clerk.open(paper_path(subject))
         with papers.office.connect() as connection:
             owed = connection.scalars(select(outgoing.c.id).where(with_delivery(Delivery.UNSENT)))
-            ways = [letter.id in owed.all(), may_follow(connection, letter.id)]
-            return [*ways, not hindrance(connection, letter), 'value="sent"' in clerk.page]
+            ways = [letter.id in owed.all(), may_send_automatically(connection, letter.id)]
+            return [*ways, not why_not_sendable(connection, letter), 'value="sent"' in clerk.page]
 
     assert offers() == [True] * 4
     with papers.change() as tx:

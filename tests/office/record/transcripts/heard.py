@@ -15,7 +15,7 @@ from hub.meeting.sitting.session import PlanSession
 from office.kit.jobs import queue
 from office.kit.jobs.worker import Worker
 from office.record.loader import account_in
-from office.record.recordings.storage import Shelf
+from office.record.recordings.storage import RecordingFolder
 from office.record.transcripts.jobs import WRITE_DOWN
 from office.record.transcripts.queries import speech_texts
 from office.record.transcripts.speeches import speeches_of
@@ -59,7 +59,7 @@ def said(office: Secretariat) -> dict[str, SpeechText]:
 
 def cut(office: Secretariat, speech: str, sound: bytes | None) -> None:
     """Lay a clip where the cutter would; without sound, a damaged one."""
-    made = Shelf.of(office.hub.doors.settings, 1, "B1").folder / "made"
+    made = RecordingFolder.of(office.hub.doors.settings, 1, "B1").folder / "made"
     made.mkdir(parents=True, exist_ok=True)
     name = f"speech-{speech}"
     if sound is None:

@@ -26,8 +26,8 @@ from office.record.account import Part
 from office.record.drafting.lines import SpeechText
 from office.record.loader import account_in
 from office.record.transcripts.jobs import untranscribed_clips
-from office.record.transcripts.model import RATE, lack
-from office.record.transcripts.process import listener
+from office.record.transcripts.model import RATE, missing_requirement
+from office.record.transcripts.process import start_recogniser
 from office.record.transcripts.queries import clip_of, words_in
 from office.record.transcripts.speeches import speeches_of
 from office.record.transcripts.tables import transcripts
@@ -103,14 +103,18 @@ def test_a_child_that_takes_too_long_is_ended(tmp_path: Path, model: Path) -> No
     os.mkfifo(tmp_path / "endless")
     with (
         pytest.raises(UserError, match="too_slow"),
-        listener(Settings(speech_model=str(model))) as child,
+        start_recogniser(Settings(speech_model=str(model))) as child,
     ):
         list(child.hear(tmp_path / "endless", 0.1))
 
 
 def test_what_is_lacking_is_named(tmp_path: Path, model: Path) -> None:
     folders = ("", str(tmp_path), str(model))
-    assert [lack(Settings(speech_model=one)) for one in folders] == ["setting", "files", ""]
+    assert [missing_requirement(Settings(speech_model=one)) for one in folders] == [
+        "setting",
+        "files",
+        "",
+    ]
 
 
 @pytest.mark.slow
@@ -134,7 +138,7 @@ def test_a_real_model_writes_the_speech_and_not_the_applause(tmp_path: Path) -> 
     voice, hall = spoken_samples(text), noises(6, seed=1)
     write_wave(tmp_path / "clip.wav", np.concatenate([hall["applause"], voice, hall["music"]]))
     hints = ["Giàng Seo Phử", "Báo cáo về tình hình kinh tế xã hội"]
-    with listener(Settings(data_dir=tmp_path)) as child:
+    with start_recogniser(Settings(data_dir=tmp_path)) as child:
         words = [one for some in child.hear(tmp_path / "clip.wav", 400, hints) for one in some]
     heard = " ".join(word.text for word in words)
     assert len(compare(normalise(text), normalise(heard)).matches) >= 6, heard

@@ -14,7 +14,7 @@ from hub.meeting.votes.vote_start import PrepareVote
 from hub.record.proof import verify_journal
 from office.record.archive.sealed_events import withheld_in
 from office.record.recordings import rules
-from office.record.recordings.storage import Shelf
+from office.record.recordings.storage import RecordingFolder
 from tests.chair_console.gold.eventful import SITTING, EventfulCommittee
 from tests.hub.meeting.askings import questioning_plan
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY
@@ -81,6 +81,6 @@ def test_a_stored_plan_that_names_a_closed_vote_is_shown_without_it(tmp_path, mo
     (tmp_path / MADE / PLAN).write_bytes(msgspec.json.encode(stored_plan(walk)))
     for vote in walk.book:
         (tmp_path / MADE / f"vote-{vote}.mp3").touch()
-    shelf = Shelf(tmp_path, public=public_record(walk.meeting))
+    shelf = RecordingFolder(tmp_path, public=public_record(walk.meeting))
     offered = {vote for vote in walk.book if shelf.file(f"vote-{vote}.mp3")}
     assert votes(shelf.plan()) == offered == walk.book.keys() - walk.private_votes

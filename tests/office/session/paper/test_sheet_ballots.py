@@ -10,7 +10,7 @@ from hub.meeting.personnel.sheet_setup import PrepareConfidenceVote, PrepareRati
 from hub.meeting.personnel.sheets import SheetStyle
 from office.official.document import EMPTY, Ballots, Paragraph, Printout
 from office.official.files import official_pdf
-from office.session.paper.sheet_minutes import Record
+from office.session.paper.sheet_minutes import CountingRecord
 from office.session.paper.sheets import PrintRequest, sheet
 from tests.hub.meeting.electing import CHIEF, DEPUTY, Electing
 from tests.hub.meeting.personnel.ratings import RATED, Personnel, office_holders
@@ -116,7 +116,7 @@ def test_the_counting_record_says_that_age_decided() -> None:
     hall.named("pct", "An", born="1970-01-01").named("pct", "Bình", born="1975-05-05")
     hall.named("pct", "Chi", born="1972-02-02").listed().round("pct")
     hall.result(yyx=28, yxy=28, xyy=24)
-    conclusions = Record(hall.meeting, hall.vote, "vi", counts=False).outcome()
+    conclusions = CountingRecord(hall.meeting, hall.vote, "vi", counts=False).outcome()
     assert Paragraph("- Bình: Bằng phiếu với người trúng cử nhưng ít tuổi hơn") in conclusions
 
 

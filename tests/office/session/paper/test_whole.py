@@ -11,7 +11,7 @@ from docx import Document
 from msgspec.structs import replace
 from PIL import Image, ImageChops
 
-from office.kit.pdf import SERIF, Paper
+from office.kit.pdf import SERIF, A4PdfWriter
 from office.official.document import (
     Ballots,
     BallotSection,
@@ -70,7 +70,7 @@ def test_a_long_question_gets_a_larger_ballot(words: int, pages: int) -> None:
 
 
 def as_line(said: str) -> bytes:
-    paper = Paper("vi", "", 0)
+    paper = A4PdfWriter("vi", "", 0)
     paper.add_page()
     paper.write_in(SERIF, 12)
     paper.put(30, 6, said)

@@ -50,10 +50,10 @@ def test_formula_errors_long_texts_and_old_letters_are_told() -> None:
 
 
 def test_only_what_no_eye_sees_is_untidy() -> None:
-    assert cells.untidy("a\u00a0b")
-    assert cells.untidy(unicodedata.normalize("NFD", "ế"))
-    assert not cells.untidy("  a  b \n c ")
-    assert not cells.untidy(5)
+    assert cells.is_untidy("a\u00a0b")
+    assert cells.is_untidy(unicodedata.normalize("NFD", "ế"))
+    assert not cells.is_untidy("  a  b \n c ")
+    assert not cells.is_untidy(5)
 
 
 @pytest.mark.parametrize(

@@ -15,7 +15,7 @@ from office.outgoing import operations as outgoing_operations
 from office.record.life.rules import LIBRARY, LIFE
 from office.record.life.tables import entered, links, stages
 from office.record.resolutions.effect import Effects
-from office.record.resolutions.store import get_or_create_row, store_text
+from office.record.resolutions.store import get_or_create_resolution, store_text
 from office.record.resolutions.tables import resolutions
 from office.supervision.tables import supervisions
 from tests.hub.auth.hall import CLERK
@@ -51,7 +51,7 @@ def recorded(shop, item="aid", notation="30/2025/NQ-HĐND", **more):
     official = Official(kind="", title="", council="", blocks=tuple(map(Paragraph, TEXT)))
     with shop.change() as tx:
         row, paper = (
-            get_or_create_row(tx, 1, item),
+            get_or_create_resolution(tx, 1, item),
             outgoing_operations.enter(tx, {"series": "normative", "title": "x"}, CLERK),
         )
         outgoing_operations.issue_as_written(tx, paper, notation, date(2025, 7, 10))

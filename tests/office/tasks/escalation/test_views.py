@@ -41,7 +41,7 @@ def late(shop, **more):
 def upcoming(shop, task):
     """Return the next step's key, having checked that the list says the same."""
     with shop.house.office.connect() as connection:
-        found = next_step(connection, store.read(connection, task), shop.today)
+        found = next_step(connection, store.get_task(connection, task), shop.today)
         listed = task in connection.scalars(select(tasks.c.id).where(views(shop.today)["due"]))
     key = found[0].removeprefix("escalation.") if found else ""
     assert listed == key.startswith("do_")
@@ -214,7 +214,11 @@ def then_it_climbs(shop, task, clerk):
         assert "[" not in clerk.page.partition("<main")[2]
         with shop.change() as tx:
             escalation_operations.enter(
-                tx, escalation_operations.ladder_in(tx, task), rung, shop.today - 35 * DAY, notation
+                tx,
+                escalation_operations.load_escalation_in(tx, task),
+                rung,
+                shop.today - 35 * DAY,
+                notation,
             )
     assert upcoming(shop, task) == ""
     way = re.search(r'href="(/office/supervision/new[^"]+)', clerk.open(path_of(task)).text)
@@ -223,7 +227,7 @@ def then_it_climbs(shop, task, clerk):
         with pytest.raises(UserError, match="entered_already"):
             escalation_operations.enter(
                 tx,
-                escalation_operations.ladder_in(tx, task),
+                escalation_operations.load_escalation_in(tx, task),
                 Rung.COUNCIL,
                 shop.today - 35 * DAY,
                 notation,
@@ -297,9 +301,13 @@ def test_a_body_explains_on_its_link_and_a_request_can_be_withdrawn(shop):
     )
     with shop.change() as tx:
         escalation_explanations.ask(
-            tx, escalation_operations.ladder_in(tx, task), "Vì sao?", "task_explanation", shop.today
+            tx,
+            escalation_operations.load_escalation_in(tx, task),
+            "Vì sao?",
+            "task_explanation",
+            shop.today,
         )
-        link = LINKS.grant(tx, task, store.read(tx.connection, task).body, "")
+        link = LINKS.grant(tx, task, store.get_task(tx.connection, task).body, "")
         home = f"/task/{LINKS.keys.new(tx.connection, link, tx.now)}"
     clerk.open(front := path_of(task))
     clerk.follow(clerk.send(f"{front}?withdraw1"))
@@ -315,7 +323,11 @@ def test_nobody_accepts_their_own_explanation_even_as_a_paper(shop):
     task, clerk = late(shop, person=CLERK), shop.house.clerk
     with shop.change() as tx:
         escalation_explanations.ask(
-            tx, escalation_operations.ladder_in(tx, task), "Vì sao?", "task_explanation", shop.today
+            tx,
+            escalation_operations.load_escalation_in(tx, task),
+            "Vì sao?",
+            "task_explanation",
+            shop.today,
         )
     clerk.open(copy := f"{path_of(task)}/explanation")
     front = clerk.follow(clerk.fill_in(copy, explanation="Bận.")).partition("?")[0]

@@ -7,7 +7,7 @@ import pytest
 from hub.auth.service import Door
 from office.kit.rights.tables import absences, deputy, post
 from office.kit.tables.cells import format_value
-from office.tasks.reminders.absence import warning
+from office.tasks.reminders.absence import absence_warning
 from office.tasks.reminders.absence_views import PATH
 from tests.hub.auth.hall import HA, SON
 from tests.office.tasks.workshop import DAY, Workshop
@@ -29,7 +29,7 @@ def away(shop: Workshop, who, first: int, last: int, **more: str):
 
 def warned(shop: Workshop, person: str, days: int) -> str:
     with shop.house.office.connect() as connection:
-        return warning(connection, "vi", shop.health.unit, person, shop.today + days * DAY)
+        return absence_warning(connection, "vi", shop.health.unit, person, shop.today + days * DAY)
 
 
 def test_the_deputy_is_told_and_the_giver_warned_until_it_is_removed(shop: Workshop) -> None:

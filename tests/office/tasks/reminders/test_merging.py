@@ -19,7 +19,7 @@ from office.tasks.escalation import operations
 from office.tasks.escalation.rules import Rung
 from office.tasks.escalation.tables import explanations, steps
 from office.tasks.giving.tables import drafts
-from office.tasks.reminders.absence import warning
+from office.tasks.reminders.absence import absence_warning
 from office.tasks.tables import extensions, helpers, reports, tasks
 from office.units.tables import contacts
 from tests.hub.auth.hall import ADMIN, SON
@@ -79,7 +79,9 @@ def test_what_is_owed_goes_to_the_heir_and_undo_brings_all_back(shop: Workshop) 
     assert rows(unit, "last_day")[0] == (shop.today - DAY,)
     assert "merged" in shop.notices(ROADS_OFFICIAL)
     with shop.house.office.connect() as connection:
-        assert f"sáp nhập vào {HEIR}" in warning(connection, "vi", shop.health.unit, "", shop.today)
+        assert f"sáp nhập vào {HEIR}" in absence_warning(
+            connection, "vi", shop.health.unit, "", shop.today
+        )
 
     admin.follow(admin.fill_in(f"{path}?undo"))
     assert everything(shop) == before
@@ -101,9 +103,11 @@ def be_urged_and_supervised(shop: Workshop, heir: Body) -> None:
     task, health = shop.give(days=-40, given_on=shop.today - 99 * DAY), shop.health
     with shop.change() as tx:
         tx.insert(contacts, name=OLD, address="syt@example.test")
-        operations.enter(tx, operations.ladder_in(tx, task), Rung.URGE, shop.today, "7/HĐND")
+        operations.enter(
+            tx, operations.load_escalation_in(tx, task), Rung.URGE, shop.today, "7/HĐND"
+        )
         escalation_explanations.ask(
-            tx, operations.ladder_in(tx, task), "Vì sao?", "task_explanation", shop.today
+            tx, operations.load_escalation_in(tx, task), "Vì sao?", "task_explanation", shop.today
         )
         held = {"key": "1", "state": "open", "lead": OLD, "helping": f"{heir.body}; Công an"}
         tx.insert(drafts, **empty_text_values(drafts) | held)

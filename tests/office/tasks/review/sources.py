@@ -22,10 +22,10 @@ from office.outgoing import operations as outgoing
 from office.outgoing.series import NOTICE, next_number
 from office.paperwork.submitting import Typeset
 from office.proceedings.drafts import load_draft, submit_draft
-from office.proceedings.papers import Kind, Paper
+from office.proceedings.papers import Kind, MeetingPaperKey
 from office.record.life.tables import entered, links
 from office.record.loader import strictly_open_account
-from office.record.resolutions.store import get_or_create_row, store_text
+from office.record.resolutions.store import get_or_create_resolution, store_text
 from office.record.resolutions.tables import resolutions
 from office.tasks.giving.operations import give_ready
 from office.tasks.giving.sheet import Sheet
@@ -49,7 +49,7 @@ def resolution(shop, notation="119/NQ-HĐND", item="aid", articles=ARTICLES, day
     subject = f"resolution:1:{item}"
     locked = Official(kind="", title="", council="", blocks=tuple(map(Paragraph, articles)))
     with shop.change() as tx:
-        row = get_or_create_row(tx, 1, item)
+        row = get_or_create_resolution(tx, 1, item)
         paper = outgoing.enter(tx, {"series": "resolution", "title": "Về trạm y tế"}, CLERK)
         outgoing.issue_as_written(tx, paper, notation, day)
         tx.update(outgoing.outgoing, paper, subject=subject)
@@ -116,7 +116,7 @@ def meeting_notice(shop, number):
     account = strictly_open_account(house.doors.settings, house.office, number)
     pdf = save_file(house.office, house.doors.settings, BytesIO(b"%PDF-1.7"), house.now)
     with shop.change() as tx:
-        draft = load_draft(tx.connection, Paper(number, Kind.CONCLUSIONS), account)
+        draft = load_draft(tx.connection, MeetingPaperKey(number, Kind.CONCLUSIONS), account)
         files = Typeset(draft.official({}, (), house.now), draft.series, pdf, pdf)
         paper = submit_draft(tx, draft, files)
         allotment = next_number(tx.connection, draft.issuer.series(NOTICE), shop.today)
