@@ -10,48 +10,66 @@ from typing import TYPE_CHECKING
 from unittest import mock
 
 from nghitruong.__main__ import parser
+from scripts.reference.edition import Edition
 from scripts.reference.pages import (
     ROOT,
     Row,
     Undocumented,
-    filled,
     require_same,
     sentence,
-    table,
     written,
 )
 
 if TYPE_CHECKING:
     from argparse import Action, ArgumentParser
-    from collections.abc import Iterator
+    from collections.abc import Iterable, Iterator
 
 # The command whose shared options stand for all; others repeat only those that differ.
 USUAL, SHARED = "verify", ("data", "json")
-DEFAULT = re.compile(r" \(default: (.*)\)$")
+PROVINCE = "province status"  # its data folder stands for that of the other `province` commands
+# How a help text ends if it names the default, in either language.
+DEFAULT = re.compile(r"(?: \(|; )(?:default:|mặc định:?|không nêu:|nếu không ghi thì) (.*?)\)?$")
 OPTION = re.compile(r"(?<!\S)--[a-z][a-z-]*")
 TARGET = re.compile(r"^([a-z][\w-]*):(?!=)[^#\n]*(?:## (.*))?", re.MULTILINE)
 ARGS = re.compile(r'ARGS=(?:"[^"]*"|\S+)')
 
 
 def page() -> str:
-    """Return the whole page."""
-    commands = parsers()
-    shared = [option(action) for action in _actions(commands[USUAL]) if action.dest in SHARED]
+    """Return the English page."""
+    return _page(Edition("commands"))
+
+
+def vietnamese() -> str:
+    """Return the Vietnamese page."""
+    return _page(Edition.vietnamese("commands"))
+
+
+def _page(edition: Edition) -> str:
+    commands = parsers(edition.language)
+    usual = _actions(commands[USUAL])
+    shared = [option(action, edition) for action in usual if action.dest in SHARED]
     without = [name for name, command in commands.items() if command.get_default(SHARED[0]) is None]
-    return filled(
-        "commands",
+    province = next(one for one in _actions(commands[PROVINCE]) if one.dest == "data")
+    rows = _rows(commands, [*shared, option(province, edition)], edition)
+    made = targets((ROOT / "Makefile").read_text("utf-8"))
+    return edition.page(
         without=", ".join(f"`{name}`" for name in without),
-        shared=table(("Option", "Default", "Meaning"), shared),
-        commands=table(("Command", "Argument", "Default", "Meaning"), _rows(commands, shared)),
-        statuses=table(("Status", "Meaning"), _statuses()),
-        scripts=table(("Script", "What it does"), _scripts()),
-        targets=table(("Target", "What it does"), targets((ROOT / "Makefile").read_text("utf-8"))),
+        province=_default(province, edition),
+        shared=edition.table(("Option", "Default", "Meaning"), shared),
+        commands=edition.table(("Command", "Argument", "Default", "Meaning"), rows),
+        statuses=_meanings(("Status", "Meaning"), _statuses(), edition),
+        scripts=_meanings(("Script", "What it does"), _scripts(), edition),
+        targets=_meanings(("Target", "What it does"), made, edition),
     )
 
 
-def parsers() -> dict[str, ArgumentParser]:
-    """Return each command's parser in English, whatever the terminal speaks."""
-    with mock.patch.dict(os.environ, NGHITRUONG_LANGUAGE="en"):
+def _meanings(heads: Row, rows: Iterable[Row], edition: Edition) -> str:
+    return edition.table(heads, ((name, edition.say(meaning)) for name, meaning in rows))
+
+
+def parsers(language: str = "en") -> dict[str, ArgumentParser]:
+    """Return each command's parser in this language, whatever the terminal speaks."""
+    with mock.patch.dict(os.environ, NGHITRUONG_LANGUAGE=language):
         return dict(_commands(parser()))
 
 
@@ -68,20 +86,23 @@ def _actions(command: ArgumentParser) -> list[Action]:
     return [entry for entry in shown if entry.help != SUPPRESS]
 
 
-def _rows(commands: dict[str, ArgumentParser], shared: list[Row]) -> Iterator[Row]:
+def _rows(
+    commands: dict[str, ArgumentParser], shared: list[Row], edition: Edition
+) -> Iterator[Row]:
     for name, command in commands.items():
         yield f"`{name}`", "", "", sentence(command.description or "")
         actions = sorted(_actions(command), key=lambda entry: bool(entry.option_strings))
-        yield from (("", *row) for row in map(option, actions) if row not in shared)
+        options = (option(action, edition) for action in actions)
+        yield from (("", *row) for row in options if row not in shared)
 
 
-def option(action: Action) -> Row:
+def option(action: Action, edition: Edition) -> Row:
     """Return how an argument is typed, its default and its meaning."""
     if not action.help:
         raise Undocumented(f"nghitruong/cli: {_typed(action)} has no help text")
     meaning = sentence(OPTION.sub(r"`\g<0>`", DEFAULT.sub("", action.help)))
-    repeats = " Repeatable." if isinstance(action, _AppendAction) else ""
-    return f"`{_typed(action)}`", _default(action), meaning + repeats
+    repeats = f" {edition.say('Repeatable.')}" if isinstance(action, _AppendAction) else ""
+    return f"`{_typed(action)}`", _default(action, edition), meaning + repeats
 
 
 def _typed(action: Action) -> str:
@@ -90,16 +111,16 @@ def _typed(action: Action) -> str:
     return " ".join((*action.option_strings, *(() if action.nargs == 0 else (f"{value}{many}",))))
 
 
-def _default(action: Action) -> str:
+def _default(action: Action, edition: Edition) -> str:
     """The parser's own value wins; the help text knows those that are found out while running."""
     if action.required:
-        return "required"
+        return edition.say("required")
     if action.nargs == 0:
-        return "off"
+        return edition.say("off")
     if action.default not in (None, "", []):
         return f"`{action.default}`"
     match = DEFAULT.search(action.help or "")
-    return match[1] if match else "none"
+    return match[1] if match else edition.say("none")
 
 
 def _statuses() -> list[Row]:

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
+    from collections.abc import Callable, Iterable, Sequence
 
 HERE = Path(__file__).parent
 ROOT = HERE.parents[1]
@@ -19,9 +19,10 @@ class Undocumented(Exception):
     """The code and the hand-written part of a page disagree; the text says what to edit."""
 
 
-def filled(name: str, **places: str) -> str:
-    """Return a page's mould with each `{{place}}` filled."""
-    text = (HERE / f"{name}.md").read_text(encoding="utf-8")
+def filled(name: str, say: Callable[[str], str] = str, /, **places: str) -> str:
+    """Return a page's mould with each paragraph put through `say` and each `{{place}}` filled."""
+    paragraphs = (HERE / f"{name}.md").read_text(encoding="utf-8").rstrip().split("\n\n")
+    text = "\n\n".join(map(say, paragraphs)) + "\n"
     for place, result in places.items():
         if (mark := "{{" + place + "}}") not in text:
             raise Undocumented(f"scripts/reference/{name}.md: {mark} is missing")

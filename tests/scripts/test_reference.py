@@ -11,6 +11,7 @@ import pytest
 from hub.settings import Settings, default_values, load
 from nghitruong.__main__ import COMMANDS
 from scripts.reference import commands, glossary, settings
+from scripts.reference.edition import Edition
 from scripts.reference.glossary import Term
 from scripts.reference.pages import Undocumented, written
 
@@ -46,7 +47,7 @@ def test_the_variables_on_the_page_are_known(tmp_path) -> None:
 )
 def test_settings_and_meanings_must_match(meanings, patterns, said: str) -> None:
     with pytest.raises(Undocumented, match=said):
-        list(settings.server_rows(meanings, patterns))
+        list(settings.server_rows(meanings, patterns, Edition("settings")))
 
 
 def test_every_command_is_listed_in_english_on_any_terminal(monkeypatch) -> None:
@@ -58,9 +59,33 @@ def test_every_command_is_listed_in_english_on_any_terminal(monkeypatch) -> None
     assert "--watched" not in page
 
 
+def test_the_vietnamese_pages_are_vietnamese_on_any_terminal(monkeypatch) -> None:
+    monkeypatch.setenv("NGHITRUONG_LANGUAGE", "en")
+    assert "| `--data DIR` | `data` | Thư mục lưu dữ liệu. |" in commands.vietnamese()
+    assert "| `8000` | 1 đến 65.535 | Cổng TCP để lắng nghe. |" in settings.vietnamese()
+
+
+def test_the_same_options_lack_a_default_in_both_languages() -> None:
+    english = [" | none | " in line for line in commands.page().splitlines() if "| `" in line]
+    lines = commands.vietnamese().splitlines()
+    assert [" | không có | " in line for line in lines if "| `" in line] == english
+
+
+def test_a_reworded_text_needs_a_new_translation(monkeypatch) -> None:
+    changed = {"meanings": MEANINGS | {"port": "The hub's port."}, "patterns": PATTERNS}
+    monkeypatch.setattr(settings, "written", lambda _: changed)
+    with pytest.raises(Undocumented) as refusal:
+        settings.vietnamese()
+    assert str(refusal.value).splitlines() == [
+        "scripts/reference/vietnamese.toml, [[settings]]:",
+        "add a translation of “The hub's port.”",
+        f"remove the unused “{MEANINGS['port']}”",
+    ]
+
+
 def test_an_option_or_a_target_without_words_is_refused() -> None:
     with pytest.raises(Undocumented, match="--mute"):
-        commands.option(ArgumentParser().add_argument("--mute"))
+        commands.option(ArgumentParser().add_argument("--mute"), Edition("commands"))
     with pytest.raises(Undocumented, match="mute"):
         list(commands.targets("demo: ## serve\nmute: demo\n"))
 
