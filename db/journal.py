@@ -1,4 +1,7 @@
-"""The journal: each session's events in order, linked by a hash chain."""
+"""The journal: each session's events in order, linked by a hash chain.
+
+A declared result carries the digest of the row before it.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,8 @@
 """Replay journal rows, and decide a batch of commands into new rows.
 
-Apart from logging a rule that crashes, this module does no I/O.
+Apart from logging a rule that crashes, this module does no I/O. Consecutive ballots of different
+people in one vote are decided against one state (`Command.ballot_in`), and give the same rows as
+single ballots.
 """
 
 from __future__ import annotations

@@ -3,6 +3,10 @@
 Screens with the same viewer kind and room form a group. Each part is computed, diffed and encoded
 once, and the same bytes go to every screen that sees it. A screen that cannot keep up is paused,
 and gets one snapshot when it reads again.
+
+A patch names the journal numbers that it spans (`after`, `upto`), so that a screen can find a gap
+and ask for a snapshot. Bursts of ballots are sent 20 times a second, or five times while others
+await their acknowledgement. Everything else is sent at once.
 """
 
 from __future__ import annotations

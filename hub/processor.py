@@ -6,7 +6,7 @@ the next batch starts when that ends. Nothing is acknowledged or published befor
 If a commit fails, its result is unknown. The journal is then read on a new connection, and each
 command's outcome is looked up by its id. Rows from other hubs arrive over the bus; gaps are filled
 from the journal. If the journal has lost events, commands are refused and the screens keep their
-state until it is repaired.
+state until it is repaired. While the database is unreachable, commands are refused at once.
 """
 
 from __future__ import annotations

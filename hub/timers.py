@@ -1,4 +1,8 @@
-"""Submit a command from the hub when a deadline passes, such as the end of a vote."""
+"""Submit a command from the hub when a deadline passes, such as the end of a vote.
+
+`hub/meeting/deadlines.py` says what is due. The command's id is derived from the deadline, so it is
+decided once. A hub that starts during a vote stops the vote's clock, and lets the chair choose.
+"""
 
 from __future__ import annotations
 
