@@ -74,7 +74,8 @@ class Audibility(FromHub, frozen=True, tag="audibility"):
     The `loudspeaker` is `unknown` while no display tells of it. `ready` are the rooms whose next
     speaker may be called, `frozen` those whose picture comes and stands still on the wall,
     `spare` those with another microphone that hears something. `needed`: somebody takes part from
-    afar or is expected to, so a silent hall is worth a warning.
+    afar or is expected to, so a silent hall is worth a warning. `hall_silent`: the hall's own sound
+    is being sent, and has been nothing but silence for some seconds.
     """
 
     loudspeaker: LoudspeakerState
@@ -83,6 +84,7 @@ class Audibility(FromHub, frozen=True, tag="audibility"):
     frozen: tuple[str, ...] = ()
     spare: tuple[str, ...] = ()
     needed: bool = False
+    hall_silent: bool = False
 
 
 FRAMES_FROM_SCREEN = (Capture, Playback, Remind)

@@ -52,7 +52,9 @@ function Missing({ f, speech: { person } }: { f: Facts; speech: SpeechShape }): 
 function about(f: Facts, speech: SpeechShape): string {
   const seat = seatOf(f, speech.person);
   const interrupted = f.floor?.interrupted;
-  const facts = [groupOf(f, speech.person), seat ? say("desk.seat", { seat }) : "", interrupted ? say("desk.interrupts", { name: nameOf(f, interrupted.person) }) : ""];
+  const room = f.session?.rooms[roomOf(f, speech.person)];
+  const place = room?.kind === "remote" ? room.name : seat ? say("desk.seat", { seat }) : "";
+  const facts = [groupOf(f, speech.person), place, interrupted ? say("desk.interrupts", { name: nameOf(f, interrupted.person) }) : ""];
   return facts.filter(Boolean).join(" · ");
 }
 

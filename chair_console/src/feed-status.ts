@@ -20,6 +20,7 @@ export function feedStatus({ sending, sender, devices }: Feed, f: Facts): Status
   if (sitting?.closed)
     return { icon: "lock", text: say(excludesRemote(f) ? "hybrid.feed_excluded" : "hybrid.feed_private") };
   if (sitting?.stage !== "open") return { icon: "screen", text: say("hybrid.feed_ahead") };
+  if (devices.meter.silent.value) return { icon: "mute", text: say("hybrid.feed_unheard") };
   return { icon: "screen", text: say(devices.camera.trouble.value ? "hybrid.feed_unseen" : "hybrid.feed_on") };
 }
 

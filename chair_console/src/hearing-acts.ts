@@ -86,7 +86,7 @@ export function cures(f: Facts, speaker: Speaker, usual: NextAct): readonly Cure
 function firstCure(f: Facts, speaker: Speaker): Cure {
   const name = minderOf(f, speaker);
   if (speaker.state === "loudspeaker" && isWallExcluded(f)) return { what: ["desk.wall_excluded"], how: ["desk.wall_excluded_cure"] };
-  if (speaker.state === "loudspeaker") return { what: ["desk.cure.technician"], how: wallTrouble(f)?.[1] ?? ["words.wall_cure_unconnected"] };
+  if (speaker.state === "loudspeaker") return { what: ["desk.cure.technician"], how: (f.audibility?.hall_silent ? undefined : wallTrouble(f)?.[1]) ?? ["words.wall_cure_unconnected"] };
   if (speaker.state === "line") {
     return f.link?.waiting?.includes(speaker.party) ? { what: ["desk.cure.admit"], how: ["desk.chain.at_door"] } : { what: ["desk.cure.phone", { name }], how: ["desk.cure.reconnects"] };
   }

@@ -75,7 +75,9 @@ export function isWallExcluded(f: Facts): boolean {
 /** What is wrong with the wall while anybody attends from afar, and its cure. */
 export function wallTrouble(f: Facts): readonly [what: Phrase, cure: Phrase] | undefined {
   const { audibility } = f;
-  if (!audibility?.needed) return undefined;
+  // Without the media process the display is silent too, and the desk names that cause elsewhere.
+  if (!audibility?.needed || f.link?.away) return undefined;
+  if (audibility.hall_silent) return [["desk.hall_silent"], ["desk.hall_silent_cure"]];
   if (isWallExcluded(f)) {
     const remoteAllowed = Object.values(f.session?.rooms ?? {}).some(({ id, kind }) => kind === "remote" && !isExcluded(f, `room/${id}`));
     return remoteAllowed ? [["desk.wall_excluded"], ["desk.wall_excluded_cure"]] : undefined;
@@ -87,14 +89,14 @@ export function wallTrouble(f: Facts): readonly [what: Phrase, cure: Phrase] | u
   return frozen.length > 0 ? [["words.wall_frozen"], ["words.wall_cure_unconnected"]] : undefined;
 }
 
-/** Return the wall's trouble if this desk should be told unasked: a technician's always, another when a remote speaker has the floor or is next. */
+/** Return the wall's trouble if this desk should be told unasked: a technician's always, another when a remote speaker has the floor or is next, or those afar hear nothing. */
 export function wallWarning(f: Facts): ReturnType<typeof wallTrouble> {
   // The stage names this fault itself, with its cure.
   if (speakerAfar(f)?.state === "loudspeaker") return undefined;
   const isRemote = (person: string | undefined): boolean => person !== undefined && f.session?.rooms[roomOf(f, person)]?.kind === "remote";
   const toAsk = roundOf(f.questioning).find(({ stage }) => stage === "registered");
   const speakers = [f.floor?.speech?.person, nextToSpeak(f)?.person, toAsk?.person, f.questioning?.respondent];
-  const matters = f.own?.roles.includes("technician") || speakers.some(isRemote);
+  const matters = f.own?.roles.includes("technician") || f.audibility?.hall_silent || speakers.some(isRemote);
   return matters ? wallTrouble(f) : undefined;
 }
 

@@ -36,6 +36,7 @@ if TYPE_CHECKING:
     from hub.processor import MeetingProcessor
 
 POLL_SECONDS = 0.2
+HALL_SILENCE = 8 * SECOND  # longer than a pause between two speakers behind a noise gate
 
 
 class MediaFlow(NamedTuple):
@@ -47,6 +48,7 @@ class MediaFlow(NamedTuple):
     loud: frozenset[str]
     pictured: frozenset[str]
     away: bool
+    hall_silent: bool  # its voice may pass, and not even a room's noise arrives
 
 
 class AudioMonitor:
@@ -67,7 +69,7 @@ class AudioMonitor:
         self._flow = flow
         self._on_change = on_change
         self._screens = SoundScreens()
-        self._started = self._moved_at = processor.clock.now()
+        self._started = self._moved_at = self._hall_heard_at = processor.clock.now()
         self._voices: dict[str, Voice] = {}
         self._last_sent: dict[Participant, Audibility | None] = {}
         self._last_event = 0
@@ -182,7 +184,13 @@ class AudioMonitor:
             spare=tuple(party for party, capture in captures.items() if capture.spare),
             frozen=self._frozen(evidence.now, flow),
             needed=needs_sound(self._processor.meeting, evidence),
+            hall_silent=self._is_hall_silent(evidence.now, flow),
         )
+
+    def _is_hall_silent(self, now: int, flow: MediaFlow) -> bool:
+        if not flow.hall_silent:
+            self._hall_heard_at = now
+        return now >= self._hall_heard_at + HALL_SILENCE
 
     def _operator(self, party: str) -> str:
         people = self._processor.meeting.people.values()
@@ -243,4 +251,5 @@ class AudioMonitor:
 def _for_party(audibility: Audibility, party: str) -> Audibility:
     """Filter the audibility down to one party."""
     voices = {party: audibility.voices[party]} if party in audibility.voices else {}
-    return Audibility(audibility.loudspeaker, voices, (party,) if party in audibility.ready else ())
+    ready = (party,) if party in audibility.ready else ()
+    return Audibility(audibility.loudspeaker, voices, ready, hall_silent=audibility.hall_silent)

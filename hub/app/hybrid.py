@@ -49,6 +49,7 @@ if TYPE_CHECKING:
 
 STATUS_DELAY_SECONDS = 0.05  # batches a burst of changes into one status frame
 SPEECH_LEVEL = 40  # decibels below the maximum: any working display detects this
+SILENT_LEVEL = 100  # a quiet room is louder than this
 RECONNECT_SECONDS = 15.0  # longer than a page reload or a hub failover
 
 
@@ -270,6 +271,7 @@ class HybridMeeting:
             open=frozenset(gate.party.key for gate in passing if gate.track is Track.VOICE),
             connected=connected,
             away=self._client.away,
+            hall_silent=self._levels.get(Party(room=HALL).key, 0) >= SILENT_LEVEL,
             stalled=frozenset(
                 party_key_of(tracks.connection) for tracks in lacking if not tracks.audio
             ),

@@ -1,4 +1,4 @@
-"""Start the media process, and restart it when it exits."""
+"""Start the media process, and restart it when it exits or hangs."""
 
 from __future__ import annotations
 
@@ -24,6 +24,7 @@ PORT_SECONDS = 5.0  # checking a port is cheap
 STEADY_SECONDS = 20.0  # a process that ran this long is restarted without backoff
 STOP_SECONDS = 3.0
 POLL_SECONDS = 0.2
+HUNG_POLLS = 25  # for so many polls in a row, a process that has answered before was unreachable
 
 
 class MediaProcess:
@@ -92,11 +93,24 @@ class MediaProcess:
             stdout=asyncio.subprocess.DEVNULL,
             start_new_session=True,  # Ctrl-C goes to the hub, which stops it cleanly
         )
+        watchdog = asyncio.create_task(self._kill_if_hung(process))
         try:
             return await process.wait()
         finally:
+            watchdog.cancel()
             if process.returncode is None:
                 await stop_process(process)
+
+    async def _kill_if_hung(self, process: asyncio.subprocess.Process) -> None:
+        """Kill a process that has answered and no longer does. A slow start is not a hang."""
+        has_answered, missed = False, 0
+        while missed < HUNG_POLLS:
+            await asyncio.sleep(POLL_SECONDS)
+            has_answered = has_answered or not self._missing.is_set()
+            missed = missed + 1 if has_answered and self._missing.is_set() else 0
+        log.warning("the media process does not answer, and is started again")
+        with suppress(ProcessLookupError):
+            process.kill()
 
 
 async def stop_process(process: asyncio.subprocess.Process, seconds: float = STOP_SECONDS) -> None:

@@ -4789,7 +4789,8 @@ export interface VoiceShape {
  * The `loudspeaker` is `unknown` while no display tells of it. `ready` are the rooms whose next
  * speaker may be called, `frozen` those whose picture comes and stands still on the wall,
  * `spare` those with another microphone that hears something. `needed`: somebody takes part from
- * afar or is expected to, so a silent hall is worth a warning.
+ * afar or is expected to, so a silent hall is worth a warning. `hall_silent`: the hall's own sound
+ * is being sent, and has been nothing but silence for some seconds.
  */
 export interface Audibility {
   readonly say: "audibility";
@@ -4799,6 +4800,7 @@ export interface Audibility {
   readonly frozen?: readonly string[];
   readonly spare?: readonly string[];
   readonly needed?: boolean;
+  readonly hall_silent?: boolean;
 }
 
 /**

@@ -26,6 +26,7 @@ if TYPE_CHECKING:
 
 RETRY_SECONDS = 0.1  # until the next attempt to connect
 TIMEOUT_SECONDS = 5.0  # for a reply
+MAX_UNANSWERED_RENEWALS = 10  # then the process counts as hung
 MAX_PENDING_REQUESTS = 2048  # a new speaker switches the slots of every screen at once
 MAX_IN_FLIGHT = 16  # the rest wait here: the media process limits the requests of all hubs together
 
@@ -36,7 +37,7 @@ class ControlClient:
     """One hub's connection to a media process. It reconnects by itself.
 
     `on_notification` gets the messages that are not replies, and `on_away` whether the process is
-    unreachable.
+    unreachable. One that has stopped answering is unreachable until it says `hello` again.
     """
 
     def __init__(
@@ -52,6 +53,7 @@ class ControlClient:
         self._pending: dict[int, asyncio.Future[str]] = {}
         self._in_flight = asyncio.Semaphore(MAX_IN_FLIGHT)
         self._last_id = 0
+        self._unanswered = 0  # renewals since the last message from the process
         self._writer: asyncio.StreamWriter | None = None
 
     async def run(self) -> None:
@@ -104,10 +106,11 @@ class ControlClient:
 
     async def _connect_and_read(self) -> None:
         reader, writer = await asyncio.open_unix_connection(self._path, limit=messages.MAX_BYTES)
-        self._writer = writer
-        renewing = asyncio.create_task(self._renew())
+        self._writer, self._unanswered = writer, 0
+        renewing = asyncio.create_task(self._renew(writer))
         try:
             while text := await reader.readline():
+                self._unanswered = 0
                 self._handle(messages.decode_from_process(text))
         finally:
             renewing.cancel()
@@ -130,11 +133,17 @@ class ControlClient:
         else:
             self._on_notification(message)
 
-    async def _renew(self) -> None:
-        while True:
+    async def _renew(self, writer: asyncio.StreamWriter) -> None:
+        """Renew the orders, and drop the connection if the process stops confirming them.
+
+        Renewals are counted, not seconds, so that a pause of this hub accuses nobody.
+        """
+        while self._unanswered < MAX_UNANSWERED_RENEWALS:
             for order in self._orders.values():
                 self._send(order)
+            self._unanswered += bool(self._orders)
             await asyncio.sleep(RENEW_SECONDS)
+        writer.transport.abort()
 
     def _send(self, message: HubMessage) -> None:
         """Send a message if connected. If not, orders are renewed later and requests time out."""

@@ -132,9 +132,9 @@ class Hall:
             self.hub.doors, person, ActingUser("admin", ""), self.hub.clock.now()
         )
 
-    def kill_media(self, share: int = 0) -> None:
-        """Kill the media process as a power cut would, or one of several."""
-        os.kill(media_process(self.hub.data, share), signal.SIGKILL)
+    def kill_media(self, share: int = 0, number: int = signal.SIGKILL) -> None:
+        """Kill the media process as a power cut would, or one of several. SIGSTOP hangs it."""
+        os.kill(media_process(self.hub.data, share), number)
 
     def cookies(self, person: str, door: Door, device: str) -> dict[str, str]:
         """Sign somebody in; over HTTPS the cookie has another name."""

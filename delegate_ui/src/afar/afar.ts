@@ -40,7 +40,7 @@ const UNKNOWN: Standing = { small: [], bold: ["tablet.connecting"], keys: [] };
 export function createAfar(tablet: Tablet): Afar {
   const { live, joining } = tablet;
   const soundless = watchMissingSound(joining.receiver);
-  const facts = computed(() => ({ ...meetingFacts(tablet), ...deviceFacts(tablet), soundless: soundless.value }));
+  const facts = computed(() => ({ ...meetingFacts(tablet), ...deviceFacts(tablet), soundless: soundless.value || tablet.live.media.audibility.value?.hall_silent === true }));
   const state = computed(() => afarState(facts.value));
   const is = computed(() => state.value.is);
   const afar: Afar = {

@@ -257,3 +257,41 @@ async def test_the_operator_of_a_room_that_is_sent_out_reads_why(screens: Screen
     await tablet.get_by_text("Lý do: Tiếng vọng từ loa").wait_for()
     await tablet.locator(".af-tile.own").get_by_text("Không có hình").wait_for(state="detached")
     await fits(tablet, "room-sent-out")
+
+
+# Puts a fader between the microphone and the page, as a mixing desk has.
+WITH_FADER = """
+  const open = navigator.mediaDevices.getUserMedia.bind(navigator.mediaDevices);
+  const faders = [];
+  window.fade = (level) => faders.forEach((fader) => { fader.gain.value = level; });
+  navigator.mediaDevices.getUserMedia = async (wanted) => {
+    const stream = await open(wanted);
+    if (!wanted.audio) return stream;
+    const sound = new AudioContext();
+    const [fader, out] = [sound.createGain(), sound.createMediaStreamDestination()];
+    sound.createMediaStreamSource(stream).connect(fader).connect(out);
+    faders.push(fader);
+    return out.stream;
+  };
+"""
+
+
+async def test_a_silent_mixer_is_named_to_technician_desk_and_remote_room(screens: Screens) -> None:
+    with_fader = Screens(screens.hall, screens.browser, WITH_FADER)
+    technician = await with_fader.open("/desk", TECHNICIAN, Door.DESK, (1366, 768))
+    tablet = await screens.open("/tablet", OPERATOR, Door.DESK, SIZES["tablet"])
+    desk = await screens.open("/desk", SECRETARY, Door.DESK, (1366, 768))
+    await sends_the_hall(technician)
+    await joins(tablet, desk)
+    warnings = (
+        technician.get_by_text("Người dự từ xa không nghe được hội trường"),
+        desk.get_by_text("Người dự từ xa không nhận được tiếng hội trường"),
+        tablet.get_by_text("Không có tiếng từ hội trường").first,
+    )
+    await technician.evaluate("fade(0)")
+    for warning in warnings:
+        await warning.wait_for()
+    await picture(desk, "desk-hall-silent")
+    await technician.evaluate("fade(1)")
+    for warning in warnings:
+        await warning.wait_for(state="hidden")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+from signal import SIGKILL, SIGSTOP
 from typing import TYPE_CHECKING
 
 import pytest
@@ -128,15 +129,19 @@ async def test_whoever_is_in_the_hall_sends_nothing_and_is_offered_no_voice(hall
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("hall", "home"), [("embedded", 0), ("several", 1)], indirect=["hall"])
-async def test_a_killed_media_process_is_started_again_and_the_desk_is_told(
-    hall: Hall, home: int
+@pytest.mark.parametrize(
+    ("hall", "home", "fault"),
+    [("embedded", 0, SIGKILL), ("several", 1, SIGKILL), ("embedded", 0, SIGSTOP)],
+    indirect=["hall"],
+)
+async def test_a_killed_or_hung_media_process_is_started_again_and_the_desk_is_told(
+    hall: Hall, home: int, fault: int
 ) -> None:
     desk = await hall.screen(CHAIR, "desk")
     await reached(desk)
     a82 = await hall.screen("A82")
     await speaking(a82, A82, 440, 90)
-    hall.kill_media(home)
+    hall.kill_media(home, fault)
     await desk.until(lambda parts: parts["link"]["away"])
     await desk.until(lambda parts: parts["link"]["recording"] == "missing")
     await desk.until(lambda parts: not parts["link"]["away"])
