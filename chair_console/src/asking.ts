@@ -98,11 +98,13 @@ export function openPrivately(sitting: SittingShape): Doing {
   });
 }
 
-export function decidePrivacy(sitting: SittingShape): Doing {
+/** `remoteSpeaker` names whoever has the floor from afar. */
+export function decidePrivacy(sitting: SittingShape, remoteSpeaker?: string): Doing {
   const closed = !sitting.closed;
+  const closing: Phrase = remoteSpeaker === undefined ? ["desk.ask_private_then"] : ["desk.ask_private_speaker", { name: remoteSpeaker }];
   return asks({
     title: [closed ? "desk.ask_private" : "desk.ask_public"],
-    consequence: [closed ? "desk.ask_private_then" : "desk.ask_public_then"],
+    consequence: closed ? closing : ["desk.ask_public_then"],
     reason: "required",
     danger: [closed ? "desk.private" : "desk.public"],
     run: (reason) => ({ do: "DecidePrivacy", sitting: sitting.id, closed, reason }),

@@ -7,7 +7,8 @@ import { type Doing, annul, annulWord, decidePrivacy, openPrivately } from "./as
 import { CHANGE_PERSON, inCouncilHall } from "./change-person.ts";
 import type { Errand, Panel } from "./desk.ts";
 import { board } from "./committee.ts";
-import { type Facts, inGroup, sittingOf } from "./facts.ts";
+import { type Facts, inGroup, nameOf, sittingOf } from "./facts.ts";
+import { roomOf } from "./hearing.ts";
 import { type Phase, isVoting } from "./phase.ts";
 import { mayPrint } from "./printing.ts";
 import { hasRemote } from "./room.ts";
@@ -45,7 +46,9 @@ function privacy(f: Facts): OtherAct {
   const sitting = sittingOf(f);
   if (sitting?.stage === "planned" && !sitting.closed) return act("privacy", "desk.open_closed", "lock", { does: openPrivately(sitting) });
   const sits = sitting?.stage === "open" || sitting?.stage === "suspended";
-  const offer = sits ? or(f.vote?.stage !== "open" && decidePrivacy(sitting), "desk.off.voting") : { off: notSitting(f) };
+  const speaker = f.floor?.speech?.person;
+  const isRemote = speaker !== undefined && f.session?.rooms[roomOf(f, speaker)]?.kind === "remote";
+  const offer = sits ? or(f.vote?.stage !== "open" && decidePrivacy(sitting, isRemote ? nameOf(f, speaker) : undefined), "desk.off.voting") : { off: notSitting(f) };
   return act("privacy", sitting?.closed ? "desk.public" : "desk.private", "lock", offer);
 }
 

@@ -1,11 +1,12 @@
 // What the desk says and offers about a speaker afar.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { decidePrivacy } from "../../chair_console/src/asking.ts";
 import type { Facts } from "../../chair_console/src/facts.ts";
 import { chain, isOnCamera, speakerAfar, wallTrouble, wallWarning } from "../../chair_console/src/hearing.ts";
 import { nextAct } from "../../chair_console/src/next-act.ts";
 import { queueFacts } from "../../chair_console/src/queue.ts";
-import type { Audibility, VoiceShape } from "../../hub/client/protocol.ts";
+import type { Audibility, SittingShape, VoiceShape } from "../../hub/client/protocol.ts";
 import { MINUTE, NINE, SECOND, floor, moment, request, session, speech } from "./moments.ts";
 
 const SPEECH = speech({ ends_at: NINE + MINUTE });
@@ -100,4 +101,17 @@ test("the preview has a place for a picture only while one comes from afar", () 
   assert.deepEqual([seen("home", { connected }), seen("ks", { connected: ["room/ks"] })], [true, true]);
   assert.equal(seen("hall", { connected: ["room/hall"] }), false);
   for (const link of [{}, { connected, sound_only: connected }, { connected, frozen: connected }]) assert.equal(seen("home", link), false);
+});
+
+test("a silent hall is told to the chair, and a stopped media process does not blame the display", () => {
+  assert.deepEqual(wallWarning(afar("heard", 0, { hall_silent: true }))?.[0], ["desk.hall_silent"]);
+  const unconnected = afar("starting", 0, { loudspeaker: "unconnected" });
+  assert.notEqual(wallTrouble(unconnected), undefined);
+  assert.equal(wallTrouble({ ...unconnected, link: { away: true } } as Facts), undefined);
+});
+
+test("the question before a closed sitting names a remote speaker", () => {
+  const asked = (name?: string): string => JSON.stringify(decidePrivacy({ id: "B1" } as SittingShape, name));
+  assert.match(asked("Lê Thị Hà"), /ask_private_speaker.*Lê Thị Hà/u);
+  assert.doesNotMatch(asked(), /ask_private_speaker/u);
 });
