@@ -1,4 +1,4 @@
-"""Defines the `Draft` that a module returns for a paper, and finds the module that words it."""
+"""Defines the `PaperDraft` that a module returns for a paper, and finds the module that words it."""
 
 from __future__ import annotations
 

@@ -9,7 +9,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
     from pathlib import Path
 
-LIMIT = 1500  # lines; lower it when you have converted some
+LIMIT = 174  # lines; lower it when you have converted some
 RAW_ROW = re.compile(r"\bRow\[\*?(?:Any|tuple\[Any)|\bRowMapping\b|\bAnyRow\b")
 
 

@@ -25,6 +25,7 @@ def _client(browser, key: dict[str, str], year: int):
     """Return a reader that holds every answer against the description."""
     described = browser.get(f"{V1}/openapi.json").json()
     validate_openapi(described)
+    assert "Klass" in described["components"]["schemas"]  # clients were generated with this name
 
     def get(path: str, work: str = "feedback", **query: object):
         usual = {"period": year} if path.startswith(("/figures", "/cases")) else {}
