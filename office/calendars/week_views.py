@@ -1,6 +1,6 @@
 """The weekly work schedule: who sees each line, lines added by hand, and the paper."""
 
-from datetime import date
+from datetime import date, timedelta
 
 from sqlalchemy import Connection
 from starlette.responses import Response
@@ -10,7 +10,6 @@ from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.calendars import store
 from office.calendars.calendar_entries import line_key
-from office.calendars.forms import LineForm
 from office.calendars.papers import weekly_schedule
 from office.calendars.paths import PATH
 from office.calendars.rules import week_of, wording_of
@@ -21,14 +20,39 @@ from office.kit.changes import Change
 from office.kit.database.records import get_or_404
 from office.kit.download import download, make_file
 from office.kit.formats import parse_id
-from office.kit.forms import with_ticks
+from office.kit.forms import CheckboxesField, DateField, Field, Form, Invalid, TextField, with_ticks
 from office.kit.forms.views import render_form, save_form
 from office.kit.rights.ability import Action, find_unable
 from office.kit.shortcuts import or_404
+from office.letters.reception.schedule_form import HourField
 from office.meetings.queries import list_bodies
 from office.members.rules import roster_of
 from office.official.files import MAKERS
 from office.session.membership.queries import council_on
+
+LONGEST = timedelta(days=92)
+
+
+class LineForm(Form):
+    title = TextField("calendars.content", required=True, width=6, longest=400)
+    day = DateField("calendars.from_day", required=True, width=2)
+    starts = HourField("calendars.starts")
+    last_day = DateField("calendars.to_day", width=2)
+    ends = HourField("calendars.ends")
+    chair = TextField("calendars.chair", width=3)
+    place = TextField("calendars.place", width=3)
+    attendees = TextField("calendars.attendees", width=6, longest=400)
+    note = TextField("calendars.note", width=6, longest=400)
+    people = CheckboxesField("calendars.people")
+
+    def validate_last_day(self, field: Field) -> None:
+        if self.day.data and not self.day.data <= field.data <= self.day.data + LONGEST:
+            raise Invalid(field, "calendars.last_day_unlikely")
+
+    def validate_ends(self, field: Field) -> None:
+        same_day = self.last_day.data in (None, self.day.data)
+        if not self.starts.data or (same_day and field.data <= self.starts.data):
+            raise Invalid(field, "calendars.ends_early")
 
 
 def share(request: PageRequest) -> Response:

@@ -1,17 +1,28 @@
 """Registers voters' messages for delegates and for the Office."""
 
+from collections.abc import Iterator
+
+from sqlalchemy import Connection
+
+from hub.catalogue import text
 from hub.web.access import SEAT_DOOR
 from office.assignments.refusals import keeping_text
-from office.delegate_messages import delegate_views, holdings, today, views
+from office.delegate_messages import delegate_views, operations, queries, today, views
 from office.delegate_messages.access import CLERKS
 from office.delegate_messages.jobs import NOTIFY, REMIND
 from office.delegate_messages.question_views import question
-from office.delegate_messages.rules import OWN_PATH, PATH
+from office.delegate_messages.rules import OWED, OWN_PATH, PATH
+from office.delegate_messages.tables import ReceivedMessage, messages
 from office.delegate_messages.track import TRACK
+from office.kit.changes import Change
+from office.kit.database.records import fetch_all
+from office.kit.holdings import Departure, Held, Holding
 from office.kit.hooks import Section, Slot
 from office.kit.roles import DELEGATES
 from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
+from office.kit.tables.cells import format_value
+from office.publishing.sessions.public import delegate_key
 
 ONE, OWN = f"{PATH}/{{id}}", f"{OWN_PATH}/{{id}}"
 
@@ -36,6 +47,40 @@ PAGES = [
     Page(f"{OWN}/files/{{file}}", DELEGATES, delegate_views.download, doors=SEAT_DOOR),
 ]
 
+
+def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
+    """Yield the messages that a departing delegate owes, and who could take them over."""
+    key = delegate_key(departure.person)
+    owed = queries.MESSAGES.where(messages.c.delegate == key, messages.c.state.in_(OWED))
+    unanswered = fetch_all(connection, ReceivedMessage, owed.order_by(messages.c.id))
+    if not unanswered:
+        return
+    reachable = queries.recipients(connection, departure.request.now)
+    able = [person for person in departure.colleagues if delegate_key(person) in reachable]
+    lost = departure.closing or bool(queries.departed(connection, departure.at, {key}))
+    language = departure.request.user.language
+    for message in unanswered:
+        title = text(
+            language, "delegate_messages.held_one", id=message.id, day=format_value(message.due)
+        )
+        yield Held(
+            id=str(message.id), title=title, path=f"{PATH}/{message.id}", lost=lost, receivers=able
+        )
+
+
+def _hand_over(tx: Change, _: Departure, id: str, person: str) -> None:
+    operations.deliver(tx, int(id), delegate_key(person))
+
+
+HOLDING = Holding(
+    label="delegate_messages.title",
+    find=_find,
+    columns=[messages.c.delegate],
+    hand_over=_hand_over,
+    unowned="holdings.to_office",
+)
+
+
 SLICE = Slice(
     pages=keeping_text(PAGES),
     entries=[
@@ -54,5 +99,5 @@ SLICE = Slice(
     ],
     submission_tracks=[TRACK],
     manual="voter-messages",
-    holdings=[holdings.HOLDING],
+    holdings=[HOLDING],
 )

@@ -1,11 +1,53 @@
 """Registers the picture of the threads and the pages that tie them."""
 
+from typing import NamedTuple
+
+from sqlalchemy import select
+
+from hub.web.requests import PageRequest
 from office.kit.hooks import Section, Slot
 from office.kit.slice import Area, Entry, Page, Slice
-from office.ledger import articles, tasks, term_end, views
+from office.ledger import articles, tasks, views
+from office.ledger.rules import Work
 from office.ledger.sync import FOLLOW, WATCH
-from office.ledger.verdicts import promise_results
+from office.ledger.tables import questions
+from office.ledger.verdicts import judged_promises, promise_results
+from office.ledger.views import THREAD
 from office.petitions.permissions import KEEP, READ
+from office.tasks.rules import OPEN
+
+
+class OwedPromise(NamedTuple):
+    path: str
+    body: str
+    text: str
+    tasks: list[Work]  # the open ones; without any, nobody follows the promise
+
+
+class Owed(NamedTuple):
+    promises: list[OwedPromise]
+    answers: int
+
+
+def still_owed(request: PageRequest, subject: str) -> Owed | None:
+    """Return the promises and written answers that bodies still owe, or None if there are none."""
+    with request.site.office.connect() as connection:
+        judged = judged_promises(connection, request.today)
+        answers = connection.scalars(select(questions.c.id).where(questions.c.owed_by.is_not(None)))
+        count = len(answers.all())
+    promises = [
+        OwedPromise(
+            f"{THREAD}?promise={row.id}",
+            row.body,
+            row.text,
+            [task for task in tasks if task.status in OPEN],
+        )
+        for row, tasks, judgement in judged
+        if not judgement.kept_on
+    ]
+    promises.sort(key=lambda promise: bool(promise.tasks))
+    return Owed(promises, count) if promises or count else None
+
 
 SLICE = Slice(
     pages=[
@@ -30,7 +72,7 @@ SLICE = Slice(
     source_tables={"promise": ["ledger_promise"]},
     promise_results=promise_results,
     sections=[
-        Section(Slot.TERM_END, "ledger/term_end.html", "still_owed", term_end.still_owed),
+        Section(Slot.TERM_END, "ledger/term_end.html", "still_owed", still_owed),
         Section(Slot.PROMISES, "giving/parts.html", "promise_cell", tasks.promise_tasks),
         Section(Slot.TASK_ORIGIN, "ledger/task_origin.html", "thread_steps", tasks.thread_steps),
     ],

@@ -1,17 +1,41 @@
 """Registers the review of acts as a tab of the library, and on the pages of acts and documents."""
 
-from office.kit.hooks import Section, Slot
+from collections.abc import Iterator
+from datetime import date
+
+from sqlalchemy import Connection, Text, cast, select
+
+from office.kit.hooks import Section, Slot, SupervisionWork
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.slice import Area, Entry, Page, Slice
-from office.legal_review import agenda, arrivals, operations, papers, reporting, today, views
+from office.legal_review import agenda, arrivals, operations, papers, today, views
 from office.legal_review.acts import CHECK
-from office.legal_review.queries import FINDING, SUBMISSION, WRITE
+from office.legal_review.queries import FINDING, SUBMISSION, WRITE, say
 from office.legal_review.rules import PATH
+from office.legal_review.tables import findings
 from office.library.permissions import KEEP, READ
+from office.outgoing.issuers import issuer_name
+from office.outgoing.operations import State
+from office.outgoing.tables import outgoing
+from office.paperwork.secrecy import WITHHELD
 from office.record.life.rules import LIBRARY
 from office.registers.books import IN
 
 FINDING_PAGE = f"{PATH}/findings/{{id}}"
+
+
+def list_work(connection: Connection, first: date, last: date) -> Iterator[SupervisionWork]:
+    """Yield the findings whose papers were issued between two days, unless they are withheld."""
+    query = (
+        select(*outgoing.c["day", "notation", "title"], *findings.c["reviewer", "unit"])
+        .join(findings, outgoing.c.subject == f"{FINDING}:" + cast(findings.c.id, Text))
+        .where(outgoing.c.state == State.ISSUED, outgoing.c.day.between(first, last))
+        .where(outgoing.c.id.not_in(WITHHELD))
+    )
+    for row in connection.execute(query.order_by(outgoing.c.id)).all():
+        title = say("reported", number=row.notation, title=row.title)
+        yield SupervisionWork(row.day, title, issuer_name(connection, row.reviewer, "vi"), row.unit)
+
 
 SLICE = Slice(
     pages=[
@@ -42,7 +66,7 @@ SLICE = Slice(
     today=today.today,
     manual="library",
     agenda_start=agenda.agenda_start,
-    supervision_work=reporting.list_work,
+    supervision_work=list_work,
     issued=papers.issued,
     annulled=papers.annulled,
     changed=operations.refuse_removal,

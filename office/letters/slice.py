@@ -1,15 +1,25 @@
 """Registers the pages of citizens' letters."""
 
+from collections.abc import Iterator
+from typing import Any
+
+from sqlalchemy import Connection, Row
+
+from hub.auth.posts import DELEGATION_POSTS
+from hub.catalogue import text
+from office.kit.changes import Change
+from office.kit.holdings import Departure, Held, Holding
+from office.kit.rights.tables import Unit
 from office.kit.search.sources import OwnSearch, TableSearch
 from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
+from office.kit.unit_merge import select_rows
 from office.letters import (
     amending,
     annulment,
     detail_views,
     entry_views,
     from_petition,
-    holdings,
     identity_views,
     lists,
     oversight,
@@ -18,20 +28,65 @@ from office.letters import (
     scans,
     slip,
     step_views,
+    store,
     today,
 )
 from office.letters.importing.importer import IMPORTER
 from office.letters.jobs import MASK_NAMES
-from office.letters.mergers import merged
 from office.letters.paper_privacy import mask_changed_papers
-from office.letters.permissions import GRANT, KEEP, READ, REVIEW
+from office.letters.permissions import (
+    GRANT,
+    KEEP,
+    READ,
+    REVIEW,
+    has_permit,
+    is_granted,
+    permit_units,
+)
+from office.letters.rules import State
 from office.letters.sealing import OVERWRITE
 from office.letters.store import PATH
-from office.letters.tables import Letter, letters
+from office.letters.tables import Letter, letters, permits
 from office.petitions.permissions import KEEP as KEEP_PETITIONS
 
 READERS, KEEPERS, ONE = READ.allowed, KEEP.allowed, f"{PATH}/{{id}}"
 FIGURES = f"{PATH}?show=figures"
+
+# An answer that is not yet evaluated may be sent back.
+UNSETTLED = letters.c.state.in_((State.MONITORING, State.ANSWERED))
+
+
+def merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
+    """Reassign the letters that the old body must still answer, and return how many they are."""
+    old, heir = Unit.from_row(old_row), Unit.from_row(heir_row)
+    rows = select_rows(tx, letters, letters.c.body == old.name, UNSETTLED)
+    for letter in map(Letter.from_row, rows):
+        store.amend(tx, letter.id, body=heir.name)
+    return {"letters.handed_over": len(rows)}
+
+
+def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
+    """Yield the leaver's permit, if they have one, and say whether they lose it."""
+    if not is_granted(connection, departure.person):
+        return
+    has_moved = departure.left_units & permit_units(connection)
+    keeps_access = departure.keeps(READ.allowed | DELEGATION_POSTS) and not has_moved
+    yield Held(
+        id=departure.person,
+        title=text(departure.request.user.language, "letters.held_permit"),
+        lost=not (keeps_access and has_permit(connection, departure.person, departure.day)),
+        otherwise="end",
+    )
+
+
+def _revoke(tx: Change, _: Departure, person: str) -> None:
+    tx.delete(permits, person)
+
+
+HOLDING = Holding(
+    label="letters.held_permits", find=_find, columns=[permits.c.id], end=_revoke, is_access=True
+)
+
 
 SLICE = Slice(
     pages=[
@@ -90,5 +145,5 @@ SLICE = Slice(
     annulled=annulment.paper_voided,
     withdrawn=annulment.paper_voided,
     dependents=annulment.dependents,
-    holdings=[holdings.HOLDING],
+    holdings=[HOLDING],
 )

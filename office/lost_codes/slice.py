@@ -1,13 +1,45 @@
 """Registers the page on which a clerk reissues a code."""
 
+from typing import NamedTuple
+
+from sqlalchemy import select
+
+from hub.auth import accounts
+from hub.web.requests import PageRequest
 from office.delegate_messages.access import CLERKS
+from office.feedback.tables import reporters
 from office.kit.hooks import Section, Slot
 from office.kit.slice import Area, Entry, Page, Slice
+from office.kit.subjects import Subject
 from office.lost_codes import views
-from office.lost_codes.history import reissues_of
 from office.lost_codes.other_submissions import others_of
+from office.privacy.tables import reissues
+from office.submissions import subjects
 
 PATH = "/office/lost-codes"
+
+
+class Reissue(NamedTuple):
+    at: int
+    clerk: str
+    identity_check: str
+
+
+def reissues_of(request: PageRequest, subject: str) -> list[Reissue] | None:
+    """Return the reissues, oldest first. A report has those of all its reporters."""
+    parsed = Subject.parse(subject)
+    with request.site.office.connect() as connection:
+        wanted = [subject]
+        if parsed.kind == "case":
+            ids = connection.scalars(select(reporters.c.id).filter_by(feedback=parsed.id))
+            wanted = [subjects.name_of(subjects.REPORTER, reporter) for reporter in ids]
+        query = select(reissues).where(reissues.c.subject.in_(wanted)).order_by(reissues.c.id)
+        rows = connection.execute(query).all()
+    if not rows:
+        return None
+    names = accounts.names(request.site.auth)
+    return [Reissue(row.at, names.get(row.person, row.person), row.identity_check) for row in rows]
+
 
 SLICE = Slice(
     pages=[Page(PATH, CLERKS, views.page, views.page)],

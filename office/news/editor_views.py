@@ -11,14 +11,14 @@ from hub.catalogue import text
 from hub.errors import UserError
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
+from office.kit.forms import ChoiceField, Form, Invalid, LongTextField, TextField
 from office.kit.forms.views import render_form, save_form
 from office.kit.processes import apart
 from office.kit.shortcuts import or_404
 from office.kit.word_text.gaps import gaps_in
 from office.news import markup, operations
-from office.news.forms import LONGEST_SOURCE, ArticleForm, PageForm
 from office.news.photos import Resized, read_photos, resize, save_photo
-from office.news.public import NEWS, PAGES
+from office.news.public import CATEGORIES, NEWS, PAGES
 from office.news.queries import PATH, get_draft
 
 if TYPE_CHECKING:
@@ -27,7 +27,42 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
-    from office.kit.forms import Form
+
+
+LONGEST_SOURCE = 2_000_000  # Word's HTML is mostly styles
+LONGEST_BODY = 200_000
+
+
+class BodyField(LongTextField):
+    longest = LONGEST_SOURCE
+
+    def tidy(self, raw_value: str) -> str:
+        return raw_value.strip()
+
+    def parse(self, raw_value: str) -> str:
+        html = markup.clean(raw_value)
+        if len(html) > LONGEST_BODY:
+            raise Invalid(self, "news.too_long")
+        return html
+
+
+class PageForm(Form):
+    title = TextField("news.field_title", required=True, width=6)
+    summary = TextField("news.field_summary", width=6, longest=400)
+    body = BodyField("news.field_body", required=True)
+
+
+class ArticleForm(Form):
+    title = TextField("news.field_title", required=True, width=4)
+    category = ChoiceField(
+        "news.field_category",
+        {name: f"news.category_{name}" for name in CATEGORIES},
+        default="other",
+        width=2,
+    )
+    summary = TextField("news.field_summary", width=6, longest=400)
+    body = BodyField("news.field_body", required=True)
+
 
 FORMS = {NEWS: ArticleForm, PAGES: PageForm}
 

@@ -13,16 +13,24 @@ from msgspec import structs
 from hub.catalogue import text
 from hub.errors import UserError
 from office.kit.changes import change
+from office.kit.confirm import MAX_REASON_LENGTH
 from office.kit.download import download
 from office.kit.files import viruses
 from office.kit.formats import parse_id
-from office.kit.forms import with_ticks
+from office.kit.forms import (
+    CheckboxesField,
+    EmailField,
+    Form,
+    LongTextField,
+    PhoneField,
+    TextField,
+    with_ticks,
+)
 from office.kit.forms.views import save_form
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.letters.identity import mask_writer
 from office.sender_data import operations, queries
-from office.sender_data.forms import GrantForm
 from office.submissions import data_requests, store, subjects
 from office.submissions.data_requests import PATH, Kind, State, get_request
 
@@ -35,8 +43,20 @@ if TYPE_CHECKING:
     from office.sender_data.queries import Sender
     from office.submissions.data_requests import DataRequest
 
+
 FIELDS = {Kind.COPY: (), Kind.CORRECTION: store.CONTACT, Kind.OBJECTION: ("measures",)}
 STOPS = {"messages": operations.stop_messages, "publishing": operations.stop_publishing}
+
+
+class GrantForm(Form):
+    """The fields of all kinds of request. A page removes those that its kind does not have."""
+
+    name = TextField("sender_data.name")
+    address = TextField("sender_data.address")
+    phone = PhoneField("sender_data.phone")
+    email = EmailField("sender_data.email")
+    measures = CheckboxesField("sender_data.measures")
+    answer = LongTextField("sender_data.answer", longest=MAX_REASON_LENGTH)
 
 
 def back_to_request(request: PageRequest) -> Response:

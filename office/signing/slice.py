@@ -1,17 +1,27 @@
 """Registers the pages on which papers are signed, issued and checked."""
 
+from collections.abc import Iterator
+from functools import partial
+
+from sqlalchemy import select
+
 from hub.auth.posts import POST_HOLDERS
+from hub.catalogue import text
 from hub.web.access import ANYBODY, TECHNICAL, InAnySession
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
+from office.kit.hooks import ChecklistItem, Phase
 from office.kit.roles import OFFICE_AND_DESK
 from office.kit.slice import Area, Entry, Page, Slice
+from office.outgoing.operations import STANDING, State
+from office.outgoing.queries import hidden
 from office.outgoing.recipients import MOST_RECIPIENTS
 from office.outgoing.scans import SIGNED_UPLOAD
+from office.outgoing.tables import outgoing
 from office.registers.books import OUT, WAITING
 from office.registers.permissions import KEEP, OVERSEE
+from office.session.access import SessionContext
 from office.signing import actions, certificate_views, outside, paper_views, pictures, views
-from office.signing.checklist import checklist
 from office.signing.connections import REMOTE, TIME
 from office.signing.papers import ISSUERS, PATH, SIGNERS
 from office.signing.plugin import views as plugin_views
@@ -23,6 +33,40 @@ from office.signing.token import exchange
 ONE, CHECK = f"{PATH}/{{id}}", f"{PATH}/check"
 FIELDS = actions.AT_ONCE + 20
 ANY_SIGNER = InAnySession(SIGNERS)  # each paper checks the roles in its own session
+
+AUTHORITIES = "/office/admin/authorities"
+
+
+def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
+    """Yield two items: whether papers are signed digitally, and whether all are issued."""
+    t = partial(text, request.user.language)
+    digital = any(request.site.auth.settings.signing_roots_dir.glob("*"))
+    yield ChecklistItem(
+        phase=Phase.PAPERS,
+        title=t("signing.step_method"),
+        detail=t("signing.step_digital" if digital else "signing.step_on_paper"),
+        act=t("signing.step_authorities"),
+        path=AUTHORITIES,
+        done=True,  # paper always works
+    )
+    query = (
+        select(*outgoing.c["id", "state"]).filter_by(session=context.number).where(~hidden(request))
+    )
+    with request.site.office.connect() as connection:
+        papers = connection.execute(
+            query.where(outgoing.c.state.in_(STANDING)).order_by(outgoing.c.id)
+        ).all()
+    waiting = [paper for paper in papers if paper.state != State.ISSUED]
+    on_paper = waiting and (not digital or waiting[0].state == State.NUMBERED)
+    done = bool(papers) and not waiting
+    yield ChecklistItem(
+        phase=Phase.SIGNING,
+        title=t("signing.step_sign"),
+        detail=t("signing.step_issued" if done else "signing.step_waiting"),
+        act=t("signing.step_sign"),
+        path=f"/office/outgoing/{waiting[0].id}" if on_paper else PATH,
+        done=done,
+    )
 
 
 def _lacks_register(request: PageRequest) -> bool:

@@ -1,5 +1,7 @@
 """The clerk's page: counts, sending now, and erasing an address on request."""
 
+from msgspec import Struct
+from sqlalchemy import ColumnElement, Connection, func, select
 from starlette.responses import Response
 
 from db.engine import write
@@ -7,15 +9,49 @@ from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.kit.jobs.queue import run_now
 from office.kit.rendering import render
-from office.subscriptions import queries, rules, store
+from office.kit.zalo.tables import consents
+from office.subscriptions import rules, store
 from office.subscriptions.jobs import SEND
-from office.subscriptions.planning import check_again
+from office.subscriptions.planning import IS_OPEN, check_again
 from office.subscriptions.sending import is_mail_used_up
 from office.subscriptions.subjects import Kind
-from office.subscriptions.tables import Channel
+from office.subscriptions.tables import Channel, State, digests, subscribers, subscriptions
 
 PATH = "/office/subscriptions"
 OUTCOMES = ("erased", "started")
+
+
+class Counts(Struct, frozen=True, kw_only=True):
+    confirmed: int
+    unconfirmed: int
+    sent: int
+    waiting: int
+    failed: int
+    unreachable: int
+
+
+def counts(connection: Connection, channel: Channel) -> Counts:
+    def count(*where: ColumnElement[bool], of_digests: bool = False) -> int:
+        source = digests.join(subscribers) if of_digests else subscribers
+        query = select(func.count()).select_from(source).where(subscribers.c.channel == channel)
+        return connection.execute(query.where(*where)).scalar_one()
+
+    refused = select(consents.c.recipient).where(consents.c.refused)
+    recipient = store.ZALO_PREFIX + subscribers.c.id.cast(consents.c.recipient.type)
+    return Counts(
+        confirmed=count(store.IS_CONFIRMED),
+        unconfirmed=count(~store.IS_CONFIRMED),
+        sent=count(digests.c.state == State.SENT, of_digests=True),
+        waiting=count(IS_OPEN, of_digests=True) + count(subscribers.c.invite_at >= 0),
+        failed=count(digests.c.state == State.FAILED, of_digests=True),
+        unreachable=count((subscribers.c.failures > 0) | recipient.in_(refused)),
+    )
+
+
+def counts_by_kind(connection: Connection) -> dict[str, int]:
+    """Count the confirmed subscriptions to each kind of subject."""
+    query = select(subscriptions.c.kind, func.count()).where(~store.PENDING)
+    return {row[0]: row[1] for row in connection.execute(query.group_by(subscriptions.c.kind))}
 
 
 def overview(request: PageRequest, refusal: UserError | None = None) -> Response:
@@ -28,8 +64,8 @@ def overview(request: PageRequest, refusal: UserError | None = None) -> Response
             outcome=outcome if outcome in OUTCOMES else "",
             typed=request.form.get("address", ""),
             channels=store.channels(connection, settings),
-            counts={channel: queries.counts(connection, channel) for channel in Channel},
-            kinds=dict.fromkeys(Kind, 0) | queries.counts_by_kind(connection),
+            counts={channel: counts(connection, channel) for channel in Channel},
+            kinds=dict.fromkeys(Kind, 0) | counts_by_kind(connection),
             form_url=settings.portal_url + store.PATH,
             mail_held=is_mail_used_up(connection, settings, request.now, rules.DIGEST_MAIL_SHARE),
             rules=rules,

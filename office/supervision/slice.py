@@ -1,6 +1,9 @@
 """Registers the programme of supervision and the pages of each."""
 
+from __future__ import annotations
+
 from functools import partial
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
@@ -8,7 +11,9 @@ from hub.web.access import ANYBODY
 from office.kit.hooks import Section, Slot
 from office.kit.live.sockets import changes_page
 from office.kit.rights.groups import LEADERS, OFFICE
+from office.kit.rights.tables import Unit
 from office.kit.slice import Area, Entry, Page, Slice
+from office.kit.unit_merge import belongs_to_body, reassign_rows, select_rows
 from office.paperwork.moved import moved
 from office.supervision import (
     actions,
@@ -18,7 +23,6 @@ from office.supervision import (
     detail_views,
     drafts,
     hooks,
-    mergers,
     paper_views,
     plan_views,
     programme,
@@ -26,10 +30,16 @@ from office.supervision import (
     today,
 )
 from office.supervision.permissions import KEEP, PATH, READ
-from office.supervision.tables import papers
+from office.supervision.tables import SupervisedBody, bodies, papers, supervisions
 from office.supervision.teams import list_teams, teams_with_leavers
 from office.tasks.doing.links import LINKS
 from office.tasks.doing.pages import work_pages
+
+if TYPE_CHECKING:
+    from sqlalchemy import Row
+
+    from office.kit.changes import Change
+
 
 READERS, KEEPERS = READ.allowed, KEEP.allowed
 ONE = f"{PATH}/{{id}}"
@@ -37,6 +47,28 @@ PAPER = f"{ONE}/papers/{{kind}}"
 LINKED_NOTICE = f"{LINKS.keys.path}/{{key}}/notice"
 SHOWN = ("supervision", "field_visit", "task")  # how the names of their tables begin
 former = partial(moved, subject_of=paper_views.subject_of)
+
+IS_OPEN = supervisions.c.closed_on.is_(None)
+
+
+def merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
+    """Put a merged unit's heir in its place in all open supervisions, and return their count."""
+    old, heir = Unit.from_row(old_row), Unit.from_row(heir_row)
+    overseer = {"unit": heir.id, "overseer": heir.name}
+    led = reassign_rows(tx, supervisions, overseer, supervisions.c.unit == old.id, IS_OPEN)
+    lasting = bodies.c.supervision.in_(select(supervisions.c.id).where(IS_OPEN))
+    with_heir = {
+        entry.supervision
+        for entry in select_rows(tx, bodies, belongs_to_body(bodies, heir), lasting)
+    }
+    supervised = select_rows(tx, bodies, belongs_to_body(bodies, old), lasting)
+    for body in map(SupervisedBody.from_row, supervised):
+        if body.supervision in with_heir:
+            tx.delete(bodies, body.id)
+        else:
+            tx.update(bodies, body.id, body=heir.name, unit=heir.id)
+    return {"units.moved_supervisions": led + len(supervised)}
+
 
 SLICE = Slice(
     pages=[
@@ -74,7 +106,7 @@ SLICE = Slice(
     manual="supervision",
     teams=list_teams,
     sections=[Section(Slot.TERM_END, "supervision/term_end.html", "teams", teams_with_leavers)],
-    merged=mergers.merged,
+    merged=merged,
     typed_numbers=select(papers.c.notation, papers.c.day).filter_by(outgoing=None),
     issued=amending.issued,
     annulled=hooks.annulled,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
@@ -14,14 +15,14 @@ from office.centre.figures import Figures
 from office.centre.links import DESK, REPORTS, desk_link
 from office.centre.periodic import draft, mail, paper, snapshot
 from office.centre.periodic.differences import in_words
-from office.centre.periodic.forms import PlanForm
 from office.centre.periodic.tables import ReportMail, StoredReport, mails, plans, reports
 from office.centre.periods import parse_period, parse_scope
 from office.kit.acts import run_idempotent
-from office.kit.changes import Change
 from office.kit.database.records import Record, fetch_all, get_or_404
 from office.kit.download import download, make_file
 from office.kit.formats import parse_id
+from office.kit.forms.fields import EmailField, Invalid, NumberField, normalize_email
+from office.kit.forms.form import Form
 from office.kit.forms.views import render_form, save_form
 from office.kit.paging import paginate
 from office.kit.rendering import paper_mark, render
@@ -37,11 +38,42 @@ if TYPE_CHECKING:
     from hub.web.users import Site
     from office.kit.changes import Change
 
+
 ROWS, LONGEST_COMMENT = 30, 4000
 _other = reports.alias()
 _same = _other.c.period == reports.c.period, _other.c.scope == reports.c.scope
 # The latest report of the same period and scope, if that is another.
 LATER = select(func.max(_other.c.id)).where(*_same, _other.c.id > reports.c.id).scalar_subquery()
+
+LATEST_DAY, MOST_ADDRESSES = 28, 20
+
+
+class DayField(NumberField):
+    width = 2
+
+    def parse(self, raw_value: str) -> int:
+        if not 1 <= (day := super().parse(raw_value)) <= LATEST_DAY:
+            raise Invalid(self, "periodic.day_wrong", most=LATEST_DAY)
+        return day
+
+
+class AddressesField(EmailField):
+    control, longest, width = "textarea", 2000, 6
+
+    def parse(self, raw_value: str) -> str:
+        each = dict.fromkeys(filter(None, re.split(r"[\s,;<>]+", raw_value.lower())))
+        if wrong := next((entry for entry in each if not normalize_email(entry)), ""):
+            raise Invalid(self, "periodic.address_wrong", address=wrong)
+        if len(each) > MOST_ADDRESSES:
+            raise Invalid(self, "periodic.many_addresses", most=MOST_ADDRESSES)
+        return "\n".join(each)
+
+
+class PlanForm(Form):
+    month = DayField("periodic.day_month")
+    quarter = DayField("periodic.day_quarter")
+    year = DayField("periodic.day_year")
+    addresses = AddressesField("periodic.addresses")
 
 
 class _ListedReport(Record, frozen=True):

@@ -1,12 +1,46 @@
 """Registers the pages that pass a petition up or return it, and the hook that replies."""
 
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select
+
+from hub.errors import UserError
+from office.exchange.erasure import erase_package
+from office.exchange.outbox import QUEUED, fault_of
 from office.exchange.passing import views
-from office.exchange.passing.erasure import erase_petitions
 from office.exchange.passing.province import reply_to_changes
+from office.exchange.passing.tables import arrivals, passes
+from office.exchange.tables import InboxMessage, inbox, outbox
+from office.kit.database.records import fetch_all
 from office.kit.hooks import Section, Slot
 from office.kit.slice import Page, Slice
+from office.kit.subjects import Subject
 from office.petitions.permissions import KEEP
 from office.petitions.store import PATH
+
+if TYPE_CHECKING:
+    from collections.abc import Collection
+
+    from office.kit.changes import Change
+
+
+def erase_petitions(tx: Change, subjects: Collection[str]) -> None:
+    """Erase the packages in which these petitions came or went, and stop any still queued."""
+    parsed = map(Subject.parse, subjects)
+    if not (ids := [subject.id for subject in parsed if subject.kind == "petition"]):
+        return
+    arrived = select(inbox).join_from(inbox, arrivals).where(arrivals.c.petition.in_(ids))
+    for package in fetch_all(tx.connection, InboxMessage, arrived):
+        erase_package(tx, package)
+    sent = outbox.update().where(
+        outbox.c.id.in_(select(passes.c.package).where(passes.c.petition.in_(ids)))
+    )
+    stopped = fault_of(UserError("passing.became_letter"))
+    tx.connection.execute(sent.where(QUEUED).values(ended_at=tx.now, fault=stopped))
+    tx.connection.execute(sent.values(envelope=""))
+
 
 SLICE = Slice(
     pages=[

@@ -1,12 +1,16 @@
 """Registers the pages of the reception of citizens, and a delegate's own days of it."""
 
+from collections.abc import Iterator
 from typing import Any
 
-from sqlalchemy import ColumnElement, Row, select
+from sqlalchemy import ColumnElement, Connection, Row, select
 
+from hub.catalogue import text
 from hub.web.access import SEAT_DOOR
 from hub.web.requests import PageRequest
-from office.kit.rights import actor_of, permitted
+from office.kit.calendar_entries import Audience, CalendarEntry, CalendarQuery
+from office.kit.database.records import fetch_all
+from office.kit.rights import actor_of, may, permitted
 from office.kit.roles import DELEGATES
 from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.shortcuts import redirect_to
@@ -20,13 +24,34 @@ from office.letters.reception import (
     schedule_views,
     visit_views,
 )
-from office.letters.reception.calendar_entries import calendar_entries
 from office.letters.reception.paths import DAYS, OWN, PATH, REGISTER, SCHEDULE, VISITS
-from office.letters.reception.tables import ReceptionEntry, entries
+from office.letters.reception.tables import ReceptionDay, ReceptionEntry, days, entries
 from office.letters.reception.today import today, waiting
 
 READERS, KEEPERS, VISIT = READ.allowed, KEEP.allowed, f"{VISITS}/{{id}}"
 YEAR = f"{REGISTER}/year/{{year}}"
+
+
+def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
+    in_period = select(days).where(days.c.day.between(query.first, query.last))
+    for reception in fetch_all(connection, ReceptionDay, in_period):
+        yield CalendarEntry(
+            key=f"reception-{reception.id}",
+            title=text(query.language, "reception.title"),
+            starts=f"{reception.day}T{reception.starts}",
+            ends=f"{reception.day}T{reception.ends}",
+            place=reception.place,
+            chair=reception.host,
+            cancelled=reception.cancelled,
+            uid=reception.uid,
+            sequence=reception.sequence,
+            path=f"{DAYS}/{reception.id}",
+            own_path=OWN,
+            audience=Audience.COUNCIL,
+            mine=reception.person == query.actor.person,
+            readable=may(query.actor, READ, reception),
+            shareable=may(query.actor, KEEP, reception),
+        )
 
 
 def _hit(row: Row[Any]) -> Hit:

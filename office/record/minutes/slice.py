@@ -1,14 +1,43 @@
 """Registers the minutes: the open part, the part of closed sittings, and the office's wording."""
 
+from collections.abc import Iterator
+from functools import partial
+
+from hub.catalogue import text
+from hub.web.requests import PageRequest
+from office.kit.hooks import ChecklistItem, Phase
 from office.kit.roles import CLOSED_RECORD_READERS, RECORD_KEEPERS, RECORD_READERS
 from office.kit.slice import Area, Entry, Page, Period, Slice
 from office.paperwork.word import MOST_FIELDS
 from office.record.minutes import next_session, settings_views, submission, views, word_views
 from office.record.minutes.access import CLOSED, OPEN, SECRETARY
-from office.record.minutes.checklist import checklist
+from office.record.minutes.queries import load_history
 from office.record.minutes.secrecy import forget
 from office.record.minutes.signature_checks import signing_notes
 from office.record.minutes.today import today
+from office.session.access import SessionContext
+
+
+def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
+    """Yield the checklist's line that says how far the minutes are."""
+    t = partial(text, request.user.language)
+    with request.site.office.connect() as connection:
+        course = load_history(connection, context.number)
+    if course.issued:
+        detail = course.issued[0].notation
+    elif course.under_way:
+        detail = t("minutes.step_submitted")
+    else:
+        detail = t("minutes.step_returned" if course.returned else "minutes.step_draft")
+    yield ChecklistItem(
+        phase=Phase.RECORD,
+        title=t("minutes.title"),
+        detail=detail,
+        act=t("minutes.open"),
+        path=OPEN.format(session=context.number),
+        done=bool(course.standing),
+    )
+
 
 SLICE = Slice(
     pages=[

@@ -9,9 +9,9 @@ from itertools import pairwise
 from typing import TYPE_CHECKING
 
 import xlrd
+from olefile import OleFileIO
 
 from office.kit.tables.formats.book import Book, Cell, Font, Sheet, cell_of, text_cell
-from office.kit.tables.formats.compound import workbook_stream
 from office.kit.tables.formats.values import classify_format, serial_value
 from office.kit.tables.grid import Area
 from office.kit.tables.problems import Unreadable
@@ -20,6 +20,7 @@ from office.kit.word_text.indices import LOWERED, RAISED
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
+
 _FORMULA = 0x06
 _PASSWORD = 0x2F
 _SHEET = 0x85
@@ -27,6 +28,37 @@ _DRAWING = 0xEC
 _BLANKS = {0x201, 0xBE}
 _UNKNOWN = b"\xff\x7f"
 _HEAD = struct.Struct("<HH")
+
+_OTHERS = {
+    "EncryptedPackage": "office.import.file_password",
+    "WordDocument": "office.import.file_old_doc",
+    "PowerPoint Document": "office.import.file_slides",
+}
+_HEADER = 512
+
+
+def workbook_stream(data: bytes) -> bytes:
+    """Return the workbook stream, or raise `Unreadable` naming what the container holds."""
+    if _is_cut_off(data):
+        raise Unreadable("office.import.file_cut_off")
+    with OleFileIO(io.BytesIO(data)) as container:
+        for stream, key in _OTHERS.items():
+            if container.exists(stream):
+                raise Unreadable(key)
+        stream = next(filter(container.exists, ("Workbook", "Book")), "")
+        if not stream:
+            raise Unreadable("office.import.file_unknown")
+        if container.get_size(stream) > len(data):
+            raise Unreadable("office.import.file_cut_off")
+        return container.openstream(stream).read()
+
+
+def _is_cut_off(data: bytes) -> bool:
+    """Return whether the file ends before its directory, which most programs write last."""
+    if len(data) < _HEADER:
+        return True
+    sector_bits, directory = struct.unpack_from("<H16xI", data, 30)
+    return bool((directory + 2) << sector_bits > len(data))
 
 
 def read_xls(data: bytes, book: Book) -> None:
