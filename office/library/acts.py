@@ -1,4 +1,9 @@
-"""Reads acts with their status."""
+"""Loads acts, such as resolutions and laws, with their legal status on a day.
+
+A relation is what one act does to another, such as amending or repealing it. It is only proposed
+until a clerk confirms it. A place is an article, a clause or a point of an act. An act's key is
+`12` for a resolution of a session here, and `n12` for an entered act, which was typed or imported.
+"""
 
 from __future__ import annotations
 
@@ -44,9 +49,9 @@ class Act(Struct, frozen=True, kw_only=True):
     path: str
     on: date
     status: str
-    checked: bool
-    made: list[Relation]
-    upon: list[Relation]
+    checked: bool  # False for an import that no clerk has confirmed
+    made: list[Relation]  # what it does to other acts
+    upon: list[Relation]  # what other acts do to it
     history: History
 
     @property
@@ -57,7 +62,10 @@ class Act(Struct, frozen=True, kw_only=True):
     def force(
         self, place: Place = WHOLE, annex: int | None = None, *, without: Collection[str] = ()
     ) -> Force:
-        """Return the force of the act, or of a place in it. `annex` is its section's."""
+        """Return whether the act, or a place in it, is in force, and why.
+
+        `annex` is the number of the annex in which the place lies, or 0 for the act's body.
+        """
         return force_of(self.history, self.key, self.on, place, annex, without=without)
 
     def status_beside(self, place: Place, annex: int, *, without: Collection[str] = ()) -> str:
@@ -67,7 +75,10 @@ class Act(Struct, frozen=True, kw_only=True):
         return force.status if is_named or force.status not in IN_FORCE else ""
 
     def fate_of(self, relation: Relation) -> list[Relation]:
-        """Return what has been done to the act that one of its own relations names."""
+        """Return the changes in force against the act that `relation` points to.
+
+        Return none if the relation could mean several acts.
+        """
         keys = () if relation.ambiguous else relation.meant
         return [change for key in keys for change in force_of(self.history, key, self.on).changes]
 
@@ -78,7 +89,7 @@ def entered_id(key: str) -> int:
 
 
 def status_key(status: str) -> str:
-    """Return the catalogue key of a status."""
+    """Return the translation key of a status's label."""
     return f"resolutions.force_{status}"
 
 

@@ -1,4 +1,9 @@
-"""Adds an imported act to the register, with its text and the relations that it proposes."""
+"""Adds an imported act to the register, with its text and the relations that it proposes.
+
+A relation is what one act does to another, such as amending or repealing it. An "other text" is a
+different text that was imported under the number of a known act. It waits for a clerk to choose
+between the two. A `kept` act is a resolution that was adopted at a session here.
+"""
 
 from __future__ import annotations
 
@@ -74,7 +79,11 @@ class ActFacts(NamedTuple):
 
 
 def add_act(tx: Change, parsed: ParsedAct, file_name: str, digest: str | None) -> Added:
-    """Store an act with its text and proposals, unless the register has its text or its number."""
+    """Store an act with its text and proposed relations, and return what became of it.
+
+    A known text is not stored again. A new text under a known number waits as an other text, unless
+    that act was typed in without a text and has the same day: then it becomes that act's text.
+    """
     connection, paragraphs = tx.connection, paragraphs_in(parsed.sections)
     words = " ".join(paragraphs).split()
     identity = [parsed.issuer, parsed.number, str(parsed.day), *(words or [file_name])]
@@ -162,6 +171,7 @@ def find_same_number(connection: Connection, facts: ActFacts) -> list[IssuedReso
     def has_title(act: IssuedResolution) -> bool:
         return normalize_text(act.title) == title
 
+    # Whether `act` is the same act, and does not merely have the same number.
     def is_same(act: IssuedResolution) -> bool:
         if act.issuer is None or not facts.issuer:
             return has_title(act) or (act.day == facts.day and not act.file_name)

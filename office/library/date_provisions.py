@@ -1,6 +1,9 @@
 """Reads which provisions of a text set first and last days, and which reword other acts.
 
 Each text is read by itself, so the order in which acts are imported makes no difference.
+
+A date provision says when an act, or a part of it, starts or stops applying. A rewording is an
+amendment to another act, which may change those days.
 """
 
 from __future__ import annotations
@@ -55,9 +58,9 @@ def store_date_provisions(connection: Connection, act: str, sections: Sequence[S
 
 
 def sections_with_dates(sections: Sequence[Section]) -> list[Section]:
-    """Return the sections with those emptied that can give no date.
+    """Return the sections, with no paragraphs in those that cannot give a date.
 
-    Reading a whole law would be slow.
+    This saves time, since parsing a whole law is slow.
     """
     return [
         section
@@ -120,10 +123,14 @@ def _read_rewording(amendment: Amendment, words: str) -> Rewording:
 
 
 def _read_wording(place: Place, wording: str) -> tuple[tuple[DateProvision, ...], bool]:
-    """Return the days in a provision's new words, and whether any sentence is unclear."""
+    """Return the first and last days that the amended text of a provision sets.
+
+    The second value says whether any of its sentences about dates was not understood.
+    """
     if not (_MAY_DATE.search(wording) or ABOUT_TIME.search(wording)):
         return (), False
     article, lines = place.article or "1", wording.split("\n")
+    # Put the headings of its article and clause above it, so that it parses like an act.
     above = [f"Điều {article}.", f"{place.clause}. …"][: max(place.level - 1, 0)]
     if not above and mark_in(lines[0])[0] != 1:
         above = [f"Điều {article}."]

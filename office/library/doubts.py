@@ -1,4 +1,10 @@
-"""Stores what makes an act doubtful, also when that is found after a clerk has checked it."""
+"""Stores what makes an act doubtful, also when that is found after a clerk has checked it.
+
+A doubt is a code, such as `no_number`, for something that a clerk should check. A question is a
+sentence about legal force that a clerk may have to read, because the parser did not fully
+understand it. Its leftover words are those that the parser could not explain. A relation is what
+one act does to another, such as amending or repealing it.
+"""
 
 from __future__ import annotations
 
@@ -29,9 +35,10 @@ UNCLEAR = "force_unclear"
 
 
 def store_questions(tx: Change, key: str, questions: Sequence[Question]) -> None:
-    """Store what is asked about an act's sentences on force, in place of an earlier text's.
+    """Replace an act's stored questions, comparing cited titles with those in the library.
 
-    The titles of cited acts are first compared with those in the library.
+    A new open question makes the act doubtful, and turns the confirmed relations that it concerns
+    back into proposals. If no question is open, that doubt is removed.
     """
     connection, id = tx.connection, entered_id(key)
     issuer = connection.scalar(select(entered.c.issuer).filter_by(id=id))
@@ -101,6 +108,7 @@ def load_questioned(connection: Connection, relations: Iterable[Relation]) -> di
 
 
 def _load_all_questions(connection: Connection, key: str) -> list[Question]:
+    """Return an act's stored questions, including those that need no answer now."""
     stored = connection.scalar(select(unclear_sentences.c.sentences).filter_by(act=key)) or []
     # Release 0.4.0 stored only the sentence.
     upgraded = [

@@ -1,4 +1,9 @@
-"""The sentences on which a badge of force rests, for the office, the tablets and the portal."""
+"""Explains an act's legal status, such as "repealed", by quoting the sentences that cause it.
+
+The office, the tablets and the portal show these grounds behind a status badge. A place is an
+article, a clause or a point of an act. A relation is what one act does to another, such as amending
+or repealing it. A lapse is a related act's loss of force.
+"""
 
 from __future__ import annotations
 
@@ -78,9 +83,10 @@ class Audience(Struct, frozen=True):
 
 
 def load_grounds(connection: Connection, act: Act, asked: str, audience: Audience) -> Grounds:
-    """Return the grounds of the place whose `grounds_key` is `asked`.
+    """Return the status of the place that `asked` names, with the reasons for it.
 
-    If that is no valid key, return those of the whole act.
+    `asked` joins annex, article, clause and point with dashes, as in `0-3-2`. If it is malformed,
+    the whole act is explained.
     """
     first, *numbers = asked[:40].split("-")[:4]
     is_key = first.isdecimal() and all(
@@ -174,7 +180,10 @@ class _GroundsFinder:
         )
 
     def _ended_by_itself(self, other: IssuedResolution, status: str) -> list[Ground]:
-        """Return the grounds why a related act is not in force through its own dates."""
+        """Return the grounds for a related act that has expired or has not yet taken effect.
+
+        They quote the sentence that sets its day, if the audience may know of that act.
+        """
         title = f"{self._name(other.key)}: {self._translate(status_key(status))}"
         kinds = {"expired": [ENDS], "not_yet": [STARTS]}.get(status, [])
         days = list(self._days(other, kinds)) if self._audience.may_name(other.key) else []

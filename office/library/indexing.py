@@ -1,4 +1,9 @@
-"""Keeps the library in step with the register, and has the model read new passages."""
+"""Keeps the library's search index in step with the register of acts.
+
+A passage is a stored piece of an act's text, at most one article long. A background job gives new
+passages a vector for search by meaning. An entered act was typed or imported into the register, not
+adopted at a session here.
+"""
 
 from __future__ import annotations
 
@@ -89,6 +94,7 @@ def official_sections(official: Official) -> list[Section]:
 
 
 def _paragraphs(blocks: Iterable[Block]) -> list[str]:
+    """Return the lines of text in a document's blocks, without empty ones."""
     return [line for block in blocks for line in Piece("", block).text.splitlines() if line]
 
 

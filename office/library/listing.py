@@ -1,4 +1,8 @@
-"""Acts and passages as the commands print them."""
+"""Lists acts and search results as dictionaries, for the command line to print.
+
+A passage is a stored piece of an act's text, at most one article long. A relation is what one act
+does to another, such as amending or repealing it.
+"""
 
 from __future__ import annotations
 

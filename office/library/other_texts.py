@@ -1,4 +1,8 @@
-"""Carries out a clerk's choice between an act's text and another one under the same number."""
+"""Carries out a clerk's choice between an act's text and another one under the same number.
+
+The clerk keeps the current text, takes the other one, or keeps both as separate acts. A stage is a
+dated step in an act's life, such as taking effect or expiring.
+"""
 
 from __future__ import annotations
 
@@ -128,7 +132,11 @@ def keep_both(tx: Change, other: OtherText, parsed: ParsedAct) -> None:
 
 
 def take_text(tx: Change, other: OtherText, parsed: ParsedAct, current: ParsedAct) -> None:
-    """Exchange the two texts, so that taking the other text again brings the former one back."""
+    """Make the other text the act's own, and keep the former text as the other one.
+
+    The act's title, dates and proposed relations follow the new text. Taking the other text again
+    brings the former one back.
+    """
     keep_current(tx, other)
     key, id = other.act, entered_id(other.act)
     row = tx.connection.execute(select(entered).filter_by(id=id)).one()

@@ -1,4 +1,8 @@
-"""Stores the days that an act's text sets for its own parts."""
+"""Stores the days that an act's text sets for its own parts.
+
+An example is "Article 3 applies from 1 July". Each such day is a row of `links`, the table of
+relations between acts. Its passage is the sentence from which it was read.
+"""
 
 from __future__ import annotations
 

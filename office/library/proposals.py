@@ -1,4 +1,9 @@
-"""Stores the relations that were read from an act's text, for a clerk to decide."""
+"""Stores the relations that were read from an act's text, for a clerk to decide.
+
+A relation is what one act does to another, such as amending or repealing it. It is a row of
+`links`, and stays a proposal until a clerk confirms it. The reader is the parser of acts; an
+earlier reader is that of an older release.
+"""
 
 from __future__ import annotations
 
@@ -48,8 +53,8 @@ class _StoredRelation(NamedTuple):
 def propose_relations(tx: Change, key: str, parsed: ParsedAct) -> None:
     """Store the relations that were read from an act as proposals.
 
-    One is skipped if a clerk has typed the same about that act, or the same is already stored about
-    that part.
+    Skip one if a clerk has typed a relation of the same kind to the same act, or if one to the same
+    part of that act has already been read.
     """
     query = select(*links.c["kind", "notation", "year"], case((_WAS_READ, links.c.part)))
     known = {tuple(row) for row in tx.connection.execute(query.where(links.c.resolution == key))}
@@ -86,7 +91,11 @@ def add_last_days(tx: Change, key: str, parsed: ParsedAct) -> None:
 
 
 def reopen_relations(tx: Change, key: str, acts: Collection[str]) -> None:
-    """Propose again what was confirmed before its sentence was questioned. Corrections stay."""
+    """Turn an act's confirmed relations to `acts` back into proposals.
+
+    This is for when their sentence turns out to be unclear. `acts` are numbers, or names of laws. A
+    relation that a clerk has typed or corrected stays confirmed.
+    """
     query = select(*links.c["id", "notation", "title"]).filter_by(resolution=key)
     query = query.where(links.c.state == LinkState.CONFIRMED, ~links.c.kind.in_(OWN_DATES))
     for id, number, name in tx.connection.execute(query).all():

@@ -1,4 +1,8 @@
-"""Finds a sentence or a relation in the stored text, so that only that text is ever quoted."""
+"""Finds a sentence or a relation in the stored text, so that only that text is ever quoted.
+
+A relation is what one act does to another, such as amending or repealing it. A place is an article,
+a clause or a point of an act. A wording is the new text that an amendment quotes.
+"""
 
 from __future__ import annotations
 
@@ -59,9 +63,11 @@ def find_words(sections: Sequence[Section], words: str, *, wording: bool = False
 def find_relation(
     sections: Sequence[Section], relation: Relation, passage: str, changed: Sequence[Place]
 ) -> list[Excerpt]:
-    """Return the paragraphs with which an act makes a relation, as far as it concerns `changed`.
+    """Return the paragraphs in which an act amends or ends another, in the order of the text.
 
-    Without the `passage` from which it was read, they are those that name the other act.
+    They are those with the words of `passage`, from which the relation was read, and those that
+    change the places in `changed`. If none of them cites the other act, paragraphs that do are
+    added.
     """
     wording, number = relation.kind == AMENDS, relation.cited.notation
     body = [at for at, section in enumerate(sections) if section.article and not section.annex]

@@ -1,4 +1,9 @@
-"""Reads again, once, the texts that an earlier release stored. A clerk's decisions stay."""
+"""Parses again, once, the acts that an earlier release stored. A clerk's decisions stay.
+
+A relation is what one act does to another, such as amending or repealing it. Its origins are the
+provisions that order it. A doubt is a code, such as `no_number`, for something that a clerk should
+check. A stage is a dated step in an act's life, such as taking effect.
+"""
 
 from __future__ import annotations
 
@@ -118,7 +123,11 @@ def _find_origins(
 
 
 def _has_other_dates(connection: Connection, key: str, parsed: ParsedAct) -> bool:
-    """Return whether the text gives a first or last day that nobody has stored or corrected."""
+    """Return whether the text gives a first or last day that differs from the register's.
+
+    A day that a clerk has typed counts as right. So does a missing one, if the text gives the day
+    of adoption.
+    """
     last = parsed.expires
     read = {
         Stage.IN_FORCE: parsed.effective,

@@ -1,4 +1,10 @@
-"""What a person decides about imported acts and their proposed relations."""
+"""What a person decides about imported acts and their proposed relations.
+
+A relation is what one act does to another, such as amending or repealing it. The parser proposes
+it, and a clerk confirms or rejects it. Its target is the act that it changes, and its candidates
+are the acts that fit the citation. An entered act was typed or imported into the register, not
+adopted at a session here.
+"""
 
 from __future__ import annotations
 
@@ -123,7 +129,10 @@ def confirm_relation(tx: Change, id: int, target: str = "") -> None:
 
 
 def confirm_relations(tx: Change, ids: Collection[int]) -> int:
-    """Confirm the relations that need no choice, date or answer. Return their count."""
+    """Confirm those of these proposed relations that raise no question. Return their count.
+
+    One is skipped if it has no date, could mean several acts, or comes from an unclear sentence.
+    """
     relations = load_relations(tx.connection, ids)
     questioned = load_questioned(tx.connection, relations)
     clear = [

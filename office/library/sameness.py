@@ -22,9 +22,10 @@ def is_same_text(first: Sequence[Section], second: Sequence[Section]) -> bool:
 
 
 def repeats_record(file: Sequence[Section], record: Sequence[Section]) -> bool:
-    """Return whether a file has the text of a session's resolution.
+    """Return whether a file has the same text as a resolution that was adopted at a session here.
 
-    Only the body and annexes are compared, since the record keeps no more.
+    `record` is that resolution's stored text. Only the body and annexes are compared, since no more
+    is stored.
     """
     if not record or {part.annex for part in file} != {part.annex for part in record}:
         return False
@@ -36,6 +37,7 @@ def repeats_record(file: Sequence[Section], record: Sequence[Section]) -> bool:
             " ".join(_tokens(_lines(part for part in text if part.annex == annex)))
             for text in (file, record)
         )
+        # The file may also have a letterhead, signatures and a heading above each annex.
         if not (written.endswith(kept) if annex else kept in written):
             return False
     return True

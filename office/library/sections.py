@@ -144,7 +144,10 @@ class _Splitter:
         return text.startswith("PHỤ LỤC") or (self._annex > 0 and text.startswith("Phụ lục"))
 
     def _is_division(self, position: int) -> bool:
-        """Return whether a heading divides the act itself, and not one long article."""
+        """Return whether a line heads a part, chapter or section of the act.
+
+        A similar heading inside one long article does not count.
+        """
         if not _DIVISION.match(text := self._lines[position]):
             return False
         start = self._next_start(position)

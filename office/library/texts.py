@@ -1,4 +1,9 @@
-"""Stores the text of an act as passages, and keeps their index current."""
+"""Stores the text of an act as passages, and keeps their index current.
+
+A passage is a few paragraphs of one section, and is what a search finds. Its terms are the words
+under which it is indexed. `act` is an act's key: `12` for a resolution of a session here, `n12` for
+a typed or imported act.
+"""
 
 from __future__ import annotations
 
@@ -213,6 +218,7 @@ def _split_passages(paragraphs: Sequence[str]) -> Iterator[str]:
 
 
 def _index_later(job: Job[ActArgs]) -> None:
+    """Index the rest of a long act, as a background job."""
     index_rest(job.office, job.args.act)
 
 

@@ -1,4 +1,8 @@
-"""Gets the paragraphs out of a file, and refuses one that bears a secrecy stamp."""
+"""Gets the paragraphs out of a file, and refuses one that bears a secrecy stamp.
+
+A secrecy stamp, such as "MẬT", marks a state secret. `on_page` is told the current page and the
+number of pages.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Imports files from this machine's disk."""
+"""Imports files from this machine's disk.
+
+A piece is one file, by itself or out of an archive, with its content or the error that refuses it.
+"""
 
 from __future__ import annotations
 

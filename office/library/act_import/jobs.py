@@ -1,6 +1,8 @@
-"""The jobs of an import.
+"""The background jobs that import uploaded acts.
 
-One for each upload unpacks it into the queue. A single job reads the queue, file by file.
+One job for each upload unpacks it into the queue. A single job reads the queue, file by file. A
+piece is one file of an upload, with its content or the error that refuses it. Its `place` is the
+upload's id and its position in the archive.
 """
 
 from __future__ import annotations
@@ -203,11 +205,13 @@ def _finish(job: Job, queued: QueuedFile, values: Values) -> None:
 
 
 def _reset_attempts(connection: Connection, *_: object) -> None:
+    """Set the count of attempts at each waiting file back to zero."""
     tried = queued_files.update().filter_by(state=WAITING).where(queued_files.c.attempts > 0)
     connection.execute(tried.values(attempts=0))
 
 
 def _discard(job: Job[FilesArgs]) -> None:
+    """Delete the stored files of a cancelled import."""
     discard(job.office, job.settings, job.args.files)
 
 

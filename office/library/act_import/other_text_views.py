@@ -1,4 +1,8 @@
-"""Shows another text under a known number beside the act's own, and takes the clerk's choice."""
+"""Shows another text under a known number beside the act's own, and takes the clerk's choice.
+
+An "other text" is a different text that was imported under the number of a known act. The clerk
+keeps the current text, takes the other one, or keeps both as separate acts.
+"""
 
 from __future__ import annotations
 
@@ -66,10 +70,10 @@ def original(request: PageRequest) -> Response:
 
 
 def section(request: PageRequest, subject: str) -> dict[str, object] | None:
-    """Load the notes about other texts for an act's page.
+    """Load the notes about other texts for an act's page, or return None if there are none.
 
-    Every reader learns of a text that waits. Only those who may edit the library see the decided
-    ones.
+    `subject` holds the act's key. Every reader learns of a text that waits. Only those who may edit
+    the library see the decided ones.
     """
     key, may_keep = Subject.parse(subject).key, request.user.may(KEEP.allowed)
     query = select(*other_texts.c["id", "state", "file_name"]).order_by(other_texts.c.id)
@@ -93,6 +97,7 @@ def _version(other: OtherText, current: Sequence[str]) -> str:
 
 
 def _clauses(paragraphs: Sequence[str]) -> list[Clause]:
+    """Split a text into the clauses that the comparison lines up."""
     return clauses_of([Paragraph(1, text) for text in paragraphs if text.strip()])
 
 

@@ -1,4 +1,9 @@
-"""The review list: other texts of known acts, doubtful acts, then proposed relations."""
+"""Loads and saves the list in which a clerk reviews imported acts.
+
+It shows differing texts of known acts, then doubtful acts, then proposed relations. An act is
+doubtful if the parser missed or misread something, such as its number, and clear if it only awaits
+confirmation. A relation is what one act does to another, such as amending or repealing it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The import page, and its to-do."""
+"""The page that imports acts and lists them for review, and its reminder on the Today page."""
 
 from __future__ import annotations
 
@@ -34,7 +34,8 @@ if TYPE_CHECKING:
 def index(request: PageRequest) -> Response:
     """Show the import's progress and the review list.
 
-    With `?since`, only the progress is wanted, by a page whose list has that version.
+    An open page polls with `?since=`, the version of the list that it shows. The list is then not
+    loaded.
     """
     return _render(request, parse_id(request.query.get("saved", "")))
 

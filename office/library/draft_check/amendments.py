@@ -1,4 +1,9 @@
-"""Reads what an amending act changes in other acts, one place at a time."""
+"""Reads what an amending act changes in other acts, one place at a time.
+
+A place is an article, a clause or a point of an act. An instruction is a sentence such as "Sửa đổi
+Điều 2", and its wording is the new text that it quotes. An `Order` is an instruction parsed so that
+it can be applied to the text.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -154,7 +159,11 @@ def _complete(run: str, above: Place) -> list[Place]:
 
 
 def _split_wording(paragraphs: list[str], places: list[Place]) -> dict[Place, str]:
-    """Return each place's new text. Without quotation marks nobody can say where it ends."""
+    """Divide the quoted new text among the places that an instruction names.
+
+    Return an empty dict if the text is not one quotation, or if its numbering does not match the
+    places.
+    """
     text = "\n".join(paragraphs).strip()
     if not (places and text.startswith(("“", '"'))):
         return {}

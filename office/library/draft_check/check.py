@@ -1,4 +1,8 @@
-"""Checks a text against the library. It reports what the library records, and judges nothing."""
+"""Checks a text against the library. It reports what the library records, and judges nothing.
+
+The library holds the known legal acts with their status. A place is an article, a clause or a point
+of an act.
+"""
 
 from collections.abc import Iterator, Sequence
 

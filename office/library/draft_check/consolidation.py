@@ -1,4 +1,9 @@
-"""An act's text with amendments worked in. It remembers where that was not possible."""
+"""An act's text with amendments worked in. It remembers where that was not possible.
+
+A place is an article, a clause or a point of an act. An amendment's `Order` says what to do there:
+rewrite, add or remove, for example. `annex` numbers the attached documents, and is 0 for the act
+itself.
+"""
 
 from collections.abc import Sequence
 from copy import copy
@@ -114,6 +119,7 @@ class ActText:
         return None if marks.intersection(words) else False
 
     def _pieces(self, annex: int, article: str) -> list[Piece]:
+        """Return an article's paragraphs in the form that `Amending` edits, keyed by position."""
         paragraphs = self._articles.get((annex, article), [])
         return [Piece(str(index), paragraph(text)) for index, text in enumerate(paragraphs)]
 

@@ -32,9 +32,10 @@ def check_act(connection: Connection, act: Act, language: str) -> Report | None:
 
 
 def _day_of_check(act: Act) -> date:
-    """Return the day of issue, or the day before if the act changes another at once.
+    """Return the day as of which an act's citations are checked, normally its day of issue.
 
-    Otherwise it would be warned of its own repeal.
+    It is the day before if the act changes another at once. Otherwise it would be warned that it
+    cites an act which it has itself repealed.
     """
     if act.day is None:
         return act.on

@@ -1,4 +1,8 @@
-"""The library as one reader sees it on one day."""
+"""Looks up legal acts for the check of a draft, as one user may see them on one day.
+
+A place is an article, a clause or a point of an act. A relation is what one act does to another,
+such as amending or repealing it.
+"""
 
 from collections.abc import Iterable
 from datetime import date
@@ -103,9 +107,9 @@ class Library:
         return sorted(current, key=lambda act: not act.checked)
 
     def _amendments(self, act: Act, relations: list[Relation]) -> list[Amendment]:
-        """Return the amendments that one other act makes through these relations.
+        """Return the amendments that one other act makes to `act` through these relations.
 
-        An amendment that is in doubt has no order, so it is not worked in.
+        One that is in doubt has `order=None`, so it is listed but not applied to the text.
         """
         amendments: list[Amendment] = []
         for source in self.acts([relations[0].source]):

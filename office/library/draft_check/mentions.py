@@ -1,4 +1,8 @@
-"""Finds where a text names other acts, its own articles and abolished bodies."""
+"""Finds where a text names other acts, its own articles and abolished bodies.
+
+A place is an article, a clause or a point of an act. `attached` means that it lies in a regulation
+attached to the act. An instruction is a sentence that orders an amendment.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -95,8 +99,8 @@ class Mentions:
     def references(self) -> Iterator[Reference]:
         """Yield each act and place that the text cites or amends.
 
-        An instruction's own places count as its amendment reads them, since they may be ones that
-        it adds.
+        For a place that an amendment adds, this yields the article or clause above it, since the
+        new one cannot exist yet.
         """
         for position in range(self._body_start, len(self.paragraphs)):
             text = self.paragraphs[position]
@@ -189,5 +193,6 @@ def _is_historical(text: str, start: int, citations: list[Citation]) -> bool:
         return is_instruction and bool(REGULATION.search(before))
     is_listed = text[citations[0].start :] == _without_number(text)
     cited = text[max(citation.start for citation in citations if citation.start <= start) : start]
+    # In a paragraph that only cites acts, a name before the next break belongs to the citation.
     only_cites = is_instruction or is_listed or text.startswith("Căn cứ")
     return only_cites and not re.search(r"[.;] |sau:|, giao (?!thông|đất|dịch)", cited)

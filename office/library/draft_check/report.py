@@ -1,4 +1,8 @@
-"""Turns the findings into a report, the same for the office's pages and the tablet."""
+"""Turns the findings into a report, the same for the office's pages and the tablet.
+
+The findings come from checking a draft against the library of legal acts. A place is an article, a
+clause or a point of an act. A `Piece` is some text and whether it is highlighted.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -188,6 +192,7 @@ class Reporter:
         return text(self._language, status_key(status))
 
     def _text(self, key: str, **values: object) -> str:
+        """Translate a key of the `draft_check` catalogue into the report's language."""
         return text(self._language, f"draft_check.{key}", **values)
 
 
@@ -199,6 +204,7 @@ def _is_unverified(cited: CitedPlace) -> bool:
 
 
 def _title(place: Place, name: str) -> str:
+    """Return an entry's title, such as "Khoản 2 Điều 3 Luật Đất đai"."""
     title = f"{place_name(place)} {name}".strip()
     return title[:1].upper() + title[1:]
 

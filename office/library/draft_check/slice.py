@@ -1,4 +1,4 @@
-"""Registers the check of a draft on other slices' pages, and for the tablet."""
+"""Adds the check of a draft to the pages of documents, resolutions and meetings, and to tablets."""
 
 from hub.web.access import SEAT_DOOR
 from office.documents.access import READERS

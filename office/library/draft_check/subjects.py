@@ -30,10 +30,10 @@ def subject_of(title: str) -> str:
 
 
 def is_on_subject(act: Act, subject: str, *, has_close_passage: bool) -> bool:
-    """Return whether an act's title shares enough pairs of words with a subject.
+    """Return whether an act's title shares enough pairs of adjacent words with a subject.
 
-    A close passage lowers the bar, but is not enough alone, because a long act mentions many
-    subjects.
+    `has_close_passage` says that a search for the subject matched the act's text well. That lowers
+    the bar, but is not enough alone, because a long act mentions many subjects.
     """
     in_title, wanted = (
         set(pairwise(re.findall(r"\w+", words))) for words in (subject_of(act.title), subject)

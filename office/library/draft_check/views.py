@@ -1,4 +1,8 @@
-"""Shows the check wherever a draft is read. Nothing is stored, so nothing goes stale."""
+"""Shows the check wherever a draft is read. Nothing is stored, so nothing goes stale.
+
+The check compares a draft resolution's citations with the library of legal acts. `subject` is the
+key of the row whose page shows the report. A loader returns None if there is nothing to show.
+"""
 
 from __future__ import annotations
 

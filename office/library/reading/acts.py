@@ -1,4 +1,10 @@
-"""Reads everything that the register keeps about an act from its paragraphs."""
+"""Reads everything that the register keeps about an act from its paragraphs.
+
+A doubt is a code, such as `no_number`, for something that a clerk should check. A relation is what
+one act does to another, such as amending or repealing it. A guess is a relation inferred from words
+that were not understood. A question is a sentence about legal force that a clerk may have to read,
+because the parser did not fully understand it.
+"""
 
 import re
 from collections.abc import Sequence
@@ -76,7 +82,11 @@ class ParsedAct(Struct, frozen=True):
 
 
 def read_act(paragraphs: Sequence[str], file_name: str, adopted: date | None = None) -> ParsedAct:
-    """Read an act. Its delays count from `adopted`, if the register already has that day."""
+    """Parse an act's paragraphs into its heading, dates, sections, relations and doubts.
+
+    `adopted` is the day of adoption, if the register already has it. Periods such as "10 days after
+    adoption" then count from it, not from the day in the text.
+    """
     paragraphs = [standard_heading(text) for text in map(tidy, paragraphs) if text]
     stored = split_sections(paragraphs)
     paragraphs = without_contents(paragraphs)  # they say nothing, but look as if they did

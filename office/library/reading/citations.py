@@ -1,4 +1,7 @@
-"""Finds the acts that a paragraph cites, by number or, for laws, by name."""
+"""Finds the acts that a paragraph cites, by number or, for laws, by name.
+
+A citation's places are the articles, clauses and points that it names in the cited act.
+"""
 
 import re
 from collections.abc import Iterator

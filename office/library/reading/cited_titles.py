@@ -57,7 +57,10 @@ class CitedTitle(Struct, frozen=True):
         )
 
     def _beyond(self, title: str) -> list[str]:
-        """Return the runs of words that the act's real title does not account for."""
+        """Return the stretches of `words` that are not part of the act's real `title`.
+
+        Return all the words if they do not match it, or seem to cut it short in a way that matters.
+        """
         coverage = WordCoverage(self.words)
         coverage.take(self._whole_territory)
         start = len(coverage.text) - len(_OPENING.sub("", coverage.text, count=1))

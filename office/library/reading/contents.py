@@ -1,4 +1,9 @@
-"""Finds tables of contents, whose lines look like headings but only list them."""
+"""Finds tables of contents, whose lines look like headings but only list them.
+
+An entry is a line that begins like a heading ("Điều 5 …"), and a run is a series of entries with no
+prose between them. An entry is paged if it has a page number, and dotted if a row of dots leads to
+that number.
+"""
 
 import re
 from collections import defaultdict

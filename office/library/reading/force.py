@@ -1,4 +1,11 @@
-"""Reads all that an act says about force, and finds the sentences that were not understood."""
+"""Reads when an act and its parts apply, and finds the sentences that were not understood.
+
+Force is legal force: whether and when an act applies. A relation is what one act does to another,
+such as amending or repealing it. A statement gives the act or a part of it a first or last day; it
+is binding if it speaks of force, not only of being applied. A lead-in is the sentence that
+introduces a list. A question is a sentence about legal force that a clerk may have to read, because
+the parser did not fully understand it.
+"""
 
 import re
 from collections import defaultdict
@@ -106,6 +113,7 @@ class _ForceReader:
         self._lead_ins = {sentence.lead_in for sentence in self._sentences}
 
     def read(self) -> ForceReading:
+        """Return the act's days, the days of its parts, its relations and the questions."""
         days = (statement.as_part_date() for statement in self._parts if self._differs(statement))
         asked = [self._question(sentence, found) for sentence, found in self._with_findings()]
         readings = [self._reading(*pair) for pair in zip(self._sentences, asked, strict=True)]
@@ -165,6 +173,7 @@ class _ForceReader:
                 ):
                     only_ends = False
                 relations = self._relations.get(sentence.text) or led.get(sentence.text, [])
+                # A sentence that gives no date or relation itself may still qualify nearby ones.
                 if statements or relations or _TASK_OR_REASON.match(words):
                     pass
                 elif only_ends:
@@ -196,9 +205,10 @@ class _ForceReader:
         return question.with_titles(lambda _: ())
 
     def _with_acts_at_stake(self, sentence: Sentence, question: Question) -> Question:
-        """Extend an open question that names no act to the relations that it may qualify.
+        """Return the question with the acts whose changes its sentence may limit.
 
-        Those are all of them if it is about the act's first day, and else those of its article.
+        Only an open question that names no act is changed. It gets every act that this one changes
+        if it is about this act's first day, and otherwise those changed in its article.
         """
         if question.acts or not question.is_open:
             return question
@@ -331,7 +341,7 @@ class _ForceReader:
         return bool(places) and all(any(_within(at, place) for at in dated) for place in places)
 
     def _detail_of_relation(self, sentence: Sentence) -> str:
-        """Return what an item does to the act that its lead-in names, if anything."""
+        """Return what a list item does to the act that its lead-in names, such as "annuls", or ""."""
         lead_in = sentence.lead_in
         if not lead_in or lead_in.text not in self._relations or self._statements[sentence]:
             return ""

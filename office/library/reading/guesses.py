@@ -1,6 +1,8 @@
-"""Proposes a relation for each act that is named in words that were not understood.
+"""Guesses what an act does to others that it names in words that the parser did not understand.
 
-The wording only chooses the kind of relation, so one that nobody foresaw still gives a doubt.
+A relation is what one act does to another, such as amending or repealing it. The words only choose
+its kind, so even an unforeseen phrasing leaves a proposal for a clerk. A place is an article, a
+clause or a point of an act. A lead-in is the sentence that introduces a list.
 """
 
 import re
@@ -158,7 +160,7 @@ def _is_unexplained(
 
 
 def _guess(sentence: Sentence, words: str, citation: Citation) -> ProposedRelation:
-    """Propose the relation that a sentence most likely makes with a cited act."""
+    """Return the relation that a sentence most likely makes with a cited act."""
     citation = replace(citation, kind=citation.kind or kind_of_number(citation.number))
     before = words[: citation.start].rpartition(";")[2]
     kind = _kind(f"{sentence.lead_in.bare} {words}" if sentence.lead_in else words)

@@ -2,6 +2,8 @@
 
 The intake's reader goes by where words stand on a page, which text and Word files do not say.
 This one goes by their order and wording.
+
+The bases are the "Căn cứ …" paragraphs, which cite the law on which the act rests.
 """
 
 import re
@@ -55,6 +57,7 @@ def read_act_heading(paragraphs: Sequence[str]) -> ActHeading:
     at = next((at for at, line in enumerate(lines) if _names_kind(line)), len(lines))
     letterhead, (word, below) = lines[:at], _split_kind(lines[at:])
     # A reprint has no letterhead: "NGHỊ QUYẾT số 12/2017/NQ-HĐND ngày …".
+    # The lines that can give the act's own number and date, not those of a cited act.
     own_lines = [*letterhead, *(line[:70] for line in below[:1] if _OWN_NUMBER.match(line))]
     own_lines += [line for line in below if line.startswith("Số:")]
     own_lines = [line for line in own_lines if not _CITING.search(line)]

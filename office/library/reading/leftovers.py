@@ -1,6 +1,12 @@
-"""The grammar of sentences about force. It finds the words that a reading does not account for.
+"""Finds the words that the parser left unexplained in a sentence about legal force.
 
-A day, a place or a verb counts only if the dates and relations that were read have it.
+Such leftover words may limit what the sentence does, so a clerk must read them. To mark words is to
+count them as explained. A day, a place or a verb is marked only if the dates and relations that
+were read have it.
+
+A relation is what one act does to another, such as amending or repealing it. A place is an article,
+a clause or a point of an act. The bases are the "Căn cứ …" paragraphs, which cite the law on which
+the act rests.
 """
 
 import re
@@ -190,6 +196,7 @@ class _Parser:
         return [run for run in self._coverage.leftover if _JOINING.sub("", run)], titles
 
     def _mark_matches(self, *patterns: re.Pattern[str]) -> None:
+        """Mark every match of these patterns as explained."""
         for pattern in patterns:
             for match in pattern.finditer(self._text):
                 self._coverage.mark(*match.span())
@@ -331,6 +338,7 @@ class _Parser:
     def _title(
         self, cited: Citation, words: str, following: str = "", *, is_enclosed: bool
     ) -> CitedTitle:
+        """Return `words` as the possible title of a cited act, with what is needed to verify it."""
         territory = (cited.issuer or self._context.issuer).partition("nhân dân ")[2]
         in_bases = self._context.titles.get(cited.number, "")
         return CitedTitle(cited, words, territory, following, is_enclosed, in_bases)

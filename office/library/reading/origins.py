@@ -1,4 +1,7 @@
-"""Finds the provisions with which an act changes another, since they may start or end apart."""
+"""Finds the provisions with which an act changes another, since they may start or end apart.
+
+Such a provision is the origin of the change. A place is an article, a clause or a point of an act.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -35,9 +38,10 @@ class Origins:
         self._read: dict[int, list[_Paragraph]] = {}
 
     def find(self, number: str, places: Sequence[Place]) -> list[tuple[Place, Place]]:
-        """Return each acting provision with the one of `places` that it changes in that act.
+        """Return pairs of a provision of this act and the place that it changes in act `number`.
 
-        Without `places`, they are the provisions that name the act.
+        Only changes to `places` count. If `places` is empty, each provision that cites the act is
+        paired with `WHOLE`.
         """
         found = [
             (origin, changed)

@@ -105,6 +105,7 @@ def _clean_lines(text: str) -> Iterator[str]:
 
 
 def _without_page_number(lines: list[str]) -> list[str]:
+    """Return a page's lines without a page number at its top, or else at its bottom."""
     if lines and PAGE_NUMBER.fullmatch(tidy(lines[0])):
         return lines[1:]
     return lines[:-1] if lines and PAGE_NUMBER.fullmatch(tidy(lines[-1])) else lines

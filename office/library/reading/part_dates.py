@@ -1,4 +1,8 @@
-"""Reads the days on which an act, or a part of it, starts and ends."""
+"""Reads the days on which an act, or a part of it, starts and ends.
+
+A timing is a verb such as "có hiệu lực" with its days. Its subject is what starts or ends. A
+lead-in is the sentence that introduces a list.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -50,6 +54,7 @@ class Statement(NamedTuple):
         return bool(_SINGLED_OUT.search(self.timing.subject))
 
     def as_part_date(self) -> PartDate:
+        """Return the statement as the days of a part, with the sentence that gives them."""
         lead_in = self.sentence.lead_in
         passage = f"{lead_in.text if lead_in else ''} {self.sentence.text}".strip()
         _, part, places = self.subject

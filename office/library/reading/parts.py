@@ -1,4 +1,8 @@
-"""Tells what a sentence about force speaks of: the act itself, a part of it, or something else."""
+"""Tells what a sentence about force speaks of: the act itself, a part of it, or something else.
+
+Force is legal force: whether and when an act applies. A place is an article, a clause or a point of
+an act.
+"""
 
 import re
 from collections.abc import Sequence
@@ -91,6 +95,7 @@ def read_subject(
     annexes = "; ".join(_ANNEXES.findall(words))
     is_regulation = _ATTACHED.search(words) and sections[-1].annex > 0
     is_vague = _NARROWED.search(words) or _MIXED.search(words)
+    # Without an exact list of provisions, the words only describe a topic.
     if is_vague or not (places or annexes or is_regulation):
         return DatedSubject("topic", words[:1].lower() + words[1:LONGEST_PART])
     if places and annexes and not re.search(r"\d,? (?:của |tại )?phụ", words, re.IGNORECASE):

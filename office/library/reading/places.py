@@ -1,4 +1,7 @@
-"""Reads lists of articles, clauses and points: "điểm a, b khoản 2 và khoản 3 Điều 5"."""
+"""Reads lists of articles, clauses and points: "điểm a, b khoản 2 và khoản 3 Điều 5".
+
+Each of these is called a place.
+"""
 
 import re
 
@@ -38,9 +41,10 @@ _JOINING = re.compile(
 
 
 def has_unread_places(words: str, *, repealed: bool) -> bool:
-    """Return whether words that name places may name others too, as "Điều 2 và điều cuối" does.
+    """Return whether the words may name more provisions than `places_in` can read from them.
 
-    In a list of `repealed` places, any unknown word after the first place counts.
+    An example is "Điều 2 và điều cuối". In a list of `repealed` places, any unknown word after the
+    first place counts.
     """
     words = _ATTACHED.sub("", _TITLE.sub("", words))
     first, *rest = DIVISIONS.sub("\n", PLACES.sub("\n", words)).split("\n")

@@ -1,4 +1,9 @@
-"""Reads one sentence: which acts it amends, replaces, repeals or suspends."""
+"""Reads one sentence: which acts it amends, replaces, repeals or suspends.
+
+The kind of relation is "amends", "replaces", "annuls" or "suspends". A target is a cited act that
+the sentence changes, not one that it only mentions. A lead-in is the sentence that introduces a
+list.
+"""
 
 import re
 from collections.abc import Iterator, Sequence

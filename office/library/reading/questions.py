@@ -1,4 +1,9 @@
-"""What a clerk is asked about a sentence on force."""
+"""A sentence about an act's legal force that a clerk may have to read.
+
+The parser keeps the words that it could not explain. Words after a citation may be the cited act's
+title, so they are compared with the real title once the library has it. `beyond_titles` holds those
+that are not part of it.
+"""
 
 from collections.abc import Callable, Sequence
 

@@ -1,4 +1,10 @@
-"""Proposes what an act does to other acts, for a person to confirm."""
+"""Proposes what an act does to other acts, for a person to confirm.
+
+A relation is what one act does to another, such as amending or repealing it. Its `part` names in
+words what is changed, its places are the same articles, clauses and points as numbers, and its
+passage is the sentence that orders it. A lead-in is the sentence that introduces a list. Bases are
+the opening "Căn cứ …" paragraphs.
+"""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence

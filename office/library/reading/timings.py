@@ -1,4 +1,7 @@
-"""Reads one sentence: what starts or ends, and on which day."""
+"""Reads from one sentence of an act what starts or stops applying, and on which day.
+
+A timing is a verb such as "có hiệu lực" or "áp dụng", with its subject and its days.
+"""
 
 import re
 from calendar import monthrange
@@ -124,7 +127,7 @@ def _unread(timing: Timing) -> Timing:
 
 
 def _timing(sentence: str, verb: re.Match[str], start: int, days: Days) -> Timing | None:
-    """Read the days that belong to one verb, or return None if it has none.
+    """Return the timing of one verb, or None if no time goes with it.
 
     Its subject begins at the position `start`.
     """

@@ -1,4 +1,9 @@
-"""Tells whether a sentence says something about force that no date or relation has taken up."""
+"""Detects sentences about legal force from which the parser got no date, amendment or repeal.
+
+A clerk must read those. `words` have been through `prepare`, which writes days in digits. `closing`
+says that they stand in the article about the act's own entry into force. A lead-in is the sentence
+that introduces a list.
+"""
 
 import re
 
@@ -139,7 +144,10 @@ def refers_to_change(words: str) -> bool:
 
 
 def has_stray_day(words: str, days: Days, *, closing: bool) -> bool:
-    """Return whether words that gave no date still set a coming day for a part."""
+    """Return whether words that gave no date still seem to date a part of the act.
+
+    Only a day that may lie after the act's first day counts.
+    """
     if not (closing or _OWN_PART.match(words)) or _HARMLESS.search(words):
         return False
     is_own = _OWN_PART.match(words) or PLACES.search(words) or re.match(THIS_ACT, words, re.I)
@@ -148,7 +156,10 @@ def has_stray_day(words: str, days: Days, *, closing: bool) -> bool:
 
 
 def has_day_in_brackets(sentence: Sentence, days: Days) -> bool:
-    """Return whether brackets, which the reader skips, give their provision a coming day."""
+    """Return whether a remark in brackets dates its provision later than the act's first day.
+
+    The parser skips brackets, so it would miss that day.
+    """
     asides = _DATING_ASIDE.finditer(sentence.text)
     texts = (prepare(aside[0]) for aside in asides if sentence.bare.startswith("(_", aside.start()))
     return any(_is_coming(text, time, days) for text in texts for time in _TIME.finditer(text))

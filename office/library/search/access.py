@@ -1,4 +1,7 @@
-"""Which passages a user may find. Guests and outside bodies find the public ones on the portal."""
+"""Which passages a user may find. Guests and outside bodies find the public ones on the portal.
+
+A passage is a stored piece of an act's text, at most one article long.
+"""
 
 from sqlalchemy import ColumnElement, Text, cast, exists, false, func, select
 

@@ -1,4 +1,7 @@
-"""An act's text for delegates, whom a PIN does not let into the office's pages."""
+"""An act's text for delegates, whom a PIN does not let into the office's pages.
+
+The grounds of a status, such as "repealed", are the quoted sentences that cause it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""How search results and a delegate's screens name an act and its status."""
+"""How search results and a delegate's screens name an act and its status.
+
+A place is an article, a clause or a point of an act. A provision is the place that a search result
+quotes. A limit narrows a change, for example to an area or a period.
+"""
 
 from collections.abc import Iterable
 from itertools import islice

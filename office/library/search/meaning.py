@@ -1,4 +1,9 @@
-"""Encodes passages with the similarity model, and compares questions with them."""
+"""Encodes passages with the similarity model, and compares questions with them.
+
+A passage is a stored piece of an act's text, at most one article long. A question is the text of a
+search. Encoding turns a text into a vector, so that it can be found by meaning. A `patient` caller
+waits for the model to load.
+"""
 
 from __future__ import annotations
 
@@ -113,12 +118,14 @@ def _unencoded(model: Path) -> ColumnElement[bool]:
 
 
 def _encode(model: Path, texts: list[tuple[str, str]]) -> list[bytes]:
+    """Return a packed vector for each pair of an act's title and a passage."""
     from office.library.search.vector_index import encode_passages
 
     return encode_passages(model, texts)
 
 
 def _compare(model: Path, database: tuple[Path, str], newest: int, question: str) -> Comparison:
+    """Return the similarity of a question to every passage. `newest` is the last vector's id."""
     from office.library.search.vector_index import load_index
 
     return Comparison(*load_index(model, model_key(model), *database).compare(question, newest))

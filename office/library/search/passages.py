@@ -1,4 +1,9 @@
-"""The one search over the library, for the office, the tablets, the portal and the shell."""
+"""The one search over the library, for the office, the tablets, the portal and the shell.
+
+A passage is a stored piece of an act's text, at most one article long. A question is the parsed
+text of a search. A place is an article, a clause or a point of an act. Passages are scored by their
+words and, if a model is installed, by meaning.
+"""
 
 from __future__ import annotations
 
@@ -127,7 +132,10 @@ def search_passages(
 
 
 def prefer_in_force(found: list[Passage], ended: Container[Passage]) -> list[Passage]:
-    """Rank the `ended` passages below their like. Exact matches keep their places."""
+    """Reorder results, lowering the scores of the `ended` ones, which no longer apply.
+
+    Exact matches stay first, in their order.
+    """
     others = [passage for passage in found if not passage.exact]
     others.sort(key=lambda passage: -passage.score * (ENDED_ACT if passage in ended else 1))
     return [passage for passage in found if passage.exact] + others
@@ -185,7 +193,7 @@ def _is_named(row: _Candidate, numbers: list[str]) -> bool:
 def _find_place(
     scorer: Scorer, rows: list[_Candidate], numbers: list[str], place: Place
 ) -> dict[int, int]:
-    """Return the paragraph with which a place begins, by passage.
+    """Return, by passage id, the index of the paragraph with which a place begins.
 
     A place that the named act lacks is sought in the acts that cite it, which may insert it.
     """

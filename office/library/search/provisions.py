@@ -1,4 +1,8 @@
-"""Which clause a result quotes, and what later acts have done to it."""
+"""Which clause a result quotes, and what later acts have done to it.
+
+A passage is a stored piece of an act's text, at most one article long. A provision is the article,
+clause or point in it that a search result quotes.
+"""
 
 from __future__ import annotations
 

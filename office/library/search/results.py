@@ -1,4 +1,8 @@
-"""Finds passages for a user, and merges them with the pages of the sessions' documents."""
+"""Finds passages for a user, and merges them with the pages of the sessions' documents.
+
+A passage is a stored piece of an act's text, at most one article long. A question is the parsed
+text of a search. A result is close if it fits well, and is not merely among the nearest.
+"""
 
 from __future__ import annotations
 
@@ -46,6 +50,7 @@ class ActMatch(Provision, frozen=True):
 
     @property
     def grounds_query(self) -> str:
+        """The query and fragment of the link that shows why the provision has its status."""
         return f"{urlencode({'grounds': self.grounds})}#grounds"
 
     def hit(self, language: str) -> Hit:

@@ -1,4 +1,8 @@
-"""Compares a question with the passages' vectors. Only the model's process imports this."""
+"""Compares a question with the passages' vectors. Only the model's process imports this.
+
+A question is the text of a search. A passage is a stored piece of an act's text, at most one
+article long. A vector has two parts, one for meaning and one for topics.
+"""
 
 from __future__ import annotations
 
@@ -56,7 +60,10 @@ class VectorIndex:
         self._meanings, self._topics = empty[:, MEANING], empty[:, TOPIC].T
 
     def compare(self, question: str, newest: int) -> tuple[list[int], bytes]:
-        """Return a `Comparison`. `newest`, the last stored vector's id, saves a connection."""
+        """Return the ids of the nearest passages, and all scores as packed floats indexed by id.
+
+        `newest` is the id of the last stored vector. If it is unchanged, nothing is reloaded.
+        """
         try:
             if newest != self._last:
                 with self._office.connect() as connection:
