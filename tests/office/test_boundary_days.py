@@ -118,8 +118,14 @@ RULES = {
     "body reminded": (lambda day: step_due([0], DUE, DUE - 9 * DAY, day, WORKS) == 0, FROM),
     "member reminded": (lambda day: reminder_due(DUE, [0], DUE - DAY, noon(day), WORKS), [DUE]),
     "meeting untyped": (lambda day: meetings.look_of("planned", DUE, day) == "untyped", AFTER),
-    "visit today": (lambda day: visits.look_of("open", DUE, day, awaited=False) == "today", [DUE]),
-    "visit ahead": (lambda day: visits.hold_of(0, DUE, DUE, day, finished=True) == "ready", BEFORE),
+    "visit today": (
+        lambda day: visits.status_of("open", DUE, day, awaited=False) == "today",
+        [DUE],
+    ),
+    "visit ahead": (
+        lambda day: visits.device_state(0, DUE, DUE, day, finished=True) == "ready",
+        BEFORE,
+    ),
     "resolution in force": (lambda day: life.latest_stage({life.Stage.IN_FORCE: DUE}, day), FROM),
 }
 

@@ -81,6 +81,20 @@ def test_stored_acts_get_their_dates_and_doubts_and_keep_a_clerks_decisions(tmp_
     assert acts["n12"].effective == date(2026, 10, 5)
 
 
+def test_a_doubt_goes_to_its_act_although_that_has_a_relation_without_origins(tmp_path, bundled):
+    data = unpack("f0fb27ca", "demo", tmp_path)
+    store_old_texts(data)
+    with opened(data, NOW) as app:
+        with change(app.site.office, ActingUser("C1", ""), NOW) as tx:
+            cited = {"notation": "01/2001/NQ-HĐND", "year": 2001, "part": ""}
+            tx.insert(links, resolution="n15", kind="annuls", **cited)
+
+        catch_up(app)
+
+        with app.site.office.connect() as connection:
+            assert "other_dates" in connection.scalar(select(entered.c.doubts).filter_by(id=15))
+
+
 def test_a_missed_relation_is_proposed_unless_a_clerk_has_overruled_it(tmp_path, bundled):
     data = unpack("f0fb27ca", "demo", tmp_path)
     numbers = [f"0{serial}/2001/NQ-HĐND" for serial in (1, 2, 3)]
