@@ -1,1 +1,1 @@
-"""Mechanisms shared by all office slices."""
+"""Mechanisms shared by all slices, which are the office's feature packages."""

@@ -1,4 +1,8 @@
-"""Reads the number of an act, however it is typed, for every field, text and search."""
+"""Reads the number of a legal act, however it is typed, for every field, text and search.
+
+In `05/2021/NQ-HĐND`, 05 is the serial, 2021 the year and NQ-HĐND the code, which names the kind of
+act and the body that issued it.
+"""
 
 import re
 import unicodedata
@@ -61,7 +65,10 @@ class ActNumber(NamedTuple):
 
 
 def read_number(raw: str) -> ActNumber | None:
-    """Read a text that is one number, with any words before it: `số 7/2017/nq - hdnd`."""
+    """Parse a text that is one act number, with any words before it: `số 7/2017/nq - hdnd`.
+
+    Return None if it is no such number.
+    """
     text = " ".join(unicodedata.normalize("NFC", raw).upper().translate(_LOOKALIKES).split())
     if not (match := _PARTS.fullmatch(text.rstrip("./-,; "))):
         return None
@@ -74,13 +81,16 @@ def read_number(raw: str) -> ActNumber | None:
 
 
 def normalize_number(raw: str) -> str:
-    """Return a whole number as the register writes it, and nothing for one without its code."""
+    """Return a number in its standard form, `05/2021/NQ-HĐND`, or "" if it has no code."""
     number = read_number(raw)
     return str(number) if number and number.code else ""
 
 
 def find_numbers(query: str) -> Iterator[tuple[slice, ActNumber]]:
-    """Yield the numbers in a query in NFC, whole or not, each with its place."""
+    """Yield the position and the parts of each act number in a query, which must be in NFC.
+
+    Incomplete numbers such as `5/2021` are found too.
+    """
     for match in _TYPED.finditer(query):
         span = slice(*match.span(match.lastgroup or 0))
         if number := read_number(query[span]):
@@ -88,7 +98,7 @@ def find_numbers(query: str) -> Iterator[tuple[slice, ActNumber]]:
 
 
 def spell_numbers(query: str) -> str:
-    """Return a query with its act numbers as the register writes them.
+    """Return a query with its act numbers in their standard form.
 
     A number that is joined to the word before it gets a space.
     """

@@ -1,4 +1,4 @@
-"""The types of a slice's `calendar` hook: the query that it gets and the entries that it yields."""
+"""The types of the `calendar` hook, by which a feature package adds events to the calendar."""
 
 from collections.abc import Mapping
 from datetime import date
@@ -31,7 +31,11 @@ class CalendarQuery(Struct, frozen=True, kw_only=True):
 
 
 class CalendarEntry(Struct, frozen=True, kw_only=True):
-    """An event. A hook yields all of them and marks the actor's rights; the calendar filters."""
+    """An event for the calendar.
+
+    A hook yields every event, and says in `mine`, `readable` and `shareable` what the asking user
+    (the actor) may do with it. The calendar then hides what they may not see.
+    """
 
     key: str  # unique and lasting, such as `visit-12`
     title: str

@@ -6,6 +6,9 @@
 
 Data that needs no audit trail (job progress, read notices, the search index) belongs in separate
 tables, written with `db.engine.write(engine)` or `tx.connection`.
+
+A change is one such logged transaction, and a revision is what it did to one row. A slice is a
+feature package of the office; its `changed` hook is called before each change commits.
 """
 
 from __future__ import annotations
@@ -78,7 +81,7 @@ class Change:
 
     @property
     def choice(self) -> str:
-        """The form's `Choice` for the tasks that this change affects, or ""."""
+        """The user's answer on what becomes of the tasks that this change affects, or ""."""
         return self.request.form.get("dependents", "") if self.request else ""
 
     def touch(self, table: Table, *ids: Id) -> None:
@@ -87,7 +90,7 @@ class Change:
 
     @property
     def logged_id(self) -> int:
-        """What `id` will be if the change ends now."""
+        """The id that this change will have in the log, or 0 if it has changed no row yet."""
         return self.id if self._rows else 0
 
     def insert(self, table: Table, /, **values: object) -> Any:
@@ -163,7 +166,10 @@ class Change:
     def rewrite_lines(
         self, table: Table, ids: Collection[str], rewrite: Callable[[str | None], str | None]
     ) -> None:
-        """Rewrite what this change will log about some rows. Only a redaction may do that."""
+        """Pass the JSON that this change will log about some rows through `rewrite`.
+
+        Only a redaction, which erases personal data from the log, may do that.
+        """
         for at, (change_id, position, name, id, before, after) in enumerate(self._rows):
             if name == table.name and id in ids:
                 self._rows[at] = (change_id, position, name, id, rewrite(before), rewrite(after))
@@ -206,11 +212,13 @@ class Change:
         return encode(row)
 
     def _log_and_index(self, table: Table, id: Id, before: str | None, after: str | None) -> None:
+        """Log a row and update its entry in the search index, unless it is unchanged."""
         if before != after:
             self._log(table, id, before, after)
             index(self.connection, table, id)
 
     def _log(self, table: Table, id: Id, before: str | None, after: str | None) -> None:
+        """Note a row's JSON before and after. It is written to the log when the change ends."""
         self.touched.setdefault(table.name, {}).setdefault(id, before is None)
         self._rows.append((self.id, len(self._rows), table.name, str(id), before, after))
 
@@ -301,6 +309,7 @@ def _row_condition(table: Table, id: Id) -> ColumnElement[bool]:
 
 
 def _load_revisions(connection: Connection, condition: ColumnElement[bool]) -> list[Revision]:
+    """Return the logged revisions that meet a condition, oldest first, with their rows decoded."""
     query = select(changed_rows.join(changes)).where(condition).order_by(*changed_rows.primary_key)
     result = []
     for row in connection.execute(query).all():

@@ -20,7 +20,10 @@ def limit_memory(size: int) -> None:
 
 
 def serve_calls(idle_seconds: float = IDLE_SECONDS) -> None:
-    """Answer the calls of a `FunctionChild` until the parent closes the pipe or stays idle."""
+    """Run each function that the parent sends on standard input, and send back its result.
+
+    Return when the parent closes the pipe, or sends nothing for `idle_seconds`.
+    """
     lower_priority()
     from multiprocessing.connection import Connection
 

@@ -1,6 +1,9 @@
-"""Lets a table declare which columns can hold a citizen's words, and erases their own rows.
+"""Declares which columns can hold a citizen's own text or details, and erases them on request.
 
-`office/citizen_inbox/mentions.py` masks the columns in which others retell those words.
+The sender is the citizen, and a matter is what they sent, such as a petition or a report. Rows and
+columns that are the sender's own are deleted or emptied here. Where others retell the sender's
+words, `office/citizen_inbox/mentions.py` masks them. A logged table is one whose rows are also
+copied into the change log.
 """
 
 from __future__ import annotations
@@ -53,7 +56,7 @@ class Fate(Enum):
 
 
 class Part(StrEnum):
-    """The catalogue key that tells the sender of an erased part."""
+    """A kind of erased data, as the key of the text that names it to the sender."""
 
     WORDS = "submissions.erased_words"
     CONTACT = "submissions.erased_contact"
@@ -75,7 +78,11 @@ class Declaration(NamedTuple):
 
 
 class Erased(NamedTuple):
-    """The parts that held something, and the keys that the erased rows had to other tables."""
+    """The result of an erasure.
+
+    `parts` names the kinds of data that were erased. `references` has, for each other table, the
+    keys to which the erased columns pointed.
+    """
 
     parts: list[str]
     references: defaultdict[Table, set[Any]]
@@ -115,6 +122,7 @@ def exempt(table: Table, *names: str) -> None:
 
 
 def _declare(declaration: Declaration) -> None:
+    """Store a declaration in its table's `info`. Raise KeyError for an unknown column."""
     table = declaration.key.table
     if unknown := set(declaration.names) - set(table.c.keys()):
         raise KeyError(f"{table.name} has no column {sorted(unknown)}")

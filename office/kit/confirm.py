@@ -1,4 +1,8 @@
-"""The confirmation page for an action that cannot be undone."""
+"""The confirmation page for an action that cannot be undone.
+
+A subject is the key of a row, such as `petition:12`. Its dependents are the open tasks and public
+pages that a change to that row would affect.
+"""
 
 from __future__ import annotations
 
@@ -69,7 +73,7 @@ def confirm_action(
 def confirm_dependents(
     handler: Callable[[PageRequest], Response], request: PageRequest
 ) -> Response:
-    """Run a POST handler, or show the question that its change has raised."""
+    """Run a POST handler. If it raises `ConfirmationNeeded`, ask what becomes of the dependents."""
     try:
         return handler(request)
     except ConfirmationNeeded as question:

@@ -63,7 +63,10 @@ def words_column(*sources: str) -> Column[str]:
 
 
 def identity_column(*sources: str) -> Column[str]:
-    """Return the column `identity`, which imports use to detect duplicates."""
+    """Return the column `identity`, which imports use to detect duplicates.
+
+    It holds a hash of the `sources` columns, ignoring case and punctuation.
+    """
     derive = partial(identity_of, sources)  # no lambda: it is sent to a child process
     info = {"derive": derive, "named_by": sources}
     return Column("identity", Text, nullable=False, index=True, info=info)

@@ -44,7 +44,7 @@ class _DuplicateRule(Struct, frozen=True):
 def listed_once(
     *texts: str, same: tuple[str, ...], unless: Ended | None = None
 ) -> dict[str, object]:
-    """Return the `info` of a table whose rows people type.
+    """Return the `info` for a `Table` that makes forms ask before they add a duplicate row.
 
     A new row repeats another if they agree in the first of `texts` that the form holds, and in the
     columns `same`. Those must include whatever keeps a row from other users, such as its body.
@@ -74,10 +74,14 @@ def check_new_name(name: str, listed: Iterable[str]) -> None:
 
 
 def check_new_row(connection: Connection, table: Table, row: RowMapping) -> None:
-    """Ask the user to confirm a row that was just inserted, if it repeats an earlier one."""
+    """Ask the user to confirm a row that was just inserted, if it repeats an earlier one.
+
+    The table's rule comes from `listed_once`. Raising AlreadyListed rolls the insert back.
+    """
     sameness: _DuplicateRule | None = table.info.get("sameness")
     if sameness is None or not (form := unconfirmed_form.get(None)):
         return
+    # Compare by the first of the rule's columns whose value was typed into this form.
     typed = set(map(wording, form.values())) - {""}
     text = next((name for name in sameness.texts if wording(row[name]) in typed), None)
     if text is None:

@@ -53,9 +53,10 @@ editing: ContextVar[Editing | None] = ContextVar("editing", default=None)
 
 
 def merged_text(form: Mapping[str, str], name: str, stored: str) -> str:
-    """Return the text to save from a field that has the macro `was_text` beside it.
+    """Return the text to save from a field: the stored one if only a colleague changed it.
 
-    Raise EditConflict if the user and a colleague have changed it differently.
+    The macro `was_text` sends a fingerprint of the text that the page showed, as `was:NAME`. Raise
+    EditConflict if the user and a colleague have changed it differently.
     """
     mine, shown = form.get(name, ""), form.get(f"was:{name}")
     if shown in (None, fingerprint_of(stored.split())) or mine.split() == stored.split():
@@ -68,7 +69,10 @@ def merged_text(form: Mapping[str, str], name: str, stored: str) -> str:
 def merged_ticks(
     form: Mapping[str, str], name: str, ticked: Iterable[str], stored: Iterable[str]
 ) -> set[str]:
-    """Apply the user's changes to the stored ticks. The boxes need the macro `was_ticked`."""
+    """Return the stored ticks of a group of checkboxes, with the user's changes applied.
+
+    The macro `was_ticked` sends those that the page showed. Without it, return the user's ticks.
+    """
     if f"was:{name}" not in form:
         return set(ticked)
     mine, shown = set(ticked), set(form[f"was:{name}"].splitlines())
@@ -82,9 +86,11 @@ def check_overwrite(
     values: Values,
     name_choice: Callable[[str, object], str | None] = lambda _column, _value: None,
 ) -> None:
-    """Raise EditConflict if a value from the form would replace one of these columns.
+    """Raise EditConflict if a value from the form would replace a colleague's.
 
-    Values that the handler worked out itself, such as a state, rest on the current row.
+    `columns` are those that were changed elsewhere, `stored` is the current row, and `values` is
+    about to be saved. A value that is in no field of the form, such as a state that the handler
+    worked out from the current row, is no conflict. `name_choice` returns the name for an id.
     """
     clashes = []
     for column in columns:

@@ -75,6 +75,7 @@ def as_sheets(exports: Mapping[str, Export]) -> bytes:
 
 
 def _add_sheet(book: Workbook, name: str, export: Export) -> None:
+    """Add a worksheet with the title, the note, frozen headings with filters, and the rows."""
     sheet = book.create_sheet(name)
     for index, width in enumerate(export.widths()):
         sheet.column_dimensions[column_letter(index)].width = width

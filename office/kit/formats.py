@@ -32,7 +32,7 @@ def to_iso_datetime(day: str, hour: str) -> str:
 
 
 def parse_days_off(raw_value: str) -> str:
-    """Convert a list of days off to the format of the setting."""
+    """Convert typed days off to their stored form: `30/4, 16/2/2026` to `04-30 2026-02-16`."""
     days = re.findall(r"[^\s,;]+", raw_value)
     return " ".join(map(_to_iso_order, days))
 
@@ -71,7 +71,7 @@ def parse_id(raw_value: str) -> int:
 
 
 def parse_list(lines: Iterable[str]) -> list[str]:
-    """Return each entry once, for lists in which a repeat adds nothing, such as recipients."""
+    """Return `parse_lines` without repeated entries, for lists such as recipients."""
     return list(dict.fromkeys(parse_lines(lines)))
 
 

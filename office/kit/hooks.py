@@ -1,4 +1,8 @@
-"""Hooks, by which a package calls those above it, and the values that the kit's hooks pass."""
+"""Hooks, by which a package calls packages that it may not import, and the values they pass.
+
+A slice is a feature package of the office. A subject is the key of the row that a page or a task is
+about, such as `petition:12`. A paper is an official document in the incoming or outgoing register.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +26,7 @@ FunctionT = TypeVar("FunctionT")
 
 
 class Hook(Generic[FunctionT]):
-    """A call to packages above the one that declares it. The type argument is their function's.
+    """A point at which other packages add functions. The type argument is the function's type.
 
     The declaring package gets the functions from `office.kit.registry.implementations_of`.
     """

@@ -88,7 +88,10 @@ def _time_lines(starts: str, ends: str) -> Iterator[str]:
 
 
 def end_of(starts: str, ends: str) -> str:
-    """Return an end for calendar apps, which draw an event without one as an instant."""
+    """Return an event's end. One with an hour but no later end lasts `USUAL_LENGTH`.
+
+    Calendar apps would otherwise draw it as an instant.
+    """
     if "T" not in starts:
         return ends
     if ends > starts:

@@ -1,4 +1,7 @@
-"""Secret keys for links that work without an account. Only their digests are stored."""
+"""Secret keys for links that work without an account. Only their digests are stored.
+
+A link is a row that grants somebody access. Its key is the secret at the end of the URL.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Which of a session's pages a body's meeting has. A page that is not listed is the council's."""
+"""Decides which of a council session's pages also exist for the meeting of a smaller body.
+
+Such a meeting, of a committee for example, is stored as a session with a `Host`. An instant meeting
+is one that was started without planning. Pages that are not listed are for the council's sessions
+only.
+"""
 
 from hub.meeting.state.host_state import Host, MeetingPurpose
 from office.kit.slice import SESSION

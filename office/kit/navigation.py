@@ -1,4 +1,10 @@
-"""Build the navigation: the areas and entries that a user may open, with their counters."""
+"""Build the navigation: the areas and entries that a user may open, with their counters.
+
+An area is a top-level section of the menu. An entry is a link in it, declared by a slice (a feature
+package). An entry with a `parent` is shown as a tab of that one. An outside user works only for a
+department or commune. A workspace is the body being worked for: the council or the National
+Assembly delegation.
+"""
 
 from __future__ import annotations
 
@@ -125,7 +131,7 @@ def _group_entries(entries: dict[str, Entry]) -> list[tuple[Entry, dict[str, Ent
 def make_link(
     request: PageRequest, label: str, path: str, pages: dict[str, Entry], current: str | None
 ) -> Link:
-    """Return a link that stands for these pages."""
+    """Return a menu link for a group of pages, highlighted if `current` is one of them."""
     return Link(
         label=text(request.user.language, label),
         path=path,
@@ -286,6 +292,7 @@ def _count(request: PageRequest, entry: Entry) -> int:
 
 
 def _area_link(language: str, area: Area, entries: list[Link]) -> AreaLink:
+    """Return an area's link, which leads to its first entry."""
     return AreaLink(
         label=text(language, f"areas.{area}"),
         path=entries[0].path,

@@ -1,6 +1,8 @@
 """Hold parsed uploads in the live database until they are imported or discarded.
 
 Any hub can serve the next request, including one that started after the upload.
+
+The live database is the hub's own, not the office's. A session here is a user's sign-in.
 """
 
 from __future__ import annotations

@@ -22,7 +22,7 @@ HAIR = 0.1  # millimetres by which two measures of one line may differ
 
 
 class A4PdfWriter(FPDF):
-    """A4 portrait, in millimetres. `mark` is printed at the foot of every page."""
+    """A4 portrait, in millimetres. `mark` is a line printed at the foot of every page."""
 
     def __init__(self, language: str, title: str, now: int, mark: str = "") -> None:
         super().__init__("portrait", "mm", "A4")

@@ -2,6 +2,9 @@
 
 A redacted change keeps its digest, so the hash chain and any recorded head stay valid. The digest
 of what remains is stored in a logged row, and `verify` reports the redaction.
+
+A change is one logged transaction. A revision is what it did to one row, stored as two lines of
+JSON: the row before and after.
 """
 
 from __future__ import annotations

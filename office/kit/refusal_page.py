@@ -1,4 +1,4 @@
-"""Show a refusal that no handler has caught, with a link back to the user's work."""
+"""Show a `UserError` that no handler has caught, with a link back to the user's work."""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Loads the slices that `office/slices.py` names, and collects what they declare."""
+"""Loads the slices that `office/slices.py` names, and collects what they declare.
+
+A slice is a feature package of the office. A module is a group of slices that a council can switch
+off. A withdrawn slice is one that `SLICES` no longer lists. A subject is the key of a row, such as
+`petition:12`.
+"""
 
 from __future__ import annotations
 
@@ -104,7 +109,10 @@ def job_kinds() -> dict[str, JobKind]:
 
 
 def load_sections(request: PageRequest, slot: Slot, subject: str) -> list[tuple[Section, object]]:
-    """Return the sections in a slot with their values, for the macro `draw_sections`."""
+    """Return the sections that slices add to a place on a page, each with its loaded value.
+
+    The macro `draw_sections` shows them.
+    """
     return [
         (section, value)
         for office_slice in active_slices()
@@ -114,7 +122,10 @@ def load_sections(request: PageRequest, slot: Slot, subject: str) -> list[tuple[
 
 
 def load_dependents(request: PageRequest, subjects: Collection[str]) -> tuple[list[Dependent], str]:
-    """Return what depends on these subjects, and the answer in a form that came back."""
+    """Return the tasks and public pages that a change to these subjects would affect.
+
+    Also return what the submitted form has chosen to do with them, or "" if it has not.
+    """
     found = [
         dependent
         for office_slice in slices()
@@ -133,7 +144,7 @@ def delivery_channel() -> DeliveryChannel | None:
 
 
 def corrected_papers() -> list[Select[Any]]:
-    """Return the queries for issued papers that a later edition replaces."""
+    """Return the queries for the ids of issued papers that a corrected version replaces."""
     queries = (office_slice.corrected_papers for office_slice in slices())
     return [query for query in queries if query is not None]
 

@@ -1,4 +1,4 @@
-"""Render a slice's template inside the office's page layout."""
+"""Render a feature package's (a slice's) template inside the office's page layout."""
 
 from __future__ import annotations
 

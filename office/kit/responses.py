@@ -30,7 +30,10 @@ def json_response(value: object, status: int = 200) -> Response:
 
 
 def compressed_json(request: PageRequest, value: object) -> Response:
-    """Return JSON, compressed if the browser accepts that. It must hold no token: lengths leak."""
+    """Return JSON, compressed if the browser accepts that.
+
+    The value must hold no secret token, because the compressed length could reveal it.
+    """
     plain = json_response(value)
     if not accepts_encoding(request.user.encodings, "gzip"):
         return plain

@@ -1,4 +1,7 @@
-"""Build the bar that holds a meeting's own pages, in the order before, during, after."""
+"""Build the bar that holds a meeting's own pages, in the order before, during, after.
+
+A meeting is a session of the council or, if it is private, the meeting of a smaller body.
+"""
 
 from __future__ import annotations
 
@@ -67,7 +70,7 @@ def session_entries(request: PageRequest, number: int) -> dict[str, Entry]:
 
 
 def _other_sessions(request: PageRequest, shown: int) -> list[Link]:
-    """Link to the same page of each recent session, or else to its first."""
+    """Link to the current page in each other recent session, or else to its first page."""
     outlines = request.site.sessions.outlines()
     page = request.user.path.removeprefix(SESSION.format(session=shown))
     names, links = distinct_names(outlines), []

@@ -8,7 +8,11 @@ from office.kit.roles import OFFICE_AND_DESK
 
 
 def next_session(request: PageRequest) -> int | None:
-    """Return the next session that the user works on or attends, never a body's meeting."""
+    """Return the number of the next council session that the user works on or attends.
+
+    Meetings of smaller bodies do not count. Without any such session, return the schedule's
+    default.
+    """
     schedule = request.site.sessions.schedule()
     own = (
         number

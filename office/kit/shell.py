@@ -78,6 +78,7 @@ def _job_title(request: PageRequest) -> str:
 
 
 def _manual_page(request: PageRequest) -> str:
+    """Return the name of the manual's page about this route, or that of its index."""
     rule = request.site.pages.rule_for(request.user.path)
     return manual_pages().get(rule.path if rule else "", INDEX)
 

@@ -1,4 +1,7 @@
-"""Secret addresses from which a calendar app reads one person's events."""
+"""Secret addresses from which a calendar app reads one person's events.
+
+An address is a URL, and its key is the secret in it.
+"""
 
 from base64 import urlsafe_b64encode
 from collections.abc import Iterator
@@ -81,13 +84,16 @@ class Subscriptions(Struct, frozen=True):
         run_idempotent(request, work)
 
     def owner(self, request: PageRequest) -> accounts.Account:
-        """Return the account of the path's key. Wrong, revoked and ended keys look alike."""
+        """Return the account whose key is in the URL.
+
+        Raise NotFound alike for a wrong key, a revoked one and a closed account.
+        """
         row = or_404(self._find(request, digest=token_digest(request.path["key"]).hex()))
         account = accounts.find(request.site.auth, row.person)
         return or_404(None if account.closed else account)
 
     def holding(self, label: str) -> Holding:
-        """Declare the address as something that a person holds."""
+        """Return the declaration by which the address ends when its owner leaves or loses a device."""
 
         def find(connection: Connection, departure: Departure) -> Iterator[Held]:
             query = select(self.table.c.made_at).filter_by(person=departure.person)

@@ -1,4 +1,4 @@
-"""The items that a slice adds to the "today" page (Việc hôm nay)."""
+"""The items that a feature package adds to the "today" page (Việc hôm nay)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Codes with which a citizen looks a row up: twelve digits that only a key gives, then the id."""
+"""Codes with which a citizen looks a row up: twelve digits that only a key gives, then the id.
+
+`reissued` counts how often a row's code was replaced. Each count gives other secret digits.
+"""
 
 import hmac
 import re

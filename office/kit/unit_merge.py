@@ -1,4 +1,8 @@
-"""Helpers for `Slice.merged` hooks, which move rows from one unit to another."""
+"""Helpers for `Slice.merged` hooks, which move rows from one unit to another.
+
+A unit is a body such as a department or commune. Rows name it by its id in `unit`, or only by its
+name in `body`.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
-"""Keeps track of which words of a sentence or a cell a reader has accounted for.
+"""Keeps track of which words of a sentence or a cell a parser has recognized.
 
-A reader takes the parts that its grammar knows. The text counts as understood only if no word is
-left over; otherwise the leftover is quoted to the clerk as a question.
+A parser marks the parts that its grammar knows as read. The text counts as understood only if no
+word is left over; otherwise the leftover is quoted to the clerk as a question.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ class WordCoverage:
         self._is_read[start:end] = [True] * len(self._is_read[start:end])
 
     def take(self, pattern: re.Pattern[str]) -> re.Match[str] | None:
-        """Read the first match that lies wholly in unread text."""
+        """Mark as read and return the first match that lies wholly in unread text, or return None."""
         matches = (pattern.search(self.text, start, end) for start, end in self._unread_spans())
         match = next(filter(None, matches), None)
         if match:

@@ -1,4 +1,8 @@
-"""Which of the two workspaces a user may enter."""
+"""Which of the two workspaces a user may enter.
+
+One office serves both the council and the province's National Assembly delegation, and keeps their
+data apart. A workspace is the body for which a page works.
+"""
 
 from sqlalchemy import Connection, select
 from sqlalchemy.exc import SQLAlchemyError

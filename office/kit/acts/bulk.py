@@ -2,6 +2,9 @@
 
 The job holds the write lock for one batch at a time, so other users can still save. After a crash
 it resumes at the first uncommitted batch.
+
+A step is the function that does an action to one batch of items. A change (`tx`) is a transaction
+that is recorded in the change log.
 """
 
 from __future__ import annotations
@@ -48,6 +51,7 @@ class Bulk:
 
     @property
     def job(self) -> JobKind[BulkArgs]:
+        """The kind of job that runs the actions of several batches. It must be registered."""
         return JobKind(self.name, self._run, args=BulkArgs)
 
     def start(

@@ -1,4 +1,8 @@
-"""Make form submissions idempotent, even when a repeat reaches another hub."""
+"""Make form submissions idempotent, even when a repeat reaches another hub.
+
+A change is a transaction that is recorded in the change log. Each submission is stored under its
+key, with a row for each batch of its work; most have only one.
+"""
 
 from __future__ import annotations
 

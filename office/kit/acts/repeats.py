@@ -1,4 +1,8 @@
-"""Answer a repeated submission with the first one's redirect, whatever its handler does."""
+"""Answer a repeated submission with the first one's redirect, whatever its handler does.
+
+A repeat is the same form sent again, as by a double click. The sender is an account, or a secret
+link that works without one.
+"""
 
 from __future__ import annotations
 
@@ -53,9 +57,10 @@ def handle_once(handler: Handler, request: PageRequest, page_id: str) -> Respons
 
 
 def sent_elsewhere(request: PageRequest) -> Select[int]:
-    """Select the times at which this account sent other pages' forms since this page opened.
+    """Select the times at which this sender submitted other pages' forms since this page opened.
 
-    A change bears its request's time. Autosaves don't pass through here, so they never count.
+    A logged change has the time of its request, so these times identify what the user saved in
+    another tab. Autosaves don't pass through here, so they never count.
     """
     return select(action_batches.c.at).where(
         action_batches.c.at > request.form_opened,

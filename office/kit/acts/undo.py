@@ -1,4 +1,8 @@
-"""Summarize and undo a form action."""
+"""Summarize and undo a form action.
+
+An action is all that one submission of a form did, and `key` identifies that submission. It
+consists of one or more changes, which are transactions recorded in the change log.
+"""
 
 from __future__ import annotations
 
@@ -53,7 +57,10 @@ def undo_action(request: PageRequest, *tables: Table) -> None:
 def get_action_summary(
     connection: Connection, request: PageRequest, table: Table
 ) -> ActionSummary | None:
-    """Summarize what the action named by `?done=` did to a table."""
+    """Summarize what the action named by `?done=` did to a table.
+
+    Return None if it is not the user's, has been undone, or did not touch the table.
+    """
     key = request.query.get("done", "")
     if not (change_ids := undoable_changes(connection, key, request.session.person)):
         return None

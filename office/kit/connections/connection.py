@@ -1,4 +1,4 @@
-"""The type with which a slice declares a connection, in `Slice.connections`."""
+"""The type with which a feature package declares an outside service, in `Slice.connections`."""
 
 from collections.abc import Callable, Mapping
 

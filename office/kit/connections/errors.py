@@ -36,7 +36,7 @@ class ServiceError(UserError):
 
 
 def clean_answer(answer: str, secrets: Iterable[str] = ()) -> str:
-    """Return a service's words as one short, printable line without the secrets."""
+    """Return a service's error text as one short, printable line without the secrets."""
     for secret in sorted(filter(None, secrets), key=len, reverse=True):
         in_json = json.dumps(secret)[1:-1]
         in_url = (quote(secret, safe=""), quote_plus(secret))

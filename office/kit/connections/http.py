@@ -52,7 +52,7 @@ class Reply(msgspec.Struct, frozen=True):
         return start.startswith((b"<!doctype html", b"<html"))
 
     def check(self) -> "Reply":
-        """Return the reply if its status is 2xx and it is not a web page."""
+        """Return the reply if its status is 2xx and it is not a web page, or raise ServiceError."""
         if self.is_html:
             raise self._unusable("connections.web_page")
         if self.status < 300:
@@ -160,7 +160,10 @@ def _client(host: str, timeout: float) -> httpx2.Client:
 
 
 def _check_proxy_addresses(host: str) -> None:
-    """Raise ValueError for what httpx2 would misread, as the port 12 in `user:12#34@proxy`."""
+    """Raise ValueError if the environment has a proxy address that httpx2 would misread.
+
+    For example, it would take 12 for the port in `user:12#34@proxy`.
+    """
     proxies = {} if proxy_bypass(host) else getproxies()
     for address in filter(None, map(proxies.get, ("http", "https", "all"))):
         url = urlsplit(address if "://" in address else f"//{address}")

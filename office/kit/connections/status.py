@@ -1,6 +1,6 @@
-"""Record a connection's successes and errors. Call these outside any transaction.
+"""Record whether the connection to an outside service works. Call these outside any transaction.
 
-Record only what says something about the connection: one refused item is not its error.
+Record only errors of the connection itself, not the service's refusal of a single item.
 """
 
 import logging

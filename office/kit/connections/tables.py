@@ -1,4 +1,4 @@
-"""Each connection's last success and last error. The table is not logged."""
+"""The last success and last error of each outside service. The table is not in the change log."""
 
 from sqlalchemy import JSON, BigInteger, Column, Table, Text
 

@@ -1,4 +1,8 @@
-"""Caches SQL expressions, because building one often takes longer than running it."""
+"""Caches SQL expressions, because building one often takes longer than running it.
+
+The cache is separate for each workspace, that is, for the council's work and for that of the
+National Assembly delegation.
+"""
 
 from collections.abc import Callable
 from functools import lru_cache, wraps

@@ -1,4 +1,8 @@
-"""Find the pages and texts that belong to a module which is switched off."""
+"""Find the pages and texts that belong to a module which is switched off.
+
+A module is a group of features that a council can switch off. It consists of slices, which are the
+office's feature packages.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +22,7 @@ if TYPE_CHECKING:
 
 
 def routes_off() -> Mapping[str, str]:
-    """Return the module to switch on for each route that is off."""
+    """Return each route that is switched off, with the module that it needs."""
     modules_off = current_profile().modules_off
     return _routes_off(modules_off) if modules_off else {}
 

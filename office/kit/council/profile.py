@@ -1,6 +1,8 @@
 """The profile of the council that the running page or job serves.
 
 Child processes import this module, so it must not import the database.
+
+A module is a group of features that a council can switch off.
 """
 
 from collections.abc import Callable

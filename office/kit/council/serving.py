@@ -1,4 +1,4 @@
-"""The database of the council that the running page or job serves, for code that has none."""
+"""Gives code that has no connection access to the database of the running page or job."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def serving(office: Engine) -> Iterator[None]:
 
 
 def read_once(read: Callable[[Connection], Result]) -> Result | None:
-    """Return what a function reads, once for each page or job. Outside of both, return None."""
+    """Return `read(connection)`, cached for the running page or job. Outside both, return None."""
     if (served := _served.get()) is None:
         return None
     office, results = served

@@ -38,7 +38,10 @@ def read_profile(connection: Connection) -> Profile:
 
 
 def load_profile(engine: Engine) -> Profile:
-    """Return the stored profile, or the last one read: a sitting must not need this database."""
+    """Return the stored profile or, if the database fails, the last one that was read.
+
+    A sitting in the hall must be able to go on without the office's database.
+    """
     with suppress(SQLAlchemyError), engine.connect() as connection:
         _last_read[engine] = read_profile(connection)
     return last_profile(engine)
@@ -50,7 +53,7 @@ def last_profile(engine: Engine) -> Profile:
 
 
 def save(tx: Change, **values: object) -> int:
-    """Write columns of the table's only row, and return its id."""
+    """Write columns of the profile table's only row, creating it if need be. Return its id."""
     if row := tx.connection.scalar(select(looks.c.id)):
         tx.update(looks, row, **values)
         return int(row)

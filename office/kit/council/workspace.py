@@ -1,4 +1,7 @@
-"""Whose work the running page or job does: the council's or the National Assembly delegation's."""
+"""Whose work the running page or job does: the council's or the National Assembly delegation's.
+
+One office serves both bodies and keeps their data apart. The workspace names the current body.
+"""
 
 from collections.abc import Callable
 from contextvars import copy_context

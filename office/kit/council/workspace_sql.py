@@ -1,4 +1,7 @@
-"""The column and the condition that keep the two bodies' rows apart in one table."""
+"""Keeps the council's rows apart from the National Assembly delegation's in one table.
+
+A workspace names one of these two bodies. The current one is that of the running page or job.
+"""
 
 from sqlalchemy import Boolean, Column, ColumnElement, FromClause, Text, bindparam, select
 
@@ -25,9 +28,10 @@ def workspace_column() -> Column[str]:
 
 @cached_sql
 def in_workspace(table: FromClause) -> ColumnElement[bool]:
-    """Match the workspace that is current when the query runs, so the result may be cached.
+    """Return the condition that a row belongs to the current workspace.
 
-    It tests only the id, so that the database can still answer lists from their indexes.
+    The workspace is read when the query runs, so the condition may be cached. It tests only the id,
+    so that the database can still answer lists from their indexes.
     """
     other = table.alias()
     delegated = select(other.c.id).where(other.c.workspace == DELEGATION_WORK)

@@ -2,6 +2,9 @@
 
 Backups in one folder share their files in `nghitruong.files`. Two weeks of hourly backups therefore
 store each scan once, even on a USB stick without hard links.
+
+A backup is a folder with SQLite files, or a PostgreSQL dump. Two small text files (sidecars) lie
+beside it: one lists the digests of its files, and one has the digest of its last logged change.
 """
 
 from __future__ import annotations
@@ -86,12 +89,13 @@ def verify_extracted(backup: Path, folder: Path) -> VerifiedOffice:
 
 
 def backup_has_more_changes(backup: Path, office: VerifiedOffice) -> bool:
-    """Return whether a backup was made with changes that this office lacks."""
+    """Return whether the last change that a backup's sidecar names is missing from `office`."""
     head = backups.sibling_path(backup.resolve(), backups.OFFICE)
     if not head.is_file():
         return False
     written = head.read_text("ascii", "replace")
     last = "".join(office.digests[-1:])
+    # A digest that differs in one character only is a damaged sidecar, not a lost change.
     is_damaged = len(written) == len(last) and sum(map(str.__ne__, written, last)) == 1
     return not is_damaged and written.strip() not in office.digests
 
@@ -135,7 +139,10 @@ def add_to_backup(
 
 
 def prune_files(folder: Path, packed: set[str]) -> None:
-    """Delete the shared files that no whole or packed backup lists, unless one is in progress."""
+    """Delete the shared files that no backup lists. Do nothing while a backup is being written.
+
+    `packed` has the digests that packed backups need; the others' are read from their sidecars.
+    """
     stored_files = list((folder / SHARED_FILES).glob("*/*"))
     if any(folder.glob(f"nghitruong-*{backups.PART}")):
         return
@@ -220,6 +227,7 @@ def verify_office_tables(data_dir: Path, database_url: str = "") -> VerifiedOffi
 
 
 def _file_sizes(data_dir: Path, database_url: str = "") -> dict[str, int]:
+    """Return the size of every stored file by its digest, or nothing if there is no office."""
     with _open_read_only(data_dir, database_url) as engine:
         if engine is None:
             return {}

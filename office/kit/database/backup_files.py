@@ -2,6 +2,9 @@
 
 Nothing waits for a backup, so a file may be deleted after the tables that name it were copied.
 That is no damage: the tables are then copied again.
+
+Each such try is an attempt. A file is named by its SHA-256 digest, and is needed if a row refers to
+it. The live tables are those of the running office.
 """
 
 from __future__ import annotations
@@ -87,6 +90,9 @@ class FileCopier:
         Real damage raises nothing here. The first attempts also start again after a deletion whose
         file was copied in time, because it may be an erasure. Later ones need only be whole, or a
         busy office would never be copied.
+
+        `needed` are the files that the copied tables refer to, and `lost` those that could not be
+        read.
         """
         self._attempts += 1
         missing = needed & lost
@@ -116,7 +122,11 @@ class FileCopier:
                 self._target.delete(storage_key(digest))
 
     def _is_damaged(self, missing: Set[str]) -> bool:
-        """Return whether the office needs a file both before and after it is found unreadable."""
+        """Return whether any missing file is really damaged, and was not just deleted meanwhile.
+
+        It is if the live tables need it both before and after it is found unreadable. Raise
+        VerificationError if the store cannot be reached.
+        """
         source = open_store(self._settings)
         if self._settings.files_at and not self._is_mounted(source):
             raise VerificationError(0, "office_store_away")

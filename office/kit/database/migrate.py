@@ -2,6 +2,8 @@
 
 Each package numbers its own, so work on two slices never conflicts. The kit's run first. A
 migration that needs another package's table declares `depends_on = ["kit.rights/0001_units"]`.
+
+A slice is a feature package of the office, and the kit is `office.kit`.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Typed, frozen records for stored rows, and the functions that load them.
 
-A record only holds values. It loads no relation and saves nothing; write with `Change`.
+A record only holds values. It loads no related rows and saves nothing; write with `Change`.
 `tests/office/kit/database/test_records.py` compares every record with its table.
 """
 

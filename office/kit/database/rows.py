@@ -34,6 +34,7 @@ def decode(table: Table, line: str | bytes) -> Values:
 
 
 def _convert(column: ColumnElement[Any], value: object) -> object:
+    """Restore a value whose type JSON lacks, such as a date, to its column's Python type."""
     if value is not None and isinstance(column.type, _NOT_IN_JSON):
         return msgspec.convert(value, column.type.python_type)
     return value

@@ -102,6 +102,7 @@ def _is_json(column: Column[Any]) -> bool:
 
 
 def _insert(target: Connection, columns: list[Column[Any]], rows: Iterable[Sequence[Any]]) -> None:
+    """Insert rows in batches. The values of JSON columns are text, and are passed unchanged."""
     copied_columns = [
         sa.column(column.name, None if _is_json(column) else column.type) for column in columns
     ]

@@ -1,4 +1,8 @@
-"""Verify the change log's hash chain, every row against the log, and every file. Read-only."""
+"""Verify the change log's hash chain, every row against the log, and every file. Read-only.
+
+A change is one logged transaction, and a revision is what it did to one row. A redacted change had
+personal data erased from the log, and is checked against the digest of what remains.
+"""
 
 from __future__ import annotations
 
@@ -128,6 +132,7 @@ def _redacted_digests(connection: Connection) -> dict[int, str]:
 
 
 def _attachment_names(connection: Connection) -> dict[str, str]:
+    """Return a description of each attached file by its digest: its name, table and row."""
     attached = select(*attachments.c["file", "name", "table_name", "row_id"])
     return {file: f"{name}, {table} {id}" for file, name, table, id in connection.execute(attached)}
 

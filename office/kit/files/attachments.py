@@ -1,4 +1,8 @@
-"""File attachments, which follow the read and write policies of their record."""
+"""File attachments, which follow the read and write policies of their record.
+
+The record is the row that a file is attached to. A policy is a rule that says which users may read
+or write which rows.
+"""
 
 from __future__ import annotations
 
@@ -119,6 +123,7 @@ class Attachments(Struct, frozen=True):
             )
 
     def _start_upload(self, request: PageRequest) -> Response:
+        """Begin the upload of a file to the URL's row, if the user may write it and it takes files."""
         id = self._get_record_id(request, self.write)
         if not self._accepts_files(request, id):
             raise NotFound
@@ -156,7 +161,7 @@ class Attachments(Struct, frozen=True):
 
 
 def read_ticks(request: PageRequest) -> list[str]:
-    """Return the words in the values of the boxes that were ticked beside an upload."""
+    """Return the values of the upload form's `tick` checkboxes, split at spaces and shortened."""
     words = " ".join(request.form_lists.get("tick", ())).split()
     return [word[:20] for word in words[:MAX_TICKS]]
 

@@ -14,7 +14,10 @@ SAMPLE = 5  # files, of which one must be there
 
 
 def is_available(store: Store, office: Engine) -> bool:
-    """Return whether the store can be reached and, if it is a folder, is writable and mounted."""
+    """Return whether the store can be reached and, if it is a folder, is writable and mounted.
+
+    A mounted folder is recognized by holding one of the office's known files.
+    """
     try:
         if isinstance(store, FolderStore):
             return is_writable(store.root) and has_files(store.root, office)

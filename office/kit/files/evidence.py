@@ -1,4 +1,7 @@
-"""Supporting files submitted together with a form, so that links without an account can upload."""
+"""Supporting files that are sent in one request with a form.
+
+Unlike resumable uploads, this works for people who have a secret link instead of an account.
+"""
 
 from __future__ import annotations
 

@@ -83,6 +83,7 @@ class BucketStore:
             self._client.delete(key)
 
     def older(self, folder: str, timestamp: float) -> Iterator[str]:
+        """Yield the keys in a folder that were written before this Unix time."""
         with _os_errors(FileNotFoundError):
             for batch in self._client.list(folder):
                 yield from (

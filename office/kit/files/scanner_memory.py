@@ -2,6 +2,8 @@
 
 The note is a file beside the data, which no backup holds. Processes with folders of their own read
 each other's notes, and the newest counts.
+
+A province's server hosts many councils, which share a note in its top folder.
 """
 
 from __future__ import annotations
@@ -76,7 +78,10 @@ def _read(file: Path) -> Note | None:
 
 
 def _province_folder(settings: Settings) -> Path | None:
-    """Return the folder above `councils/NAME/data`, so that a sleeping or new council knows too."""
+    """Return the top folder of a province's server, or None if the council is not on one.
+
+    It lies above `councils/NAME/data`. A note there also reaches new and stopped councils.
+    """
     above = settings.data_dir.absolute().parent.parent
     return above.parent if settings.on_province_server and above.name == "councils" else None
 

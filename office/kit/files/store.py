@@ -91,6 +91,7 @@ class FolderStore:
         return self.path(key).is_file() and self.path(key).stat().st_size == size
 
     def put(self, key: str, content: IO[bytes]) -> None:
+        """Write to a temporary file and rename it, so that no key ever has partial content."""
         target = self.root / key
         temporary = self.root / PARTS / f"half-{secrets.token_hex(8)}"
         for folder in (self.root, temporary.parent, target.parent):

@@ -1,4 +1,7 @@
-"""The job that assembles an upload's parts, stores the file and passes it to the slice."""
+"""The job that assembles an upload's parts, stores the file and passes it to its handler.
+
+A change is a transaction that is recorded in the change log.
+"""
 
 from __future__ import annotations
 

@@ -111,7 +111,7 @@ def scan_uploads(settings: Settings, uploads: Iterable[Upload], *, citizen: bool
 
 
 def scan_on_opening(settings: Settings, content: bytes) -> bytes:
-    """Return a stored file of a citizen once the scanner has passed it."""
+    """Scan a citizen's stored file and return it unchanged, or raise as `scan` does."""
     scan(settings, BytesIO(content), PAGE_SECONDS)
     return content
 

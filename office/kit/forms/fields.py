@@ -1,4 +1,8 @@
-"""Field types. Each parses text from a form or from a cell of an imported file."""
+"""Field types. Each parses text from a form or from a cell of an imported file.
+
+A catalogue key names a text in the translation files. A suggestion is a corrected value that the
+page offers beside an error.
+"""
 
 from __future__ import annotations
 
@@ -93,9 +97,14 @@ class Field(wtforms.Field):
         return self.raw_data[0] if self.errors and self.raw_data else self.format(self.data)
 
     def process_data(self, value: object) -> None:
+        """Set the initial value, with `empty` in place of None. WTForms calls this."""
         self.data = self.empty if value is None else value
 
     def process_formdata(self, valuelist: list[str]) -> None:
+        """Clean and parse the submitted text, or raise Invalid. WTForms calls this.
+
+        Empty input gives the field's default.
+        """
         raw_value = self.tidy(valuelist[0]) if valuelist else ""
         self.process_data(self.default() if callable(self.default) else self.default)
         if len(raw_value) > self.longest:
@@ -125,7 +134,10 @@ class LongTextField(Field):
 
 
 class CheckboxesField(LongTextField):
-    """Any of `choices`, whose values are labels. Pass the form `with_ticks(request, name)`."""
+    """Checkboxes for `choices`, which maps values to labels. The data is a tuple of values.
+
+    Give the form `with_ticks(request, name)` as its input, which has one ticked value on each line.
+    """
 
     control = "checkboxes"
     empty = ()
@@ -139,6 +151,7 @@ class CheckboxesField(LongTextField):
         return "\n".join(value or ())
 
     def post_validate(self, form: object, validation_stopped: bool) -> None:
+        """Refuse a ticked value that is not among the choices. WTForms calls this last."""
         if set(self.data) - self.choices.keys():
             raise Invalid(self, "parts.not_offered")
 
@@ -168,6 +181,10 @@ class DateField(Field):
         self.deadline = deadline
 
     def parse(self, raw_value: str) -> date:
+        """Return the one day that a text names, ignoring a weekday or an hour.
+
+        Raise Invalid for a lunar date, a range of days, a missing year or anything unreadable.
+        """
         if as_date(raw_value)[1] == "office.import.date_lunar":
             raise Invalid(self, "office.import.date_lunar", value=raw_value)
         solar = LUNAR_DATE.sub("", raw_value)
@@ -306,6 +323,10 @@ class ChoiceField(Field):
         self.also = also or {}
 
     def parse(self, raw_value: str) -> str:
+        """Return the choice that a text names by its value, its label or another spelling.
+
+        Otherwise raise Invalid, and suggest the closest label.
+        """
         if raw_value in self.choices:
             return raw_value
         by_label = {
@@ -345,6 +366,7 @@ class SelectField(Field):
         self.unknown = unknown or self.unknown
 
     def pre_validate(self, form: BaseForm) -> None:
+        """Also refuse a value that is not among the choices."""
         super().pre_validate(form)
         if self.data not in self.choices:
             raise StopValidation(text(self.language, self.unknown))

@@ -36,6 +36,7 @@ class Form(wtforms.Form):
         self.language = language
         self._sent = dict(sent or {})
         self._stored = stored
+        # The button beside a suggested correction sends `use=FIELD:VALUE`.
         name, _, suggestion = self._sent.get("use", "").partition(":")
         formdata = None if sent is None else ImmutableMultiDict(self._sent | {name: suggestion})
         super().__init__(formdata, data=stored)
@@ -55,7 +56,11 @@ class Form(wtforms.Form):
         return self.validate() and not {"use", "check"} & self._sent.keys()
 
     def mark(self, field: Field) -> str:
-        """Return a field's fingerprint. Unparsable input keeps the old one until merged."""
+        """Return what the page sends back as `was:NAME`, to tell which value the user started from.
+
+        That is a fingerprint of the stored value, or for checkboxes the stored ticks. After input
+        that could not be parsed, the fingerprint that was sent stays, because nothing was merged.
+        """
         if isinstance(field, CheckboxesField):
             return field.format(field.object_data)
         unparsed = field.process_errors and field.theirs is None

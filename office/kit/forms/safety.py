@@ -1,4 +1,7 @@
-"""Wraps every POST handler, so that no form loses text, overwrites a colleague or acts twice."""
+"""Wraps every POST handler, so that no form loses text, overwrites a colleague or acts twice.
+
+A refusal is a `UserError`: a message that tells the user why nothing was saved.
+"""
 
 from __future__ import annotations
 
@@ -70,7 +73,7 @@ def _normalize(request: PageRequest) -> PageRequest:
 
 
 def _ask_if_needed(handler: Handler, page: str, request: PageRequest) -> Response:
-    """Run the handler, or ask about a colleague's text or about an entry that is already there."""
+    """Run the handler. On an edit conflict or a likely duplicate, ask the user what to do."""
     token = unconfirmed_form.set({} if CONFIRMED in request.form else request.form)
     try:
         return handler(request)

@@ -1,4 +1,9 @@
-"""What a person can hold, as a slice declares it in `Slice.holdings`."""
+"""The types for handing over what a person holds when they leave.
+
+A holding is a kind of thing that is assigned to a person, such as tasks, permits or devices. Each
+feature package declares its own in `Slice.holdings`. A departure is the loss of an account, a role
+or a post; a post is a position in a unit, such as a committee or a department.
+"""
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import date
@@ -37,7 +42,7 @@ class Departure(Struct, frozen=True, kw_only=True):
 
     @property
     def at(self) -> int:
-        """A time on `day`."""
+        """The request's time of day on `day`, as a timestamp."""
         return self.request.now + (self.day - self.request.today).days * DAY
 
     @property

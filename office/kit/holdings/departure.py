@@ -1,4 +1,8 @@
-"""Describes a departure: what its person had, what remains, and who else is there."""
+"""Describes a departure: the loss of somebody's account, role, post or mandate.
+
+A post is a position in a unit, such as a committee or a department. The result says which roles and
+posts the person had, which remain, and which colleagues could take over their work.
+"""
 
 from collections import defaultdict
 from datetime import date
@@ -82,7 +86,7 @@ def departure_of(
 
 
 def _session_roles(site: Site, person: str) -> frozenset[Role]:
-    """Return the roles that the sessions give somebody, less the duties that have ended."""
+    """Return the roles that somebody has in sessions, without the `DUTIES` that they lack today."""
     roles = site.roles_of(person)
     return roles - (DUTIES - site.roles_today(person)) if roles & DUTIES else roles
 

@@ -2,6 +2,10 @@
 
 A form with the field `review` is interrupted by that page, and sent again with the choices.
 Without the field, the defaults apply at once.
+
+The leaver is a person who loses an account, a role or a post, as a `Departure` describes. A holding
+is a kind of thing that is assigned to people, such as tasks or permits, and a thing (`Held`) is one
+of that kind. A choice is to keep it, to end it, or to give it to a colleague.
 """
 
 from collections.abc import Iterator, Sequence
@@ -67,7 +71,10 @@ def holdings() -> list[Holding]:
 
 
 def with_review(handler: Handler) -> Handler:
-    """Wrap the handler of a form that calls `review` or `leave_posts`."""
+    """Wrap a form's handler so that `ReviewNeeded` shows the review page.
+
+    Use it for every handler that calls `review` or `leave_posts`.
+    """
 
     def reviewed(request: PageRequest) -> Response:
         try:
@@ -125,9 +132,10 @@ def hand_over(tx: Change, departure: Departure, *, everything: bool = False) -> 
 
 
 def list_work(connection: Connection, departure: Departure, *, propose: bool) -> list[HoldingLines]:
-    """Return the work that somebody cannot keep, for a form that several people share.
+    """Return the lines for the work that somebody loses, for one form about several leavers.
 
-    Every line can be left for later, and is unless `propose`. Devices end with the account.
+    Every line has the option to decide later, which is preselected unless `propose` is set. Things
+    on devices are left out, because they end with the account.
     """
     return [
         HoldingLines(
@@ -170,7 +178,10 @@ def choices_of(listings: Sequence[HoldingLines]) -> dict[str, str]:
 
 
 def carry_out(tx: Change, departure: Departure, listings: Sequence[HoldingLines]) -> None:
-    """Carry out the listed choices, except where another person's has settled the thing."""
+    """Carry out the choices in `listings` for the things that the person still holds.
+
+    Another leaver's choice in the same form may already have settled some.
+    """
     choices = choices_of(listings)
     for holding, _ in listings:
         for thing in _find(tx.connection, departure, holding, everything=False):
@@ -219,7 +230,7 @@ def list_holdings(
 def render_listings(
     departure: Departure, listings: list[HoldingLines], error: UserError | None = None
 ) -> Response:
-    """Show the page. It posts to the address that led to it, with the fields that came."""
+    """Show the review page, which sends the original form again with the choices added."""
     request = departure.request
     dropped = ("token", "ask", "workspace", REVIEW, REVIEWED)
     return render(

@@ -1,4 +1,4 @@
-"""Turns a row's deadline into a day, or asks about the words that were not understood."""
+"""Turns an imported row's deadline into a day, or asks about words that were not understood."""
 
 from __future__ import annotations
 
@@ -31,6 +31,7 @@ def settle_deadline(row: Row, field: str) -> date | None:
     if not (day and unread):
         return day
     offered = (*choices(UNDECIDED), literal_choice(day.isoformat(), format_value(day)))
+    # Rows with the same wording and day share one question in the preview.
     subject = fingerprint_of([written, day.isoformat()])
     words = abbreviate_value(unread)
     if row.ask_once(subject, "deadline", field, offered, words=words) != UNDECIDED:

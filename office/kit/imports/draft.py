@@ -1,4 +1,9 @@
-"""The state of an import under review."""
+"""The draft of an import: an uploaded file whose rows the user is still reviewing.
+
+The review lists the rows as they were read, and the questions to the user about unclear cells. The
+decisions are the user's answers and corrections. A row's `why` is the reason for which it is left
+out, or empty.
+"""
 
 from __future__ import annotations
 
@@ -81,7 +86,7 @@ class ImportDraft(Struct, frozen=True, kw_only=True):
 
     @property
     def nothing_new(self) -> bool:
-        """Whether every row is known or finished, so that nothing is left to import or decide."""
+        """Whether nothing is left to import or decide: all rows are duplicates or finished work."""
         settled = {row.id for row in self.review.rows if row.why.endswith((DUPLICATE, FINISHED))}
         asked = {question.at for question in self.review.questions if question.answer is None}
         has_work = self.records or self.faulty or self.unfinished or self.stale

@@ -1,4 +1,7 @@
-"""Store import drafts. Each belongs to its user until it is imported or discarded."""
+"""Store import drafts. Each belongs to its user until it is imported or discarded.
+
+A draft is an uploaded file whose rows the user is still reviewing.
+"""
 
 from __future__ import annotations
 
@@ -33,6 +36,7 @@ def _owned(kind: str, owner: str) -> ColumnElement[bool]:
 
 @cached_sql
 def _names(owned: ColumnElement[bool]) -> Select[int, str]:
+    """Select the id and file name of the drafts that still have something to import or decide."""
     return (
         select(drafts.c.id, drafts.c.name).where(owned, ~drafts.c.nothing_new).order_by(drafts.c.id)
     )
@@ -41,7 +45,7 @@ def _names(owned: ColumnElement[bool]) -> Select[int, str]:
 class DraftStore:
     """The user's drafts of one kind. `load`, `save` and `delete` use the URL's `{draft}`.
 
-    With a `key` all but their names is sealed.
+    With a `key`, the drafts are encrypted, except for their names.
     """
 
     def __init__(
@@ -81,6 +85,7 @@ class DraftStore:
         return int(self._connection.execute(statement.returning(drafts.c.id)).scalar_one())
 
     def load(self) -> ImportDraft:
+        """Return the URL's draft. Raise UserError if it is gone, unreadable or another user's."""
         packed = self._connection.scalar(select(drafts.c.packed).where(self._is_requested))
         if packed is None or not (packed := self._unsealed(packed)):
             raise UserError("parts.draft_gone")

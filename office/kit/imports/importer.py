@@ -1,4 +1,10 @@
-"""The import pages: upload a file, review it, and store its valid rows."""
+"""The import pages: upload a file, review it, and store its valid rows.
+
+A draft is an uploaded file under review, and its records are its valid rows. The decisions are the
+user's answers and corrections. A layout is a saved assignment of columns to fields, for files with
+the same headings. An identity is the hash by which a duplicate row is recognized. A slice is the
+feature package that owns the list.
+"""
 
 from __future__ import annotations
 
@@ -118,8 +124,8 @@ class Importer:
     def _draft_key(self) -> str:
         """The kind under which drafts are stored.
 
-        It names the workspace, so that an unfinished import stays with the body for which it was
-        begun.
+        If the council and the National Assembly delegation share the table, it names the current
+        one of them, so that an unfinished import stays with the body for which it was begun.
         """
         return workspace_key(self.name) if "workspace" in self.table.c else self.name
 
@@ -236,6 +242,11 @@ class Importer:
     def _handle_button(
         self, request: PageRequest, stored: ImportDraft, draft: ImportDraft
     ) -> Response:
+        """Act on the pressed button: store the rows, download the faulty ones, or discard the
+        draft.
+
+        "forget" deletes the saved layouts that were used. It and any other return to the preview.
+        """
         match parse_action(request.form)[0]:
             case "":
                 return self._store(request)
@@ -391,6 +402,7 @@ class Importer:
 
     @property
     def _bulk(self) -> Bulk:
+        """The actions that add and undo rows in batches, in a job if there are many."""
         return Bulk(
             f"{self.name}.importing", self.path, {"add": self.add_all, "undo": self._undo_batch}
         )

@@ -1,6 +1,10 @@
 """Validate a file's rows with a form, so that cells follow the same rules as typed input.
 
 This module runs in a child process.
+
+A block is one table found in the file. A draft is the import under review, with the user's answers
+and corrections. An identity is the hash by which a duplicate is recognized. A row's `why` is the
+reason for which it is left out, and `row.doubt` asks the user whether to keep it.
 """
 
 from __future__ import annotations
@@ -180,7 +184,10 @@ class Reader(FormReader, frozen=True, dict=True):
         return {row.id: record for row in rows if (record := self._record(row))}
 
     def _record(self, row: Row) -> ImportRecord | None:
-        """Return a row's record, or None if it is invalid or left out as a duplicate."""
+        """Return a row's record, or None if it is invalid or left out as a duplicate.
+
+        A duplicate that the user has chosen to keep is marked as forced.
+        """
         if names_several(row.lines("name")):
             name = abbreviate_value(row.written("name"))
             row.report("office.import.several_names", "name", value=name)

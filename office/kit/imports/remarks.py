@@ -1,4 +1,7 @@
-"""Reads the remark beside a row, which may contradict a status of "done"."""
+"""Reads the remark beside an imported row, which may contradict a status of "done".
+
+A block is one table found in the file.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Decides an imported row's status from its cell and its headings, or asks the user."""
+"""Decides an imported row's status from its cell and its headings, or asks the user.
+
+A stage is a general step of work that `read_state` recognizes in free text. Each import maps stages
+to its own statuses. Questions are shown in the import's preview, and the file is read again with
+the answers.
+"""
 
 from __future__ import annotations
 
@@ -34,10 +39,10 @@ class StatusReading(NamedTuple):
 
 @dataclass(frozen=True)
 class Statuses:
-    """One import's statuses. `labels` maps each to its catalogue key.
+    """One import's statuses. `labels` maps each to the key of its translated name.
 
-    Of several stages in a cell, the first in `by_stage` counts. One that is missing there is asked
-    about. `ended` are the statuses of work that is over.
+    If a cell names several stages, the first in `by_stage` counts. If it names one that `by_stage`
+    lacks, the user is asked. `ended` are the statuses of work that is over.
     """
 
     by_stage: Mapping[Stage, str]
@@ -131,7 +136,7 @@ class Statuses:
         return status
 
     def _ask(self, row: Row, field: str, about: str, subject: str, **quoted: str) -> str:
-        """Ask once for the status of all rows with this subject, and return the answer.
+        """Ask for a status once for all rows with the same `subject` text, and return the answer.
 
         Until the user has answered, these rows have an error.
         """

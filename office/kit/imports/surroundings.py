@@ -1,4 +1,8 @@
-"""Reads what surrounds an imported row: its sheet's name, the headings above, merged cells."""
+"""Reads what surrounds an imported row: its sheet's name, the headings above, merged cells.
+
+A block is one table found in the file. A marker is the numbering before a heading, such as "II." or
+"a)". A row's key is the cell that names it, and its `why` is the reason for which it is left out.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Unfinished imports, and the column layouts remembered from earlier ones."""
+"""Unfinished imports, and the column layouts remembered from earlier ones.
+
+A layout assigns a file's columns to fields, and is found again by the signature of the headings.
+"""
 
 from sqlalchemy import BigInteger, Boolean, Column, Integer, LargeBinary, Table, Text, false
 

@@ -1,4 +1,8 @@
-"""Runs one attempt at a job, renews its lease and records the result."""
+"""Runs one attempt at a job, renews its lease and records the result.
+
+A lease is a worker's exclusive claim on a job, which expires unless it is renewed. A province's
+server hosts many councils, and a slot is its permission to run one heavy job.
+"""
 
 from __future__ import annotations
 
@@ -41,9 +45,10 @@ WATCHED_SECONDS = 10.0  # the owner has seen a quicker job finish, and needs no 
 
 
 class Attempt:
-    """A job that this process has leased.
+    """One run of a job that this process has leased.
 
-    On a province's server it has a `slot`, or else `defer`, which makes its kind wait for one.
+    On a province's server it either holds a `slot` or has `defer`, a function that makes the next
+    run of this kind of job wait for one.
     """
 
     def __init__(

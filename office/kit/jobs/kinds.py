@@ -1,4 +1,8 @@
-"""Job kinds, outcomes and the context passed to a job's function."""
+"""Job kinds, outcomes and the context passed to a job's function.
+
+A province's server hosts many councils. They share a few slots, each of which lets one heavy job
+run. A sleeping council is one whose processes that server has stopped while it is idle.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,9 @@
 """The queue's statements, the same on SQLite and PostgreSQL.
 
 Each change is one conditional statement, so no lock is needed beyond that of the row.
+
+A worker holds a job by a lease: a random token that expires at `due_at` unless it is renewed. A
+periodic kind of job has a single row, which is reused for every run.
 """
 
 from __future__ import annotations
@@ -97,7 +100,7 @@ def replace_args(connection: Connection, job: Job[Args], args: Args) -> None:
 
 
 def schedule(connection: Connection, kinds: Iterable[JobKind], now: int) -> None:
-    """Give each periodic kind its row, first due at its next turn."""
+    """Create the row of each periodic kind that has none, due after its first period."""
     for kind in kinds:
         if kind.every:
             due_at = next_turn(kind.every, now)
@@ -107,7 +110,8 @@ def schedule(connection: Connection, kinds: Iterable[JobKind], now: int) -> None
 def next_turn(every: timedelta, now: int) -> int:
     """Return when a periodic job that runs now is due again.
 
-    A period of days ends at midnight, when a sleeping council wakes for all such jobs.
+    A period of a day or more ends at midnight, so that a council that is stopped while idle needs
+    to start only once for all such jobs.
     """
     due_at = now + microseconds(every)
     return due_at if every < timedelta(days=1) else start_of_day(due_at)
@@ -195,7 +199,7 @@ def cancel(connection: Connection, kind: JobKind, job: StoredJob) -> None:
 def call_stopped(
     connection: Connection, kind: JobKind, job: StoredJob, reason: Outcome | None
 ) -> None:
-    """Call a kind's `stopped`, if it has one."""
+    """Call the `stopped` callback of a cancelled or failed job's kind, if it has one."""
     if kind.stopped is None:
         return
     try:
@@ -206,7 +210,10 @@ def call_stopped(
 
 
 def give_way(job: Job, kinds: Iterable[str]) -> None:
-    """Requeue a running job behind any due jobs of these kinds, or behind another council."""
+    """Interrupt and requeue a running job if other work waits, and otherwise do nothing.
+
+    Other work is a due job of these kinds, or another council's heavy job on a shared server.
+    """
     with job.office.connect() as connection:
         now = queue_time(connection)
         # Some periodic job is nearly always just due, and a free thread takes it in a moment.

@@ -3,6 +3,8 @@
 A client sends its council's name as one line. The server answers `GRANTED` when it is its turn, and
 later `WANTED` if another council waits. Closing the connection frees the slot. The server may be of
 another release, so this is a stable format.
+
+A province's server hosts many councils. A slot is its permission to run one heavy job.
 """
 
 from __future__ import annotations

@@ -3,6 +3,9 @@
 Starting a worker costs far more than all its checks. So a council wakes only when the clock alone
 can bring work: at midnight, when deadlines pass and reminders are written, and at the hour of the
 morning's mail. Every wake runs every frequent job. A kind that can't wait has a `next_run`.
+
+A province's server hosts many councils, and stops the idle ones: they sleep. A frequent job is a
+periodic one that runs more than once a day.
 """
 
 from __future__ import annotations
@@ -98,6 +101,7 @@ def _needed_times(
 
 
 def _periodic_rows(connection: Connection, kinds: Kinds) -> list[PeriodicJob]:
+    """Return the scheduled rows of the periodic ones among these kinds."""
     names = [name for name, kind in kinds.items() if kind.every]
     query = select(jobs).where(jobs.c.periodic.in_(names), jobs.c.due_at >= 0)
     return fetch_all(connection, PeriodicJob, query)

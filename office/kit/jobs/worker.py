@@ -1,4 +1,9 @@
-"""The worker: threads that run jobs, and a main thread that keeps their leases."""
+"""The worker: threads that run jobs, and a main thread that keeps their leases.
+
+A lease is a worker's exclusive claim on a job, which expires unless it is renewed. A province's
+server hosts many councils, and a slot is its permission to run one heavy job. It stops idle
+councils (they sleep), and starts them for passes: rounds in which every due job is run.
+"""
 
 from __future__ import annotations
 
@@ -164,6 +169,7 @@ class Worker:
                 attempt.release()
 
     def _start_threads(self, finished: Event, poll: float) -> list[Thread]:
+        """Start and return the threads that run jobs. A province's server gets one for heavy jobs."""
         steps: list[Callable[[], object]] = [self.run_due] * THREADS
         if self._settings.on_province_server:
             steps = [*[self._run_light] * THREADS, self._run_heavy]

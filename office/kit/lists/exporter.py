@@ -1,4 +1,7 @@
-"""Export a list's selected or filtered rows as XLSX or DOCX, in a job."""
+"""Export a list's selected or filtered rows as XLSX or DOCX, in a job.
+
+A slice is the feature package that owns the list. A catalogue key names a translated text.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Define a list's columns and filters, and turn a query string into SQL."""
+"""Define a list's columns and filters, and turn a query string into SQL.
+
+A selection is the search, filters, order and page that a query string asks for. `visible` is the
+condition for the rows that the user may see. A catalogue key names a translated text.
+"""
 
 from __future__ import annotations
 
@@ -38,6 +42,7 @@ class Position(FunctionElement[int]):
 
 @compiles(Position)
 def _compile_position(element: Position, compiler: SQLCompiler, **kwargs: Any) -> str:
+    """Return the SQL for `Position` in PostgreSQL or SQLite."""
     words, word = (compiler.process(clause, **kwargs) for clause in element.clauses)
     if compiler.dialect.name == "postgresql":
         return f"strpos({words}, {word})"
@@ -204,6 +209,7 @@ class Listing:
         return tuple(sorted(values)[:MAX_OPTIONS])
 
     def _conditions(self, selection: Selection) -> Iterator[ColumnElement[bool]]:
+        """Yield one condition for each filter and each search word."""
         for name, values in selection.filters.items():  # first, since they are cheaper to test
             yield self.condition(name, values)
         for word in normalize_text(selection.words).split()[:MAX_SEARCH_WORDS]:

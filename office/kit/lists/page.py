@@ -1,4 +1,8 @@
-"""One page of a list, as rendered by `lists/parts.html`, and the rows selected on it."""
+"""One page of a list, as rendered by `lists/parts.html`, and the rows selected on it.
+
+A selection is the search, filters, order and page that a query string asks for. `visible` is the
+condition for the rows that the user may see.
+"""
 
 from __future__ import annotations
 
@@ -68,7 +72,7 @@ class ListPage:
     def count(
         self, connection: Connection, tabs: list[Selection], visible: ColumnElement[bool]
     ) -> list[int]:
-        """Return how many rows are selected, then how many each tab has."""
+        """Return how many rows match the current selection, then how many each tab has."""
         return self.listing.counts(connection, [self.selection, *tabs], visible)
 
     def ids(self, connection: Connection, visible: ColumnElement[bool]) -> Sequence[Any]:
@@ -79,7 +83,11 @@ class ListPage:
         return connection.scalars(ids, {"size": limit, "skipped": self.skipped}).all()
 
     def around_ids(self) -> Selection:
-        """Return the selection used to load the page's ids. Its filters may reveal hidden rows."""
+        """Return the selection with which the page's rows are loaded, once their ids are known.
+
+        It drops the search but keeps the filters, since one may include rows that are otherwise
+        hidden.
+        """
         return replace(self.selection, words="")
 
     def _read(

@@ -27,9 +27,9 @@ MAX_VIEWS = 20  # each view is counted whenever the list is rendered
 
 
 def may_share_views(request: PageRequest) -> bool:
-    """Return whether the user may see and save shared views.
+    """Return whether the user may see and save shared views: organizers and the chair may.
 
-    A shared view may reveal rows that units cannot see.
+    A shared view may reveal rows that users from other units cannot see.
     """
     return bool(request.user.roles & ORGANIZERS_AND_CHAIR)
 

@@ -28,9 +28,10 @@ def changes_page(
     read_state: StateReader | None = None,
     scale: int = 1,
 ) -> Page:
-    """Return the socket for changes to the logged tables whose names begin with `tables`.
+    """Return a WebSocket route that reports changes to tables whose names begin with `tables`.
 
-    It also tells when `read_state` returns something new. Sockets of one `scale` share a `Watcher`.
+    It also reports when `read_state` returns something new. `scale` multiplies how many pages may
+    listen, and how many are told at a time. Sockets of one `scale` share a `Watcher`.
     """
     return Page(path, allowed, socket=partial(_listen, tables, read_state, scale))
 

@@ -134,6 +134,7 @@ class Watcher:
         for listener in self._listeners:
             if listener not in before:
                 continue
+            # A new listener may have missed a change between its page's rendering and now.
             missed = (
                 listener.rendered_at is not None and listener.rendered_at - LATE_COMMIT <= recent.at
             )

@@ -1,4 +1,8 @@
-"""Translates notices for pages and mail."""
+"""Translates notices for pages and mail.
+
+A notice is stored as the key of a translated text, with facts for its placeholders. Its topic, by
+which it can be muted, is the slice (feature package) that sent it.
+"""
 
 from collections import defaultdict
 from collections.abc import Mapping

@@ -1,4 +1,8 @@
-"""The jobs that mail notices: one for each person and time of mailing."""
+"""The jobs that mail notices: one for each person and time of mailing.
+
+A notice is a message in a person's inbox in the office. A digest is one mail with all of their
+notices that are due at the same time. A trial is a test message. A slice is a feature package.
+"""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -155,9 +159,9 @@ def _prepare_digest(
 
 
 def _mailed_with_link(job: Job, row: Row[Any], sign_in: SignIn) -> bool:
-    """Let the slices mail a notice with a link of their own. Return whether one does.
+    """Let a slice mail a notice itself, with a link that needs no sign-in. Return if one does.
 
-    Only a notice for somebody without a password is offered to them.
+    Only a notice for somebody without a password is offered to the slices.
     """
     if sign_in is SignIn.STAFF:
         return False
@@ -220,7 +224,10 @@ def _send_entries(job: Job, box: Mailbox, entries: Sequence[DigestEntry], by_pin
 
 
 def _link(entry: DigestEntry, by_pin: bool) -> str:
-    """Return the path to mail. For a PIN, the notice's own page replaces a staff page."""
+    """Return the path that a mail gives for a notice.
+
+    A reader who signs in by PIN cannot open staff pages, and gets the notice's own page instead.
+    """
     return (
         f"{OWN_PATH}/{entry.notice}" if by_pin and entry.link.startswith("/office") else entry.link
     )

@@ -1,4 +1,8 @@
-"""A mail queue for recipients who have a link instead of an account."""
+"""A mail queue for recipients who have a link instead of an account.
+
+A link is a row that gives somebody access by a secret URL, and a key of `LinkKeys` is that URL's
+secret. A queued mail's own `key` names its translated text, and `facts` fill the placeholders.
+"""
 
 from __future__ import annotations
 
@@ -60,7 +64,7 @@ def mail_table(name: str, links: Table) -> Table:
 
 
 class Outbox(Struct, frozen=True):
-    """The mails in a `mail_table`. Its slice must also have a periodic job: see `retry_job`."""
+    """The queue in a `mail_table`. Register both its `job` and a `retry_job`."""
 
     table: Table
     job_name: str

@@ -40,9 +40,9 @@ def sign_in_of(settings: Settings, person: str) -> SignIn:
 
 
 def can_follow_links(connection: Connection, settings: Settings, person: str, now: int) -> bool:
-    """Return whether any page of work opens for somebody today.
+    """Return whether somebody can open any page of work today, so that links are worth mailing.
 
-    A former or suspended delegate may have a role of their own: a clerk's or an outgoing leader's.
+    A former or suspended delegate may still have another role: a clerk's or an outgoing leader's.
     """
     obstacle = get_obstacle(connection, Action.WORK, person, localtime(now).date())
     if obstacle in (None, Obstacle.CLOSED):

@@ -1,4 +1,7 @@
-"""A notice's mailing time and topic."""
+"""A notice's mailing time and topic.
+
+A notice is a message in a person's inbox. The digest is the morning mail that collects them.
+"""
 
 from datetime import date, datetime, timedelta
 

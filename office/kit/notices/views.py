@@ -1,4 +1,8 @@
-"""The user's notices and mail settings."""
+"""The user's notices and mail settings.
+
+A notice is a message in a person's inbox in the office. Its topic is the feature that sent it.
+Muted topics are not mailed.
+"""
 
 from typing import NamedTuple
 

@@ -1,6 +1,9 @@
 """Detects each text's encoding from its letters, then its font, column and document.
 
 "Hoà" is a word in Unicode and, as "Hồ", in VNI. An ambiguous text is left unchanged.
+
+A text proves an encoding if it has words that make sense in no other. "Old" means TCVN3 or VNI.
+`by_font` is the encoding that a font's name implies, which is empty for Unicode.
 """
 
 from __future__ import annotations
@@ -178,7 +181,10 @@ class _Document:
 
 
 def _among_unicode(scores: Scores) -> str:
-    """Return the encoding of old words within Unicode text; one alone may be a slip of typing."""
+    """Return the legacy encoding of which a Unicode text has several certain words, or UNICODE.
+
+    A single such word may be a typing mistake.
+    """
     old = max(LEGACY_ENCODINGS, key=lambda encoding: scores[encoding].certain)
     return old if scores[old].certain > 1 else UNICODE
 

@@ -27,6 +27,7 @@ def to_nfc(text: str) -> str:
 
 
 def _without_excess_marks(signs: re.Match[str]) -> str:
+    """Return a match with each run of combining marks cut to `MOST_MARKS`."""
     runs = groupby(signs[0], lambda sign: unicodedata.category(sign).startswith("M"))
     return "".join("".join(run)[: MOST_MARKS if marks else None] for marks, run in runs)
 

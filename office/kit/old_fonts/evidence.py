@@ -22,10 +22,11 @@ _SIGN = re.compile(r"[×·©®§½¼¾÷«»]|µ[a-z]?|[a-z]?×|«.*»")
 
 
 class Score(NamedTuple):
-    """Word counts of a text under one encoding.
+    """How many words of a text are of each kind, when it is read in one encoding.
 
-    `certain` words are invalid otherwise, and `mended` words look odd otherwise. `risky` words are
-    changed by decoding without being mended or becoming common.
+    `plausible` words look Vietnamese, and `common` ones are frequent. `certain` words are invalid
+    unless they are read in this encoding, and `mended` ones look odd unless they are. `risky` words
+    are changed by decoding without being mended or becoming common.
     """
 
     plausible: int = 0
@@ -35,6 +36,7 @@ class Score(NamedTuple):
     risky: int = 0
 
     def rank(self) -> tuple[int, int]:
+        """Return the key by which readings are compared. The higher one is better."""
         return self.plausible, self.common
 
 
@@ -48,6 +50,7 @@ def score_encodings(text: str) -> Scores:
         encoding: Score(*map(sum, zip(*(word[encoding] for word in words), strict=True)))
         for encoding in (UNICODE, *LEGACY_ENCODINGS)
     }
+    # Word hides TCVN3's "ư" (a soft hyphen), so typists put Unicode's in its place.
     if scores[TCVN3].certain > scores[UNICODE].certain and "ư" in text:
         return score_encodings(text.replace("ư", "\xad"))
     return scores

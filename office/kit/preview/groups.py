@@ -1,4 +1,8 @@
-"""Groups imported rows as ready, needing review or skipped."""
+"""Groups imported rows as ready, needing review or skipped.
+
+A `Review` lists the tables, columns and rows as they were read from the file. A problem is an
+error, warning or note about a row. A question asks the user to choose between readings.
+"""
 
 from __future__ import annotations
 
@@ -48,7 +52,10 @@ class LeftOut(Struct, frozen=True):
 
 
 class RowGroups(Struct, frozen=True):
-    """`warnings` and `notes` hold the problems not shown beside a row, grouped by key."""
+    """The rows that are `ready`, that need a `look`, and that are `left` out.
+
+    `warnings` and `notes` hold the problems that are not shown beside a row, grouped by their key.
+    """
 
     ready: list[SeenRow]
     look: list[ReviewItem]

@@ -1,4 +1,8 @@
-"""Stores the column layouts confirmed in one import for reuse in the next."""
+"""Stores the column layouts confirmed in one import for reuse in the next.
+
+A layout says which column of a table holds which field. It is found again by the table's signature,
+which is made from its headings.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Turns the preview form into decisions, and selects the layouts to save."""
+"""Turns an import's preview form into decisions, and selects the layouts to save.
+
+A review lists the tables, columns and rows as they were read, with questions about what was
+unclear. The decisions are the user's answers and corrected cells. A layout says which column holds
+which field, and is saved under a signature made from the table's headings.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +37,10 @@ class Labels(Struct, frozen=True):
 
 
 def parse_action(form: Mapping[str, str]) -> tuple[str, str]:
-    """Return the pressed button's action and subject. Both are empty for the main button."""
+    """Split the pressed button's value, `ACTION:SUBJECT`. Both are empty for the main button.
+
+    The subject is what the action applies to, such as a row's id.
+    """
     action, _, subject = form.get("do", "").partition(":")
     return action, subject
 
@@ -40,7 +48,11 @@ def parse_action(form: Mapping[str, str]) -> tuple[str, str]:
 def apply_form(
     before: Decisions, form: Mapping[str, str], review: Review, labels: Labels
 ) -> Decisions:
-    """Return the decisions updated with the submitted form."""
+    """Return the decisions updated with the submitted form.
+
+    The form has choices in `is:ID` and `answer:ID`, and corrections in `cell:FIELD:ROW`. Its button
+    may keep or skip a row, `use` a suggestion, `undo` a decision or `forget` the saved layouts.
+    """
     action, subject = parse_action(form)
     submitted = dict((*_changed(form, "is:"), *_changed(form, "answer:")))
     submitted |= {subject: action} if action in (KEEP, SKIP) else {}

@@ -1,4 +1,8 @@
-"""The state of the preview page: its tab, its rows and the row being edited."""
+"""The state of an import's preview page: its tab, its rows and the row being edited.
+
+The tabs list the rows that are ready, those that need a look, those left out, and the columns. A
+question asks the user to choose between readings of something unclear in the file.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Build a complete register from a table and a form. See `office/guests/` for an example."""
+"""Build a register from a table and a form: a list with forms, import, export and history.
+
+See `office/guests/` for an example.
+"""
 
 from office.kit.register.register import Register
 from office.kit.register.views import register_slice

@@ -1,4 +1,7 @@
-"""Format a row's history: who changed what and when, with old and new values."""
+"""Format a row's history: who changed what and when, with old and new values.
+
+A change is one logged transaction, and a revision is what it did to one row.
+"""
 
 from __future__ import annotations
 
@@ -54,9 +57,9 @@ def format_history(
 ) -> list[HistoryEntry]:
     """Return the history of a row and its files, newest first, showing only `columns`.
 
-    `deed` returns a more specific verb than "changed": the suffix of a `parts.story_…` key.
-    An `IMPORTED` revision stands for the rest of its change.
-    `unlogged` adds events from other tables, oldest first.
+    `deed` returns a more specific verb than "changed": the suffix of a `parts.story_…` key. If it
+    returns `IMPORTED`, the row's other revisions in the same change are left out. `unlogged` adds
+    events from other tables, oldest first.
     """
     names = accounts.names(request.site.auth)
     language = request.user.language

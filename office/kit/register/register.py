@@ -1,4 +1,8 @@
-"""Declare a register, derive its list, import and export, and write its rows."""
+"""Declare a register, derive its list, import and export, and write its rows.
+
+A register is a table that users keep through generated pages, such as the list of guests. An actor
+is a user with their roles and posts, and a policy says which rows they may read or write.
+"""
 
 from __future__ import annotations
 
@@ -97,6 +101,7 @@ class Register:
 
     @cached_property
     def bulk(self) -> Bulk:
+        """The actions on selected rows: those of `acts`, deleting, and undoing."""
         steps = {label: partial(self._update_all, values) for label, values in self.acts.items()}
         built_in = {"delete": self._delete_all, "undo": self._undo_all}
         return Bulk(f"{self.name}.changing", self.path, {**steps, **built_in})

@@ -1,4 +1,8 @@
-"""The views of a register: list, detail, form and bulk actions."""
+"""The views of a register: list, detail, form and bulk actions.
+
+A register is a table that users keep through these generated pages, such as the list of guests. A
+slice is what a feature package declares to the office.
+"""
 
 from __future__ import annotations
 
@@ -109,6 +113,7 @@ def _search_hit(register: Register, row: Any) -> Hit:
 def _render(
     register: Register, request: PageRequest, page: str, status: int = 200, /, **context: object
 ) -> Response:
+    """Render one of the register's templates, with its translated title and noun."""
     labels = {
         name: text(request.user.language, f"{register.name}.{name}") for name in ("title", "noun")
     }
@@ -116,6 +121,7 @@ def _render(
 
 
 def _list(register: Register, request: PageRequest) -> Response:
+    """Show the list, with the result of the last action and the rows that it could not change."""
     refused = parse_ids(request.query.get("refused", "").split(",")[:MAX_NAMED_ROWS])
     with request.site.office.connect() as connection:
         context = {
@@ -144,6 +150,7 @@ def _get_row(
 
 
 def _detail(register: Register, request: PageRequest) -> Response:
+    """Show one row with its history and its files."""
     with request.site.office.connect() as connection:
         row = _get_row(register, connection, request, register.read)
         done = get_action_summary(connection, request, register.table)
@@ -190,6 +197,7 @@ def _save(register: Register, request: PageRequest) -> Response:
         if not form.accepted():
             return None
         duplicate = register.double_of(tx.connection, request, form.data, row)
+        # `beside` names the existing row beside which the user has agreed to save this one.
         if duplicate and request.form.get("beside") != str(duplicate["id"]):
             return None
         return register.update(tx, row, form.data) if row else register.add(tx, actor, form.data)

@@ -1,8 +1,11 @@
 """Says whether a person can act on a day.
 
-Whatever gives somebody work, names them as responsible, offers them to the public or mails them a
+Code that gives somebody work, names them as responsible, offers them to the public or mails them a
 link asks `obstacle_to`, directly or through the functions below it. Voting rights are not decided
 here, but in each meeting.
+
+A mandate is a delegate's time in office. A post is a position in a unit, such as a committee. An
+obstacle is the reason why somebody cannot act, such as a closed account.
 """
 
 from collections.abc import Iterable, Mapping
@@ -129,9 +132,9 @@ def only_able(
     choices: Mapping[str, str],
     day: date | None = None,
 ) -> dict[str, str]:
-    """Return the choices of people who can act on a day, by default today.
+    """Filter a form's choices of people to those who can act on a day, by default today.
 
-    An absence only warns: it is added to the label.
+    Somebody who is only absent stays, with the last day of the absence added to their label.
     """
     day = day or request.today
     unable = find_unable(connection, request.site, action, day)

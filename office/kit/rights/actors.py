@@ -1,4 +1,8 @@
-"""Look up the posts that a person holds or deputizes for at a given time."""
+"""Look up the posts that a person holds or deputizes for at a given time.
+
+A post is a position in a unit, such as a committee or a department. A deputy stands in for its
+holder for some days. An actor is a person with their roles and posts.
+"""
 
 import logging
 from datetime import date
@@ -85,7 +89,7 @@ def people_in_units(
 
 
 def posts_of(office: Engine, person: str, now: int) -> tuple[Post, ...]:
-    """Return a person's posts for the guard, or none if the office database fails."""
+    """Return a person's posts for the access check of pages, or none if the database fails."""
     try:
         with office.connect() as connection:
             return actor(connection, person, now).posts
@@ -113,7 +117,10 @@ def suspended_on(day: Day) -> Select[str]:
 
 
 def _may_act(person: ColumnElement[str], day: Day) -> ColumnElement[bool]:
-    """Return the condition, on `post`, that no suspension keeps a person from its unit."""
+    """Return the condition, on `post`, that no suspension keeps a person from its unit.
+
+    A suspended delegate loses only their posts in the council's own bodies.
+    """
     body = unit.alias()
     bodies = select(body.c.id).where(body.c.kind.in_(BODY_KINDS))
     return person.not_in(suspended_on(day)) | post.c.unit.not_in(bodies)

@@ -1,4 +1,8 @@
-"""Derives from accounts and posts who has left their work, and who answers for it now."""
+"""Derives from accounts and posts who has left their work, and who answers for it now.
+
+A post is a position in a unit. An inside unit is one of the council, its Office or the National
+Assembly delegation, as opposed to a department or commune.
+"""
 
 from datetime import date
 
@@ -29,7 +33,10 @@ WORKING_KINDS = ("standing", "office", "committee", "delegation")
 def has_left(
     person: ColumnElement[str], since: ColumnElement[date] | date, day: date
 ) -> ColumnElement[bool]:
-    """Match a closed account, or somebody whose last post inside has ended between two days."""
+    """Return the condition that somebody has left.
+
+    They have if their account is closed, or their last inside post ended between `since` and `day`.
+    """
     theirs = select(post.c.id).join_from(post, unit).where(post.c.person == person)
     inside = theirs.where(unit.c.kind.in_(INSIDE_KINDS)).correlate_except(post, unit)
     ended = post.c.last_day.between(since, day) | unit.c.last_day.between(since, day)
@@ -41,7 +48,7 @@ def has_left(
 def has_left_unit(
     person: ColumnElement[str], in_unit: ColumnElement[int], day: date
 ) -> ColumnElement[bool]:
-    """Match somebody who holds no post any more in the unit for which they took something on."""
+    """Return the condition that somebody has no post in force in a unit of `WORKING_KINDS`."""
     held = (
         select(post.c.id).join_from(post, unit).where(post.c.person == person, unit.c.id == in_unit)
     )

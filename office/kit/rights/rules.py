@@ -1,4 +1,9 @@
-"""Decide what a policy grants to a person's roles and posts."""
+"""Decide what a policy grants to a person's roles and posts.
+
+A post is a position in a unit, such as a committee or a department. A deputy stands in for a post's
+holder. The delegation is the province's National Assembly delegation, whose rows the office keeps
+apart from the council's; its workspace is active while a page works for it.
+"""
 
 from collections.abc import Iterator, Mapping
 from typing import TypeVar
@@ -44,7 +49,7 @@ class Policy(Struct, frozen=True, kw_only=True):
 
     @property
     def allowed(self) -> Roles:
-        """The roles with any access, which the guard admits to the page."""
+        """The roles with access to any row, which may therefore open the page."""
         return self.all | self.unit | self.mine
 
 

@@ -1,4 +1,9 @@
-"""The SQL equivalent of `may`."""
+"""Turns an access policy into a WHERE clause: the SQL equivalent of `rules.may`.
+
+An actor is a user with their roles and posts. A grant is a set of column values, such as an owner
+or a unit, that gives them access to a row. The workspace is the body being worked for: the council
+or the National Assembly delegation.
+"""
 
 from msgspec.structs import replace
 from sqlalchemy import ColumnElement, FromClause, and_, false, func, or_, true

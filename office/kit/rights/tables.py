@@ -2,6 +2,9 @@
 
 Date ranges are inclusive and in Vietnam's time zone.
 `person` is an account id. Accounts are in the live database, so it has no foreign key.
+
+A post is a position in a unit, and a deputy stands in for its holder. A mandate is a delegate's
+time in office.
 """
 
 from datetime import date

@@ -2,6 +2,9 @@
 
 PostgreSQL has no BM25, and SQLite's reads every row that has any of the words. So both databases
 only list the rows of the question's rarest terms, and give the same results.
+
+A question is what the user typed, parsed into terms: words and pairs of neighbouring words. A
+term's postings are the ids of the rows that have it.
 """
 
 from __future__ import annotations
@@ -100,7 +103,7 @@ def find_candidates(
     visible: Callable[[Select[Any]], Select[Any]],
     rows: VisibleRows,
 ) -> tuple[list[int], Scorer]:
-    """Return the ids of the likeliest rows, and their scorer. The index must have pairs.
+    """Return the ids of the likeliest rows, and their scorer. The index must include word pairs.
 
     `visible` restricts a query of the index's table to what the reader may see, so that hidden rows
     take no place from others. `rows` has the same restriction. Call `join_as_written` first.

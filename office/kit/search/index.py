@@ -1,4 +1,8 @@
-"""Maintain and query the search index of the slices' rows."""
+"""Maintain and query the search index of the office's rows.
+
+A row's terms are one string with its words, without case and diacritics. A source is a kind of
+result that a feature package has registered. A hit is one result.
+"""
 
 from __future__ import annotations
 
@@ -112,6 +116,7 @@ def find_matches(
         ):
             return []
     hits: dict[int, tuple[Hit, str]] = {}
+    # Tiers go from the best kind of match to the loosest, so the limit drops the worst.
     for terms in [query.words] if few else query.tiers():
         if len(hits) == MAX_HITS:
             break
@@ -197,6 +202,7 @@ def _matches(
 
 
 def _match_sqlite(terms: list[str], name: str) -> _Matches:
+    """Return SQLite's full-text table, its id column and the condition that has all terms."""
     fts = sa.table(name, sa.column("rowid"), sa.column(name))
     return fts, fts.c.rowid, fts.c[name].match(" ".join(f'"{term}"' for term in terms))
 

@@ -1,4 +1,7 @@
-"""Find the office's pages and actions by their names."""
+"""Find the office's pages and actions by their names.
+
+A page's terms are the words of its names as the search index stores them.
+"""
 
 from collections.abc import Iterator
 from functools import lru_cache, partial
@@ -48,7 +51,11 @@ def find_pages(request: PageRequest, query: Query) -> Iterator[tuple[Hit, tuple[
 
 
 def _rank(request: PageRequest, query: Query, entry: Entry) -> tuple[int, ...]:
-    """Return a page's rank: whether it has all words, then a whole name, then most of the words."""
+    """Return a page's rank, in which a higher tuple is better.
+
+    It says whether the page's names have all the query's words, how long a name the query contains
+    whole, how many of the words match otherwise, and then how exactly they do.
+    """
     t = partial(text, request.user.language)
     title = t(entry.label)
     other_names = ",".join(t(key) for key in (entry.tab, entry.keywords) if key)
@@ -67,10 +74,10 @@ def _matching_paths(ranks: dict[str, tuple[int, ...]]) -> list[str]:
 
 
 def _most_words(query: Query, terms: str) -> int:
-    """Count the query's words in the terms, if they are more than half.
+    """Count the query's words that are in the terms. Return 0 unless they are more than half.
 
-    Only adjacent words count, since lone syllables would match people's names.
-    A query with a number or quotes asks for a record.
+    Only adjacent words count, since lone syllables would match people's names. A query with a
+    number or quotes also gives 0, because it looks for a record and not for a page.
     """
     if any(letter.isdecimal() or letter in '"“”' for letter in query.text):
         return 0

@@ -1,4 +1,8 @@
-"""Parse a question into weighted terms, of which a text needs only some."""
+"""Parse a question into weighted terms, of which a text needs only some.
+
+A question is what the user typed into a search box, as keywords or as a sentence. A folded word is
+one without case and diacritics.
+"""
 
 from __future__ import annotations
 
@@ -56,7 +60,7 @@ class Question(Struct, frozen=True, dict=True):
 
     @cached_property
     def is_sentence(self) -> bool:
-        """Whether the text is longer than a few keywords, or has words that only ask."""
+        """Whether the text is longer than a few keywords, or has question words such as `gì`."""
         return len(self.text.split()) > KEYWORDS or self.words != folded_words(self.text)
 
     @property
@@ -87,6 +91,7 @@ class Question(Struct, frozen=True, dict=True):
         ]
 
     def _marked_words(self) -> Query:
+        """Return the words to highlight. For a sentence, they include the related terms."""
         return Query([*self.words, *self.related] if self.is_sentence else self.words, [], [])
 
 

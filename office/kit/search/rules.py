@@ -2,6 +2,8 @@
 
 A text is indexed as its *terms*, one string with a space around each: the folded words in order,
 then the title's words prefixed with `§`, then the words that have diacritics, unfolded.
+
+To fold a word is to remove its case and diacritics.
 """
 
 from __future__ import annotations
@@ -43,7 +45,12 @@ class Query(Struct, frozen=True):
         return bool(self.phrases) and all(f" {phrase} " in terms for phrase in self.phrases)
 
     def rank(self, terms: str) -> tuple[int, ...]:
-        """Return a match's rank. Higher is better."""
+        """Return a match's rank. Higher is better.
+
+        It compares, in order: the words that match with their diacritics, whether the query is the
+        whole title, is in the title, is anywhere as a phrase, and how many of its words the title
+        has.
+        """
         phrase = f" {' '.join(self.words)} "
         title = terms[: terms.index(GAP)]
         return (

@@ -1,4 +1,9 @@
-"""Score a text's terms against a question with BM25."""
+"""Score a text's terms against a question with BM25.
+
+A question is what the user searched for. A folded word has no case or diacritics, and a pair is two
+neighbouring words. A text's terms are one string of three parts, separated by `GAP`: its title's
+folded words, its body's, and then its words with diacritics and its pairs.
+"""
 
 from __future__ import annotations
 
@@ -97,7 +102,12 @@ class Scorer:
         return score >= MIN_SCORE and any(pair in terms for pair in self._pairs)
 
     def is_close(self, terms: str, score: float) -> bool:
-        """Return whether a text fits well. It must have a whole word as it was typed."""
+        """Return whether a text is a good match, and not merely among the nearest.
+
+        It must have a quoted phrase or number of the question. If the question has none, it needs a
+        good score and a pair (or the only word) with the diacritics that were typed, or an
+        abbreviation.
+        """
         question = self.question
         if question.exact or score < GOOD_SCORE:
             return self.exact_matches(terms) > 0

@@ -1,4 +1,4 @@
-"""The kinds of search source that a slice can register."""
+"""The kinds of search source that a feature package can register, and the hits they return."""
 
 from collections.abc import Callable, Iterable, Mapping
 from datetime import date

@@ -1,4 +1,7 @@
-"""Other ways to write the same folded words."""
+"""Other spellings of search words: abbreviations, and i for y.
+
+All words here are folded: in lower case and without diacritics.
+"""
 
 import re
 

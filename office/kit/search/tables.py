@@ -1,4 +1,4 @@
-"""The terms of every searchable row. The migration adds a database-specific full-text index."""
+"""The words of every searchable row. The migration adds a database-specific full-text index."""
 
 from sqlalchemy import BigInteger, Column, Integer, Table, Text, UniqueConstraint
 

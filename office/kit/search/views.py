@@ -1,4 +1,9 @@
-"""The search results page, which ranks hits from every slice."""
+"""The search results page, which ranks hits from every feature package.
+
+A source is one kind of result, such as a table. A hit's terms are its words as the index stores
+them. A workspace is the body whose data is searched: the council or the National Assembly
+delegation.
+"""
 
 from __future__ import annotations
 

@@ -177,7 +177,11 @@ def choices(name: str) -> tuple[str, ...]:
 
 
 def fixed_names(settings: Settings) -> set[str]:
-    """Return the settings that the file, the environment or the command line decides."""
+    """Return the settings that cannot be changed from the browser.
+
+    The file, the environment or the command line decides these. If it sets a secret, the address to
+    which that is sent is fixed too.
+    """
     changed = {name for name, default in DEFAULTS.items() if getattr(settings, name) != default}
     fixed = (changed - settings.stored) | settings.pinned
     for secret, destination in SECRETS.items():

@@ -1,4 +1,8 @@
-"""Read and write stored settings, and bring them into each kind of process."""
+"""Read and write stored settings, and bring them into each kind of process.
+
+Stored settings are those that an administrator saves from the browser into the database. A fixed
+setting is one that the file, the environment or the command line decides instead.
+"""
 
 from __future__ import annotations
 
@@ -43,7 +47,10 @@ def with_stored(settings: Settings, rows: Mapping[str, str], *, secrets: bool = 
 
 
 def current_settings(office: Engine, settings: Settings) -> Settings:
-    """Return a page's settings with the stored secrets. A job's and a command's have them."""
+    """Return the settings with all stored values, including the secrets.
+
+    Pages need this, because their settings lack the secrets. A job's and a command's have them.
+    """
     with office.connect() as connection:
         return with_stored(settings, read_rows(connection))
 
@@ -135,7 +142,10 @@ def _merge(settings: Settings, rows: Mapping[str, str], *, secrets: bool) -> Set
 
 
 def _key(settings: Settings, secret: str) -> Key:
-    """Return a key bound to the secret's destination, so that no other server can be sent it."""
+    """Return the key that encrypts a secret. It depends on the address that the secret is for.
+
+    After a change of that address the secret is unreadable, so it cannot be sent to another server.
+    """
     if is_missing(settings.keys_dir):  # loading would generate a new key
         raise ValueError("the installation's key is missing")
     destination = [getattr(settings, name) for name in SECRETS[secret]]

@@ -1,1 +1,1 @@
-"""Reads tables from office files. Each import declares its rules as a schema."""
+"""Reads tables from uploaded spreadsheets and documents, by the schema that an import declares."""

@@ -1,4 +1,9 @@
-"""Finds the tables on a sheet: one below the other or side by side, each under its caption."""
+"""Finds the tables on a sheet: one below the other or side by side, each under its caption.
+
+A sheet is a worksheet, or a whole document. A block is one table found on it, and its caption is
+the lines of text above it. A record is a row of data, as opposed to a title or a heading. A prose
+row is a paragraph outside any table. The schema lists the kinds of table that an import expects.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +32,12 @@ SAMPLE = 60
 
 @dataclass(eq=False)
 class Block:
-    """A table on a sheet; `headings` has each column's from the top down, and may be empty."""
+    """A table on a sheet. `top` and `body` are row numbers.
+
+    `headings` has each column's headings from the top down, which may be none. `table` is its kind
+    in the schema, or SKIP for the reason in `why`. `announced` says that a title or the sheet's
+    name gave that kind, and `remembered` that a layout saved from an earlier import was used.
+    """
 
     sheet: Sheet
     top: int
@@ -144,7 +154,7 @@ def _is_header_of(table: Table, texts: list[str]) -> bool:
 
 
 def _continues(sheet: Sheet, top: int, down: int) -> bool:
-    """Return whether a row below the headings holds more of them.
+    """Return whether the row `down` rows below the heading row `top` holds more headings.
 
     An example is `Nam` and `Nữ` under `Năm sinh`.
     """
@@ -155,6 +165,7 @@ def _continues(sheet: Sheet, top: int, down: int) -> bool:
         return True
     if len(lower) < 2 or is_data(list(lower.values())):
         return False
+    # The heading "Số TT" is sometimes split over two rows.
     halves = normalize_text(f"{upper[min(upper)]} {lower.get(min(upper))}") == "so tt"
     return halves or (min(upper) not in lower and bool(lower.keys() - upper.keys()))
 
@@ -186,7 +197,10 @@ def _caption_rows(sheet: Sheet, body: list[int]) -> list[int]:
 
 
 def _side_by_side(block: Block) -> list[Block]:
-    """Return the halves of a list that is printed in two columns, each under its own title."""
+    """Split a block whose headings repeat into the tables that stand side by side.
+
+    Each keeps its own title. A block without repeated headings gives one table.
+    """
     sheet = block.sheet
     texts = {column: normalize_text(text) for column, text in sheet.texts(block.top).items()}
     firsts = {text: column for column, text in reversed(texts.items())}

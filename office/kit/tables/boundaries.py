@@ -1,4 +1,8 @@
-"""Finds the boundaries between lists that have no headings."""
+"""Finds the boundaries between lists that have no headings.
+
+They are lists in an imported sheet. A record is a row of data, and a prose row is a paragraph
+outside any table.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +26,10 @@ def is_data(texts: list[str]) -> bool:
 
 
 def classify_row(sheet: Sheet, row: int) -> str:
-    """Return `person`, `line` or `cells` for a record, and nothing for a title."""
+    """Return a row's kind: `person`, `line` (a list's paragraph) or `cells` (other data).
+
+    Return "" for a title or anything else that is no record.
+    """
     texts = list(sheet.texts(row).values())
     if not texts or any(is_dateline(text) or search_words(COMMON.motto, text) for text in texts):
         return ""

@@ -2,6 +2,8 @@
 
 Each parser accepts any value and never raises. It returns the result and a problem key or None. The
 result is None for an empty or unreadable cell.
+
+A problem key names the translated message, which may be an error, a warning or only a note.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Guesses a column's field from its cells when its heading is not recognised."""
+"""Guesses a column's field from its cells when its heading is not recognised.
+
+A block is a table found in an imported file, and `table` is the schema of its kind. A shape is what
+a field's cells look like, such as a number, a day or a person's name.
+"""
 
 from __future__ import annotations
 

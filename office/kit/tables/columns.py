@@ -1,4 +1,9 @@
-"""Maps a table's columns to fields."""
+"""Maps a table's columns to fields.
+
+A block is a table found in an imported file, and `table` is the schema of its kind. A layout is a
+mapping saved from an earlier import. Tick columns give one field a column for each value. A
+question is shown to the clerk in the preview; `put_question` returns its answer or its default.
+"""
 
 from __future__ import annotations
 
@@ -61,7 +66,10 @@ def _field(table: Table, block: Block, column: int) -> str | None:
 
 
 def _joins(block: Block, table: Table, field: str, first: int, other: int) -> bool:
-    """Return whether a second column extends a field. A required field needs the same heading."""
+    """Return whether a second column's text is joined to the first one's, as the same field.
+
+    The schema must allow that. For a required field, both must also have the same top heading.
+    """
     same = block.headings[first][0] == block.headings[other][0]
     return field in table.joined and (same or field not in table.needed)
 
@@ -79,7 +87,10 @@ def _spills(block: Block, column: int) -> bool:
 
 
 def assign_columns(block: Block, findings: Findings, ticks: dict[int, TickColumn]) -> None:
-    """Assign fields by the clerk's answers, a saved layout, the headings or a guess."""
+    """Assign fields by the clerk's answers, a saved layout, the headings or a guess.
+
+    An uncertain match raises a question. The result is stored in `block.fields`.
+    """
     table = findings.schema.tables[block.table]
     decisions = findings.decisions
     fields = match_headings(block, table, ticks)

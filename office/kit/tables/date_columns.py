@@ -1,4 +1,8 @@
-"""Decides for a whole column whether the day or the month comes first, or asks."""
+"""Decides for a whole column whether the day or the month comes first, or asks.
+
+A block is a table found in an imported file. Questions are shown to the clerk in the preview. A
+row's `why` is the reason for which it is left out.
+"""
 
 from __future__ import annotations
 
@@ -48,9 +52,11 @@ class _Column:
 def resolve_date_order(
     blocks: list[Block], fields: Collection[str], *, bounded: bool = False
 ) -> None:
-    """Rewrite these fields day first. A date that could be either is an error until answered.
+    """Rewrite the dates in these fields with the day first.
 
-    `bounded` says that the caller finds a spreadsheet's swaps itself, by a known range of days.
+    A date that could be read either way is an error until the clerk has answered. Pass `bounded` if
+    the caller knows the range of possible days, and itself finds the dates that a spreadsheet has
+    swapped.
     """
     sheets: dict[str, dict[str, _Column]] = defaultdict(dict)
     for block in blocks:

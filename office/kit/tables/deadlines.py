@@ -81,6 +81,7 @@ def read_deadline(text: str) -> DeadlineReading:
     if is_lunar or not (span := _span(unit, match)):
         return DeadlineReading(None, cell.text)
     first, last = span
+    # The group `first` is the start of a range, and `since` is the word "từ" (from).
     is_range = bool(match.groupdict().get("first"))
     # "Từ 1/3/2027" names a start, and "tháng 11-2/2027" may not mean what it seems to.
     is_understood = _is_ascending(unit, match, last) if is_range else not match["since"]
@@ -93,6 +94,7 @@ def read_deadline(text: str) -> DeadlineReading:
     lead = _LEAD.search(f"{before} ")
     if lead and not (is_range and lead["before"]):
         cell.mark(lead.start(), len(before))
+        # "Trước tháng 9" (before September) ends on the day before that period begins.
         if lead["before"] and not lead["end"] and first < last:
             last = first - timedelta(days=1)
     return DeadlineReading(last, cell.unread)
@@ -117,7 +119,10 @@ def _span(unit: str, match: re.Match[str]) -> tuple[date, date] | None:
 
 
 def _is_ascending(unit: str, match: re.Match[str], last: date) -> bool:
-    """Return whether a range begins before it ends. What its start omits is that of its end."""
+    """Return whether a range begins before it ends.
+
+    A month or year that its start omits is taken from its end.
+    """
     end = {
         "day": [last.day, last.month, last.year],
         "month": [last.month, last.year],

@@ -1,4 +1,9 @@
-"""Excludes rows that are not records: totals, signatures, remarks and struck-out rows."""
+"""Excludes rows that are not records: totals, signatures, remarks and struck-out rows.
+
+A block is a table found in an imported file, and a record is a row of data. A row's `why` is the
+reason for which it is left out. `row.doubt` asks the clerk whether to keep it, with the default
+answer first.
+"""
 
 from __future__ import annotations
 

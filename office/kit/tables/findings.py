@@ -1,4 +1,8 @@
-"""Collects the problems and questions of one import run, with the clerk's decisions."""
+"""Collects the problems and questions of one import run, with the clerk's decisions.
+
+A problem is an error, warning or note. A question asks the clerk, in the preview, to choose between
+readings. The decisions are the answers and corrections so far; the file is read again with them.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Finds the columns over which a person's name is split."""
+"""Finds the columns over which a person's name is split.
+
+A block is a table found in an imported file, and `table` is the schema of its kind.
+"""
 
 from __future__ import annotations
 
@@ -26,9 +29,10 @@ def part_of_name(block: Block, column: int) -> int:
 
 
 def split_name_fields(block: Block, table: Table, fields: dict[int, str]) -> dict[int, str]:
-    """Return the fields of a split name's columns, whatever that of the given name is called.
+    """Return `family`, `middle` and `given` by column if names are split, or else nothing.
 
-    A table without fields for the parts gets them all as `name`.
+    The given name's column is found by its position and cells, whatever its heading. If the schema
+    has no fields for the parts, all these columns get the field `name`.
     """
     if "name" not in table.columns or "given" in fields.values():
         return {}

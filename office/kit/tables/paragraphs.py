@@ -1,4 +1,9 @@
-"""Makes a table of a report whose records are numbered paragraphs under headings."""
+"""Makes a table of a report whose records are numbered paragraphs under headings.
+
+A record is one item to import, such as a petition, which may have a reply below it. A marker is a
+paragraph's number or bullet, and its style is the kind of marker. A lead-in is a line whose words
+begin each record listed below it. The open record is the one being read.
+"""
 
 from __future__ import annotations
 
@@ -48,7 +53,10 @@ class _Record:
 
 
 def paragraph_table(sheet: Sheet, table: Table) -> Block | None:
-    """Return the paragraphs as rows of number, text and reply; headings stay between them."""
+    """Return the paragraphs as rows of number, text and reply; headings stay between them.
+
+    Return None if the schema has no rules for paragraphs, or the sheet is no such report.
+    """
     rules = table.paragraphs
     if rules is None or 2 * sum(row.prose for row in sheet.rows.values()) < len(sheet.rows):
         return None

@@ -25,7 +25,10 @@ def _bare_letter(letter: str) -> str:
 
 
 class CellText(WordCoverage):
-    """A cell on one line. `bare` is its text without case and accents, letter for letter."""
+    """A cell on one line, which keeps track of the words that patterns have recognized.
+
+    `bare` is its text without case and accents, with every letter at the same position.
+    """
 
     def __init__(self, text: str) -> None:
         super().__init__(tidy(text))
@@ -33,7 +36,7 @@ class CellText(WordCoverage):
 
     @property
     def unread(self) -> str:
-        """The words and signs that nobody has read, for quoting to the clerk."""
+        """The words and signs that no pattern has recognized, for quoting to the clerk."""
         words = self.leftover
         signs = [sign for sign in _SIGN.findall(self.text) if sign not in " ".join(words)]
         return " … ".join(words + signs)

@@ -185,7 +185,7 @@ class Problem(Struct, frozen=True, kw_only=True):
 
     @property
     def severity(self) -> Severity:
-        """The key's severity. A slice's own key, which begins with its name, is a warning."""
+        """The key's severity. A feature package's own key, without `office.`, is a warning."""
         return SEVERITIES[self.key] if self.key.startswith("office.") else Severity.WARNING
 
 

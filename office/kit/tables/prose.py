@@ -1,4 +1,7 @@
-"""Makes columns of a list that was typed as paragraphs: number, hours, text."""
+"""Makes columns of a list that was typed as paragraphs: number, hours, text.
+
+A grid is one sheet of an imported file. A prose row in it is a paragraph outside any table.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +36,7 @@ def in_columns(grid: Grid, numbers: list[int]) -> Grid:
 
 
 def cells_of(line: str) -> tuple[str, str, str] | None:
-    """Return number, hours and text of a line that is part of a list."""
+    """Split a list's line into its number, its hours and its text. Return None for other lines."""
     marker, rest = split_marker(line)
     hours, rest = split_hours(rest)
     return (marker, hours, rest) if marker or hours or is_person(rest) else None

@@ -1,4 +1,8 @@
-"""Reads the tables of a file's sheets according to an import's schema."""
+"""Reads the tables of a file's sheets according to an import's schema.
+
+A grid is one sheet, and a block is one table found on it. The schema lists the kinds of table that
+the import expects. `findings` collects the problems and the questions for the clerk.
+"""
 
 from __future__ import annotations
 
@@ -26,9 +30,10 @@ if TYPE_CHECKING:
 
 
 def read_tables(grids: Iterable[Grid], findings: Findings) -> list[Block]:
-    """Return the selected tables in file order, each with all its rows.
+    """Return the tables that are not skipped, in file order, each with all its rows.
 
-    A row with a `why` is not a record. The caller interprets headings between rows.
+    A row that is no data, such as a total, has the reason in `why`. The caller interprets headings
+    between rows.
     """
     blocks = [
         block

@@ -1,4 +1,8 @@
-"""Builds rows of fields from a table's cells."""
+"""Builds rows of fields from a table's cells.
+
+A block is a table found in an imported file, and a record is one item of data in it. The field
+`order` is the row's running number.
+"""
 
 from __future__ import annotations
 
@@ -110,7 +114,10 @@ def _resolve_dittos(row: Row, above: dict[str, object]) -> None:
 
 
 def part_of(row: Row, number: int, cells: dict[str, Cell]) -> Row:
-    """Return one of several records that share a row, with the cells that are its own."""
+    """Return a new row for one of several records that share a row.
+
+    It has the row's cells, with `cells` replacing those that differ. `number` makes its id unique.
+    """
     id = f"{row.id}-{number}"
     part = Row(id, row.table, row.sheet, row.number, row.fields | cells, row.findings)
     part.texts = [part.key]

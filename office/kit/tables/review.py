@@ -2,6 +2,8 @@
 
 A result changes only by reading again with other decisions. Ids are derived from positions in the
 files, so they are stable between runs.
+
+A table's signature is a hash of its title and headings, by which a later file's is recognized.
 """
 
 from __future__ import annotations

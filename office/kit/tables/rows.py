@@ -1,4 +1,9 @@
-"""An imported row, whose accessors parse fields and record problems."""
+"""An imported row, whose accessors parse fields and record problems.
+
+A record is a row that holds data to import. A problem is an error, warning or note. A question is
+shown to the clerk in the preview; until it is answered, its first choice applies. `about` names a
+question's kind and its text.
+"""
 
 from __future__ import annotations
 
@@ -122,7 +127,11 @@ class Row:
     def ask_once(
         self, subject: str, about: str, field: str, offered: tuple[Choice, ...], **values: str | int
     ) -> str:
-        """Ask at the first row with this subject. The answer applies to all such rows."""
+        """Ask one question for all rows with the same `subject`, and return its answer or default.
+
+        The subject is any key that these rows share. The question is shown at the first of them.
+        Beyond `MOST_SHARED_QUESTIONS` subjects, the default applies without asking.
+        """
         subjects = self.findings.subjects.setdefault(about, set())
         if subject not in subjects and len(subjects) >= MOST_SHARED_QUESTIONS:
             return offered[0].value
@@ -131,7 +140,11 @@ class Row:
         return self.findings.put_question(replace(question, id=f"{subject}.{about}"))
 
     def doubt(self, reason: str, *answers: str, **values: str | int) -> str:
-        """Ask whether this is a record at all, and act on the answer."""
+        """Ask whether this is a record at all, and return the answer. SKIP leaves the row out.
+
+        The first of `answers` is the default. A row that the clerk has already kept is not asked
+        about.
+        """
         if self.wanted and self.answer not in answers:
             return self.table  # the clerk has already kept this row
         question = self._question(reason, self.key_fields[0], choices(*answers), values)
@@ -143,6 +156,7 @@ class Row:
     def _question(
         self, about: str, field: str, offered: tuple[Choice, ...], values: dict[str, str | int]
     ) -> Question:
+        """Build a question about one cell, with its position and a quotation of its text."""
         return Question(
             id=self.id,
             key=f"office.ask.{about}",

@@ -1,4 +1,7 @@
-"""An import's schema: its tables, their columns and the words that identify them."""
+"""An import's schema: its tables, their columns and the words that identify them.
+
+A record is a row of data. A question is put to the clerk in the import's preview.
+"""
 
 from __future__ import annotations
 
@@ -102,7 +105,8 @@ class Table(Struct, frozen=True, kw_only=True, dict=True, forbid_unknown_fields=
 class Schema(Struct, frozen=True, forbid_unknown_fields=True):
     """The kinds of table that one import reads.
 
-    `editions` are patterns that precede a number which grows from one file to the next.
+    `editions` are patterns that precede a number in a table's title, such as that of a session. Of
+    several tables of one kind, the one with the highest number is taken to be the current one.
     """
 
     tables: dict[str, Table]

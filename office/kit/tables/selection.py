@@ -1,4 +1,9 @@
-"""Identifies each table's kind, and chooses among several tables of one kind."""
+"""Identifies each table's kind, and chooses among several tables of one kind.
+
+A block is a table found in an imported file, and its kind is one of the schema's tables. Its `form`
+is its headings, and it is `announced` if a title or sheet name gave its kind. A layout is a kind
+saved from an earlier import. An edition is a number in a title that grows from file to file.
+"""
 
 from __future__ import annotations
 
@@ -46,7 +51,10 @@ def choose_tables(blocks: list[Block], findings: Findings) -> None:
 
 
 def _is_misnamed(block: Block, blocks: list[Block], schema: Schema) -> bool:
-    """Return whether only a column's name makes this a second table of its kind, not its cells."""
+    """Return whether a block's headings suggest a kind that its cells do not fit.
+
+    This applies only if no title names that kind, and a table with other headings has it too.
+    """
     table = schema.tables.get(block.table)
     if table is None or block.announced or block.sheet.grid.hidden or not table.shapes:
         return False
@@ -112,7 +120,10 @@ def _likely_fields(block: Block, table: Table) -> dict[int, str]:
 
 
 def _by_content(block: Block, schema: Schema, identified: set[str]) -> str:
-    """Return the kind that the cells match, if a title names it or it is still missing."""
+    """Return the kind that a block's cells fit, or SKIP.
+
+    A title must name that kind, or else no other table may have been `identified` as it.
+    """
     tables = {key: table for key, table in schema.tables.items() if table.shapes}
     fitting = [
         key
@@ -207,7 +218,10 @@ def _keys(block: Block, table: Table) -> set[str]:
 
 
 def _skip_reason(block: Block, best: Block, table: Table, read: set[str]) -> tuple[str, bool]:
-    """Return the reason to skip another table of this kind, or "", and whether it is certain."""
+    """Return the reason to skip another table of this kind, or "", and whether it is certain.
+
+    `best` is the table that was chosen, and `read` has the keys of the records taken so far.
+    """
     beside = block.sheet.id == best.sheet.id
     keys = _keys(block, table)
     if not beside and (block.sheet.grid.hidden or search_words(COMMON.stale, block.sheet.name)):

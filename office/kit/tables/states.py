@@ -189,7 +189,10 @@ def pattern_of(stages: Iterable[Stage]) -> str:
 
 @lru_cache(maxsize=4096)
 def read_state(text: str, today: date = date.max, *, is_heading: bool = False) -> StateReading:
-    """Read a text's stages. A day after `today` cannot be that of something done."""
+    """Return the stages that a text names, and the words that were not understood.
+
+    A date after `today` is not understood, unless the work is only planned.
+    """
     cell = CellText(text)
     phrases = list(_scan(cell))
     stages = {phrase.kind for phrase in phrases if isinstance(phrase.kind, Stage)}
@@ -256,7 +259,10 @@ def _depends_on(phrase: _Phrase, before: _Phrase, cell: CellText) -> bool:
 
 
 def _fits(phrase: _Phrase, cell: CellText, stages: set[Stage], today: date) -> bool:
-    """Return whether a phrase leaves the meaning of the stages as it is."""
+    """Return whether a phrase can count as understood, because it does not change the stages.
+
+    For example, a future date beside "done" cannot. Limits are handled by the caller.
+    """
     match phrase.kind:
         case _Detail.LIMIT:
             return False

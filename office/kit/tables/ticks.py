@@ -1,4 +1,7 @@
-"""Reads a field that has one column for each of its values, with a tick in one of them."""
+"""Reads a field that has one column for each of its values, with a tick in one of them.
+
+A block is a table found in an imported file, and `table` is the schema of its kind.
+"""
 
 from __future__ import annotations
 
@@ -47,6 +50,7 @@ def tick_columns(block: Block, table: Table) -> dict[int, TickColumn]:
         marks = [
             _is_ticked(cell) for cell in cells if _is_ticked(cell) or not _FIGURE.fullmatch(cell)
         ]
+        # Accept a column with mostly ticks or noes, or whose heading is a known value.
         if 2 * marks.count(None) <= len(marks) or (matched_field and (group or any(marks))):
             columns[column] = TickColumn(field, value)
             if any(marks) or (matched_field and group in table.ticks):

@@ -102,6 +102,7 @@ def _take_day(text: str) -> tuple[tuple[int, int, int] | None, str]:
 
 
 def _hour(match: re.Match[str]) -> time | None:
+    """Return the time of an `HOUR` match, or None if it is invalid. Group 4 means afternoon."""
     hour = int(match[1])
     minute = int(match[2] or match[3] or 0)
     hour += NOON if match[4] and hour < NOON else 0

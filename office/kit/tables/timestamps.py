@@ -38,6 +38,7 @@ def _parse(value: object) -> datetime:
 
 
 def _parse_free_text(raw_value: str) -> datetime:
+    """Parse a day-first date with an optional hour and zone. Raise ValueError if it has no date."""
     zone = _ZONE.search(raw_value)
     raw_value = _ZONE.sub("", raw_value)
     clock = _CLOCK.search(raw_value)

@@ -79,6 +79,7 @@ def search_words(pattern: str, text: str) -> re.Match[str] | None:
 
 @cache
 def _compiled(pattern: str, bare: bool) -> re.Pattern[str]:
+    """Compile a pattern for whole words, without its accents if `bare`."""
     return re.compile(rf"\b(?:{fold(pattern) if bare else pattern})\b")
 
 

@@ -18,7 +18,10 @@ class _UnsupportedError(Exception):
 
 
 def linear(equation: Element) -> str:
-    """Return the text of an `oMath` element whose tags have no prefixes, or a note of the gap."""
+    """Return an `oMath` element, whose tags have no prefixes, as one line of text.
+
+    If that is impossible, return a placeholder that refers the reader to the original file.
+    """
     try:
         return _write(equation)
     except (_UnsupportedError, RecursionError):
@@ -80,6 +83,7 @@ def _indices(node: Element) -> str:
 
 
 def _with_indices(node: Element) -> str:
+    """Write a base (`e`) followed by its subscript and superscript."""
     base = _part(node, "e")
     return (base if base.isalpha() else _operand(node, "e")) + _indices(node)
 
@@ -91,6 +95,7 @@ def _fraction(node: Element) -> str:
 
 
 def _brackets(node: Element) -> str:
+    """Write a delimiter element: its parts, separated and enclosed by the signs that it names."""
     inner = _property(node, "sepchr", "|").join(_parts(node, "e"))
     return _property(node, "begchr", "(") + inner + _property(node, "endchr", ")")
 

@@ -1,4 +1,4 @@
-"""Notes that stand in a text where something could not be carried over.
+"""Placeholders for what could not be converted to text, such as a picture. Each marks a gap.
 
 They are stored with an official text, so they are always in Vietnamese.
 """

@@ -60,7 +60,7 @@ def is_symbol_font(font: str) -> bool:
 
 
 def decode(text: str, font: str) -> str:
-    """Return what a text shows in a font. A sign that is not known leaves a note."""
+    """Return what a text shows in a font. An unknown sign becomes a placeholder."""
     table = _FONTS.get(_key(font))
     return "".join(_sign(letter, table) for letter in text)
 

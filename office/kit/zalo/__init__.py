@@ -1,1 +1,1 @@
-"""Zalo as a second channel for notices, to those who agree. A message names no matter."""
+"""Sends notices by the Zalo messenger to those who agree. A message reveals no case's content."""

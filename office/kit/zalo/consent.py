@@ -1,4 +1,8 @@
-"""Stores who has agreed to Zalo messages, and at which phone number."""
+"""Stores who has agreed to Zalo messages, and at which phone number.
+
+Zalo is a Vietnamese messenger, and the Official Account is the council's account there. A recipient
+is a key such as `person:NA001` or `address:…`.
+"""
 
 import re
 from collections.abc import Iterable, Mapping

@@ -1,4 +1,9 @@
-"""Queues messages in the caller's transaction. No function here takes any text to send."""
+"""Queues Zalo messages in the caller's transaction. A message has a link, and no free text.
+
+A recipient is a key such as `person:NA001`. An occasion is a text that names the event that a
+message is about; each recipient gets one message for it at most. An unconfirmed message was posted,
+but Zalo's answer is missing.
+"""
 
 import secrets
 from datetime import timedelta

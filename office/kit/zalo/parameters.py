@@ -1,4 +1,7 @@
-"""Fills the parameters of a message template. No value holds a title or other words of a matter."""
+"""Fills the parameters of a Zalo message template. No value reveals what a case is about.
+
+A message's occasion is a text that names the event for which it was queued.
+"""
 
 import re
 from collections.abc import Mapping

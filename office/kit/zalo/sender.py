@@ -2,6 +2,9 @@
 
 Zalo is not known to drop a repeated tracking id. So a message is marked unconfirmed before it is
 posted, and waits again only if Zalo certainly has not taken it.
+
+A consent is a recipient's agreement to get messages at a phone number. A notice is an entry in a
+user's inbox in the office.
 """
 
 from sqlalchemy import Connection, func, literal, select

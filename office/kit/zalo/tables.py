@@ -1,6 +1,9 @@
 """The Official Account's tokens, and the consents and messages of its recipients.
 
 Changes to these tables are not logged, so that a phone number can be erased.
+
+The Official Account is the council's account on Zalo. An occasion names the event that a message is
+about.
 """
 
 from enum import StrEnum, auto

@@ -1,4 +1,4 @@
-"""The pages on which people agree and stop, and the page that a message's link opens."""
+"""The pages on which people agree to Zalo messages or stop them, and the one a message opens."""
 
 from starlette.responses import Response
 
@@ -38,7 +38,10 @@ def message(request: PageRequest) -> Response:
 
 
 def _consent_page(request: PageRequest, recipient: str, layout: str, path: str) -> Response:
-    """Save the form if one was sent, or else show the recipient's consent."""
+    """Save the form if one was sent, or else show the recipient's consent.
+
+    `path` is where the test message leads. It is empty for the holder of a mailed link.
+    """
     error = None
     if request.form:
         try:

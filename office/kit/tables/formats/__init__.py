@@ -1,4 +1,8 @@
-"""Parses a file into grids. The format is detected from the content, never from the name."""
+"""Parses a file into grids. The format is detected from the content, never from the name.
+
+A grid is one sheet as plain rows of values. A book is the form that the parsers fill first, which
+still has the fonts.
+"""
 
 from __future__ import annotations
 

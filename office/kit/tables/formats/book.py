@@ -1,4 +1,7 @@
-"""The intermediate workbook that every parser fills: cells with their fonts."""
+"""The intermediate workbook that every parser fills: cells with their fonts.
+
+A span, like a run, is a piece of text in one font.
+"""
 
 from __future__ import annotations
 
@@ -98,7 +101,10 @@ class Book:
 
 @dataclass
 class Sheet:
-    """Filled cells by row and column, counted as in a grid."""
+    """A sheet's filled cells by row (from 1) and column (from 0).
+
+    `prose` has the rows that are paragraphs outside any table.
+    """
 
     book: Book
     name: str
@@ -123,6 +129,7 @@ class Sheet:
             self.rows.setdefault(row, {}).update(dict.fromkeys(columns, cell))
 
     def merge(self, row: int, column: int, height: int, width: int) -> None:
+        """Record a merged area, unless it is a single cell."""
         if height > 1 or width > 1:
             self.merged.append(Area(row, column, row + height - 1, column + width - 1))
 

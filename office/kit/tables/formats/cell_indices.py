@@ -1,4 +1,8 @@
-"""Keeps the raised and lowered text of a cell, except where it is only a way to write a time."""
+"""Keeps the raised and lowered text of a cell, except where it is only a way to write a time.
+
+An index is a superscript or subscript. A span is a piece of text with its font, whose `shift` says
+whether it is raised or lowered.
+"""
 
 from __future__ import annotations
 

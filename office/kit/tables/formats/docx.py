@@ -72,7 +72,10 @@ def table_of(element: Element, paragraphs: Paragraphs) -> Table:
 
 
 def _row(row: Element, above: dict[int, TableCell], paragraphs: Paragraphs) -> dict[int, TableCell]:
-    """Return a row's cells by column, including those merged down from above."""
+    """Return a row's cells by column, including those merged down from above.
+
+    A cell that continues one from above increases that cell's `height`.
+    """
     cells: dict[int, TableCell] = {}
     column = max(0, integer(setting(row, "trPr/gridBefore")))
     for element in find_nearest(row, "tc"):

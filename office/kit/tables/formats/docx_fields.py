@@ -1,4 +1,8 @@
-"""Writes out the Word fields that store no text: their value, or a note that it is missing."""
+"""Writes out the Word fields that store no text: their value, or a note that it is missing.
+
+A field is a code whose result Word computes, such as a number, a date or a checkbox. Its
+instruction is that code. A note is a placeholder that refers the reader to the original file.
+"""
 
 from __future__ import annotations
 

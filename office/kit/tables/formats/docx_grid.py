@@ -1,7 +1,7 @@
-"""Reads a Word table's columns as they look.
+"""Removes the invisible columns of a Word table, so that it is read as it looks.
 
-Each border of any row makes a column of the table's grid, which the other rows span. So a border
-that was dragged a hair's breadth makes a column that nobody sees.
+Each cell border in any row starts a column of the table's grid, which the other rows span. So a
+border that was dragged slightly out of line makes a column too narrow to see.
 """
 
 from __future__ import annotations

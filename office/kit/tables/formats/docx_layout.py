@@ -1,4 +1,8 @@
-"""Lays Word's paragraphs and tables out on one sheet, one below the other."""
+"""Lays Word's paragraphs and tables out on one sheet, one below the other.
+
+A sheet is a grid of rows and columns, as in a spreadsheet. A block is a table, or a paragraph as a
+list of spans: pieces of text with their fonts.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Computes Word's automatic list numbers, which are not stored in the text."""
+"""Computes Word's automatic list numbers, which are not stored in the text.
+
+A list's `name` is its `numId`, and `depth` is a level of it, from 0. A series is a style of
+numbering, named by how it writes one: "1", "01", "a", "A", "i" or "I".
+"""
 
 from __future__ import annotations
 

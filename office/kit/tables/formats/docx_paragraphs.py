@@ -1,4 +1,9 @@
-"""The text of Word's paragraphs as it is printed, with all tracked changes accepted."""
+"""The text of Word's paragraphs as it is printed, with all tracked changes accepted.
+
+A run is Word's element for text with one format. A span is the resulting text with its font. An
+index is a superscript or subscript, and its shift says which. The font name `DECODED` marks text
+that is Unicode already, and must not be converted from an old Vietnamese font.
+"""
 
 from __future__ import annotations
 
@@ -138,6 +143,7 @@ class Paragraphs:
         return spans
 
     def _read_run(self, run: Element, font: Font) -> list[Span]:
+        """Return the spans of one run or equation. `font` is the one that it inherits."""
         if run.tag in _EQUATIONS:
             return [(linear(run), font._replace(name=DECODED))]
         for owner in self._owners(run):
@@ -162,7 +168,10 @@ class Paragraphs:
         return SHIFTS.get(align) or _manual_shift(run)
 
     def _label(self, owners: list[Element]) -> str:
-        """Return the next list label for a paragraph, which is given after its styles."""
+        """Advance a paragraph's list and return its label, such as "1.", or "" if it is in none.
+
+        `owners` are the paragraph's styles, base first, followed by the paragraph itself.
+        """
         name = ""
         depth = 0
         for owner in owners:

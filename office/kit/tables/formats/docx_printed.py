@@ -1,4 +1,7 @@
-"""Rewrites a part of a Word file as it is printed, so that all its readers see the same."""
+"""Rewrites a part of a Word file as it is printed, so that all its readers see the same.
+
+A story is a container of paragraphs, such as the body, a table's cell or a text box.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +22,7 @@ _STORIES = {"body", "tc", "txbxContent", "hdr", "ftr", "footnote", "endnote"}
 
 
 def as_printed(part: Element) -> Element:
-    """Change a body, a header or a list of notes in place, and return it."""
+    """Rewrite a body, a header or a list of notes in place as Word prints it, and return it."""
     _clear_prompts(part)
     _remove_deleted_cells(part)
     for table in part.iter("tbl"):
@@ -59,7 +62,7 @@ def _note_embedded_files(part: Element) -> None:
 
 
 def _unwrap_letters(part: Element) -> None:
-    """Bring into its run the text under a phonetic guide, and an emoji."""
+    """Turn the text under a phonetic guide, and an emoji's fallback, into ordinary text."""
     for path, letters in (("ruby", "rubyBase//t"), ("AlternateContent", "Fallback/t")):
         for wrapper in part.findall(f".//r/{path}"):
             if text := "".join(entry.text or "" for entry in wrapper.iterfind(letters)):

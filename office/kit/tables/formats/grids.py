@@ -1,4 +1,8 @@
-"""Converts a parsed workbook into compact grids of Unicode text."""
+"""Converts a parsed workbook into compact grids of Unicode text.
+
+A grid is one sheet as plain rows of values, without fonts. A passage is one text with its fonts, as
+the converter of old Vietnamese encodings takes it.
+"""
 
 from __future__ import annotations
 
@@ -91,6 +95,7 @@ def _clear_covered(sheet: Sheet) -> None:
 
 
 def _name(sheet: Sheet) -> Passage:
+    """Return a sheet's name as a passage that is no evidence for the encoding of other texts."""
     return Passage((Run(sheet.name),), group=None)
 
 
@@ -104,6 +109,7 @@ def _passages(sheet: Sheet) -> Iterator[Passage]:
 
 
 def _grid(sheet: Sheet, texts: Texts) -> Grid:
+    """Build a sheet's grid. `texts` has the Unicode text of each of its passages."""
     width = _width(sheet)
     recoded = {name for passage in _passages(sheet) for name in texts[passage].encodings}
     return Grid(

@@ -1,4 +1,7 @@
-"""XML as a tree of local names: strict and ordinary Open XML differ in their namespaces only."""
+"""Parses XML into a tree without namespace prefixes, and reads Open XML's values from it.
+
+Strict and ordinary Open XML differ only in their namespaces, so both then read the same.
+"""
 
 from __future__ import annotations
 

@@ -37,6 +37,7 @@ def is_open_document(package: Package) -> bool:
 
 
 def read_ods(package: Package, book: Book) -> None:
+    """Add the sheets of a zipped file to the book. Raise `Unreadable` if it has a password."""
     if _MANIFEST in package and b"encryption-data" in package.read(_MANIFEST):
         raise Unreadable("office.import.file_password")
     styles = [package.tree("styles.xml")] if "styles.xml" in package else []
@@ -68,12 +69,15 @@ def _is_hidden(line: Element) -> bool:
 
 
 class _Table:
+    """Copies one `table` element onto a sheet."""
+
     def __init__(self, sheet: Sheet, styles: Styles) -> None:
         self._sheet = sheet
         self._styles = styles
         self._column_styles: dict[int, str | None] = {}
 
     def read(self, table: Element) -> None:
+        """Copy the cells, merged areas and hidden rows and columns, expanding repeated ones."""
         for columns, element in _places(table.iter("table-column"), "columns", 0):
             columns = range(columns.start, min(columns.stop, ALL_COLUMNS))
             self._column_styles |= dict.fromkeys(columns, element.get("default-cell-style-name"))
@@ -93,6 +97,7 @@ class _Table:
         self._sheet.merge(row, column, height, width)
 
     def _cell(self, element: Element, row: Element, column: int) -> Cell:
+        """Convert a cell's element. Without a style of its own, it has its row's or column's."""
         style = element.get("style-name") or row.get("default-cell-style-name")
         style = style or self._column_styles.get(column) or "Default"
         font = self._styles.font(style)
@@ -113,6 +118,7 @@ class _Table:
         return cell._replace(formula="formula" in element.attrib and not blank)
 
     def _spans(self, element: Element, inherited: Font) -> Iterator[Span]:
+        """Yield the pieces of an element's text with their fonts. The tag `s` stands for spaces."""
         font = self._styles.font(element.get("style-name"), inherited)
         if element.tag == "s":
             spaces = abs(int(element.get("c", 1)))
@@ -169,6 +175,7 @@ class Styles:
         return Font(family, parent.struck if line is None else line != "none", shift=shift)
 
     def number_format(self, name: str | None) -> NumberFormat:
+        """Return a style's number format, which it may inherit from its parent."""
         if not name or name not in self._styles:
             return NumberFormat.NUMBER
         style = self._styles[name]
@@ -183,6 +190,7 @@ class Styles:
 
 
 def _number_format(style: Element) -> NumberFormat:
+    """Classify a date or number style by the parts that it shows."""
     shown = {part.tag for part in style}
     if style.tag == "number-style":
         has_sign = any("%" in (part.text or "") for part in style)

@@ -1,4 +1,7 @@
-"""Reads the ZIP container of a workbook or document, within size limits."""
+"""Reads the ZIP container of a workbook or document, within size limits.
+
+A part is one file inside the container.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Parses CSV and pasted text, detecting the column separator."""
+"""Parses CSV and pasted text, detecting the column separator.
+
+A record is one line split into fields, or several lines if a quoted field spans them.
+"""
 
 from __future__ import annotations
 
@@ -99,6 +102,7 @@ def _count_fitting_rows(lines: list[str], separator: str) -> int:
         return widths.total()
     rows = sum(_is_row(record, separator) for record in records)
     alike = max(widths.values())
+    # It is a table if it begins with a usual first heading, or most of its lines are rows.
     headed = _FIRST_COLUMN.fullmatch(records[first].fields[0].strip()) and widths.total() > 1
     plenty = rows >= min(2, len(records)) and 2 * widths.total() > len(records) - first
     return alike if headed or plenty else 0
@@ -135,9 +139,9 @@ def _is_row(record: _Record, separator: str) -> bool:
 
 
 def _is_tight(line: str, separator: str) -> bool:
-    """Return whether a program wrote a line's commas.
+    """Return whether most of a line's separators have no space after them, as in a CSV file.
 
-    People put a space after theirs, except in a number such as "1,5".
+    People put a space after their commas, except in a number such as "1,5".
     """
     bare = re.sub(r'"[^"]*"', "x", line)
     tight = re.findall(rf"(?<!\d){separator}(?! )|{separator}(?![ \d])|;(?=\d)", bare)

@@ -62,6 +62,7 @@ def _is_cut_off(data: bytes) -> bool:
 
 
 def read_xls(data: bytes, book: Book) -> None:
+    """Add the sheets of an XLS file to the book. Raise ValueError if it is damaged."""
     try:
         scan = survey(workbook_stream(data))
         workbook = xlrd.open_workbook(
@@ -90,6 +91,7 @@ def _used(source: xlrd.sheet.Sheet) -> list[tuple[int, int]]:
 
 
 def _add_sheet(source: xlrd.sheet.Sheet, book: Book) -> Sheet:
+    """Add an empty sheet with the source's name, merged areas and hidden rows and columns."""
     sheet = book.add_sheet(source.name, hidden=bool(source.visibility))
     sheet.hidden_rows = {row + 1 for row, info in source.rowinfo_map.items() if info.hidden}
     sheet.hidden_columns = {column for column, info in source.colinfo_map.items() if info.hidden}
@@ -100,6 +102,7 @@ def _add_sheet(source: xlrd.sheet.Sheet, book: Book) -> Sheet:
 
 
 def _cell(workbook: xlrd.book.Book, source: xlrd.sheet.Sheet, row: int, column: int) -> Cell:
+    """Convert one of xlrd's cells, with its fonts and its number as the format shows it."""
     kind = source.cell_type(row, column)
     value = source.cell_value(row, column)
     style = workbook.xf_list[source.cell_xf_index(row, column)]

@@ -40,6 +40,7 @@ _NUMBERED = re.compile(rb"[^>]*\sr=")
 
 
 def read_xlsx(package: Package, book: Book) -> None:
+    """Add the worksheets of an XLSX file to the book. Raise ValueError if it is no workbook."""
     main = package.main_part()
     workbook = package.tree(main)
     links = package.links(main)
@@ -59,6 +60,7 @@ def read_xlsx(package: Package, book: Book) -> None:
 
 
 def _read_sheet(root: Element, sheet: Sheet, cells: _Cells) -> None:
+    """Copy a worksheet's cells, merged areas and hidden rows and columns onto a sheet."""
     number = 0
     for row in root.iterfind("sheetData/row"):
         number = int(float(row.get("r", number + 1)))
@@ -115,6 +117,7 @@ class _Cells:
         self._shared: dict[tuple[str, Font], Cell] = {}
 
     def read(self, element: Element) -> Cell:
+        """Convert a `c` element. Its `s` is the style, `t` the type, `v` the value, `f` a formula."""
         font, number_format = self._styles.get(
             int(element.get("s") or 0), (PLAIN, NumberFormat.NUMBER)
         )
@@ -133,6 +136,7 @@ class _Cells:
         return cell if blank or element.find("f") is None else cell._replace(formula=True)
 
     def _value(self, kind: str, saved: str, number_format: NumberFormat) -> Value:
+        """Convert a stored value by its type: `n` a number, `b` a boolean, `d` a date, else text."""
         if kind == "n":
             return serial_value(float(saved), number_format, since_1904=self._since_1904)
         if kind == "b":
@@ -157,6 +161,7 @@ def _styles(root: Element) -> dict[int, tuple[Font, NumberFormat]]:
 
 
 def _rich_text(text: Element, font: Font) -> Cell:
+    """Return a cell from a string element, whose runs (`r`) may have fonts of their own."""
     return text_cell(
         (_unescaped(letters), _font_of(run, font))
         for run in (text, *text.findall("r"))
