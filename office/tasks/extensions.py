@@ -1,4 +1,9 @@
-"""Requests for more time, and the decisions on them. They move `due`, and never `first_due`."""
+"""Requests for more time on a task, and the decisions on them.
+
+A task's lead is the body (an agency or committee) that answers for it, and its giver is the person
+who assigned it. Granting a request moves the task's `due`, and never its original deadline
+`first_due`.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""The tasks that somebody has given, and those for which they are named."""
+"""Hands over the tasks that a leaver has given, and those for which they are the named person.
+
+When somebody leaves a post (a `Departure`), the hand-over page lists each thing they hold as a
+`Held`: `lost` says that they can no longer keep it, and `receivers` who could take it. `heir` is
+the receiver that is proposed.
+"""
 
 from collections.abc import Iterator
 from datetime import date
@@ -49,12 +54,15 @@ def _find_owed(connection: Connection, departure: Departure) -> Iterator[Held]:
         has_moved = task.unit in departure.left_units or (was_inside and not is_inside)
         is_member = any(post.unit == task.unit for post in departure.after.posts)
         is_out = has_moved or (task.unit and task.is_unable)
+        # Lost if they have no post in the task's unit, and have either moved away, become unable to
+        # work there, or kept no post that allows work on tasks.
         lost = not is_member and bool(is_out or not departure.keeps(LEAD.allowed))
         held = _describe(departure, task, able, departure.head(able, task.unit), lost=lost)
         yield replace(held, otherwise="end")
 
 
 def _lead_is_unable(day: date) -> ColumnElement[bool]:
+    """Return the condition that a task's named person cannot work in its unit on a day."""
     return ~can_act(Action.WORK, tasks.c.person, day, tasks.c.unit)
 
 

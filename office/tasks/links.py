@@ -1,4 +1,7 @@
-"""The address of the list behind a figure, and what "on time" and "extended" mean for both."""
+"""Builds the addresses of filtered task lists, to which the figures of reports link.
+
+It also defines "on time" and "extended", so that a figure and its list count the same tasks.
+"""
 
 from __future__ import annotations
 
@@ -23,10 +26,11 @@ EXTENDED = tasks.c.due > tasks.c.first_due
 
 
 def list_link(**filters: str | Sequence[str | date | None]) -> str:
-    """Return the list of the counted tasks that have these values, or one of several.
+    """Return the address of the list of tasks, filtered by a value or by any of several.
 
     `first_due`, `due`, `given_on` and `done_on` take a first and a last day; None leaves an end
-    open. `timely` takes the keys of `timeliness`, and `open="yes"` those that have not ended.
+    open. `timely` takes the keys of `timeliness`, and `open="yes"` chooses tasks that have not
+    ended. Withdrawn tasks are left out.
     """
     pairs = {
         f"{name}.{at}": format_value(value) if isinstance(value, date) else value or NONE

@@ -1,4 +1,8 @@
-"""Hands a merged body's open tasks to its heir. What has ended or was judged keeps the old name."""
+"""Hands the open tasks of a body that was merged to its heir, the body that succeeds it.
+
+Tasks that have ended and reports that were judged keep the old body's name. A task's lead is the
+body (an agency or committee) that answers for it; helpers are bodies that co-operate.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Notifies the people of a task. A notice quotes its code, title, lead and deadline."""
+"""Notifies the people of a task. A notice quotes its code, title, lead and deadline.
+
+A task's lead is the body (an agency or committee) that answers for it, and its giver is the person
+who assigned it. `key` names the notice's text in the catalogue, and `more` fills it. "Links" are
+secret web addresses, mailed to a body, that open the task without signing in.
+"""
 
 from __future__ import annotations
 

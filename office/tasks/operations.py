@@ -1,4 +1,8 @@
-"""Gives a task, hands it to another lead, and ends it. The caller checks the rights."""
+"""Gives a task, hands it to another lead, and ends it. The caller checks the rights.
+
+A task's lead is the body (an agency or committee) that answers for it, and its giver is the person
+who assigned it. Its origin is the source that it comes from, such as an article of a resolution.
+"""
 
 from __future__ import annotations
 
@@ -199,7 +203,11 @@ def lapse_extensions(tx: Change, task: int) -> None:
 
 
 def giver(tx: Change, person: str, preferred: int | None = None) -> dict[str, str | int | None]:
-    """Return the columns that name a giver and their unit. A group of delegates comes last."""
+    """Return the columns `owner` and `owner_unit` for a task that this person gives.
+
+    Of the units in which they hold a post, `preferred` is chosen if it is one. A group of delegates
+    is chosen only if there is no other unit.
+    """
     posts = [post for post in actor(tx.connection, person, tx.now).posts if post.role in INSIDE]
     posts.sort(key=lambda post: (post.role in GROUPS, post.unit != preferred))
     return {"owner": person, "owner_unit": posts[0].unit if posts else None}

@@ -1,4 +1,9 @@
-"""Who may do what to a task."""
+"""Who may do what to a task.
+
+A task's lead is the body (an agency or committee) that answers for it, and its giver is the person
+who assigned it. A referred request is a request for more time that was passed up to the council's
+leaders.
+"""
 
 from __future__ import annotations
 
@@ -107,7 +112,7 @@ def decidable(actor: Actor, day: date) -> ColumnElement[bool]:
 def decides(
     connection: Connection, actor: Actor, task: Task | Mapping[Any, Any], day: date
 ) -> bool:
-    """Return whether somebody has the giver's rights to a task. Extensions may pass a raw row."""
+    """Return whether somebody has the giver's rights to a task. Plug-ins may pass a raw row."""
     id = task.id if isinstance(task, Task) else task["id"]
     query = select(tasks.c.id).filter_by(id=id).where(decidable(actor, day))
     return connection.scalar(query) is not None

@@ -1,4 +1,9 @@
-"""A body's reports, from draft to verdict. The caller checks the rights."""
+"""A body's reports on a task, from draft to verdict. The caller checks the rights.
+
+A report's claim is the status that the body says the task has reached. A report `on_paper` came as
+a letter, and the office typed it in for the body. A task's lead is the body (an agency or
+committee) that answers for it.
+"""
 
 from __future__ import annotations
 
@@ -37,7 +42,11 @@ def draft(tx: Change, task: int, body: Body, *, on_paper: bool = False, **column
 
 
 def send(tx: Change, report_id: int, *, as_it_is: bool = False) -> None:
-    """Hand in a draft. It is taken even if the task has meanwhile ended or changed hands."""
+    """Hand in a draft, and notify whoever gave the task.
+
+    It is taken even if the task has meanwhile ended or changed hands. Unless `as_it_is`, a draft is
+    refused if it lacks a claim or a text, or claims "done" without evidence.
+    """
     report = _get_in_state(tx.connection, report_id, ReportState.DRAFT)
     evidence = bool(report.notation and report.on_paper) or _has_files(tx.connection, report_id)
     if not as_it_is:  # a report whose writer can no longer correct it is not checked

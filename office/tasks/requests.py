@@ -2,6 +2,9 @@
 
 So the body sees it in its one list or on a link, is reminded, and reports with its files. The
 procedure owns the task's lead and deadline, and calls `request_work` whenever they change.
+
+A procedure is another part of the office, such as supervision. It chooses each request's key, and
+the task's `subject` is `request:<key>`. The lead is the body that owes the work.
 """
 
 from __future__ import annotations
@@ -32,7 +35,7 @@ PREFIX = f"{Source.REQUEST}:"
 
 @dataclass(frozen=True)
 class Request:
-    """A task that a procedure has asked for. Extensions read it, so it holds raw rows."""
+    """A task that a procedure has asked for. Plug-ins read it, so it holds raw rows."""
 
     task: Row[Any]
     report: Row[Any] | None  # the lead's last that was handed in; files are attached to it
@@ -74,10 +77,10 @@ def request_origin(key: str, title: str, path: str, quote: str = "") -> Origin:
 def request_work(
     tx: Change, origin: Origin, new: NewTask, *, owner: str = "", paper: int | None = None
 ) -> int:
-    """Give the task, or bring the one with this origin up to date. One that is done stays so.
+    """Give the task, or bring the one with this origin up to date, and return its id.
 
-    `owner` accepts the reports, by default whoever makes the change. `paper` is the outgoing
-    paper that asks for the work.
+    A task that is done is left as it is. `owner` accepts the reports, by default whoever makes the
+    change. `paper` is the outgoing paper that asks for the work.
     """
     key = origin.subject.removeprefix(PREFIX)
     earlier = load_requests(tx.connection, [key]).get(key)

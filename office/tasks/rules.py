@@ -1,6 +1,9 @@
 """The statuses of a task, and how they change.
 
 A body claims a status and the giver decides on it. "Overdue" follows from the date alone.
+
+That is: the lead, the body that answers for the task, states in a report how far it is (its claim),
+and the person who gave the task accepts or returns that report.
 """
 
 from datetime import date

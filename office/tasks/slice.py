@@ -1,4 +1,4 @@
-"""Registers the words of tasks. Their pages are in the packages below."""
+"""Registers how tasks move when units merge or people leave. The packages below have the pages."""
 
 from office.kit.slice import Slice
 from office.tasks import holdings

@@ -112,7 +112,10 @@ def amend(tx: Change, task: int, /, **values: Any) -> None:
 
 
 def is_correctable(connection: Connection, task: Task) -> bool:
-    """Return whether a task is done, and the procedure that gave it still takes corrected files."""
+    """Return whether a task is done, but its lead may still hand in corrected files.
+
+    Each part of the office that gives tasks says for which of its sources (`subject`) that is so.
+    """
     queries = (entry.correctable_subjects for entry in slices())
     return task.status == Status.DONE and any(
         connection.scalar(query.where(query.selected_columns.subject == task.subject))

@@ -2,6 +2,8 @@
 
 `body` is a body's name at the time. `unit` beside it gives rights, and is empty for a body that the
 office does not keep as a unit.
+
+A task's lead is the body (an agency or committee) that answers for it.
 """
 
 from datetime import date

@@ -1,4 +1,9 @@
-"""What is typed to decide about a task, or to correct it."""
+"""What is typed to decide about a task, or to correct it.
+
+A task's lead is the body (an agency or committee) that answers for it, and its giver is the person
+who assigned it. The page sets the plain attributes of a form, such as `present`, before it is
+validated.
+"""
 
 from __future__ import annotations
 
@@ -33,6 +38,8 @@ class RemarkForm(Form):
 
 
 class AmountForm(Form):
+    """Accepts a report, and states how much of the task's amount is really done."""
+
     amount_done = NumberField("detail.amount_accepted", required=True)
     remark = LongTextField("detail.remark")
 
@@ -42,11 +49,13 @@ class ReasonForm(Form):
 
 
 class WithdrawalForm(ReasonForm):
+    """Withdraws an overdue task. `missed` says whether the delay still counts against the lead."""
+
     missed = ChoiceField("detail.missed", MISSED, default=COUNTS, width=6)
 
 
 class DayForm(Form):
-    """Grants another deadline than the one that was asked for."""
+    """Grants another deadline than the one asked for. It must be after the `present` one."""
 
     present: date
 

@@ -1,4 +1,7 @@
-"""The history of a task with its reports and requests."""
+"""Builds the history of a task, with its reports and its requests for more time.
+
+A revision is the change log's record of one row `before` and `after` a change.
+"""
 
 from __future__ import annotations
 
@@ -80,6 +83,7 @@ def _history_verb(revision: Revision) -> str:
         return "undone"
     if revision.table == tasks.name:
         kept = (revision.after or {}).get("source_kept")
+        # Somebody decided to keep the task as it is, although its source had changed.
         if kept and revision.before and revision.before.get("source_change"):
             return "kept"
         if revision.before:

@@ -1,4 +1,8 @@
-"""Finds the moment in the hall at which a task's source was promised or adopted."""
+"""Finds the moment in the hall at which a task's source was promised or adopted.
+
+A task's source is here a promise made in questioning, or a resolution. An `Account` is the record
+of a session as it is read from the session's journal.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +31,10 @@ LEAD_IN = 20  # seconds: a promise is noted after it was said
 
 
 def place_in_record(task: Task) -> PartKey | None:
-    """Return the session, and the promise or item, of a source that was heard in the hall."""
+    """Return the session's number with the id of the promise or agenda item behind a task.
+
+    Return None for any other source, and for a promise that is only a note (`note-…`).
+    """
     subject = Subject.parse(task.subject)
     session, rest = subject.part_key
     if subject.kind not in (Source.PROMISE, Source.RESOLUTION) or rest.startswith("note-"):

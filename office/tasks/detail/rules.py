@@ -1,4 +1,8 @@
-"""The timeline of a task, and which decision about it comes first."""
+"""The timeline of a task, and which decision about it comes first.
+
+A request is a request for more time. A task's lead is the body (an agency or committee) that
+answers for it.
+"""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -15,7 +19,11 @@ OF_THE_COUNCIL = (Source.RESOLUTION, Source.PROMISE, Source.CONCLUSION)
 
 
 class Stretch(NamedTuple):
-    """A part of the timeline, up to a `stop`: `first_due`, `due`, `asked`, `done` or `today`."""
+    """A part of the timeline, which ends on `day`.
+
+    `stop` says what that day is: `first_due`, `due`, `asked`, `done` or `today`. `share` is the
+    part's width, out of `SHARES`.
+    """
 
     stop: str
     day: date
@@ -81,7 +89,11 @@ def asks_amount(task: Task, report: TaskReport) -> bool:
 
 
 def extension_steps(state: str, source: str, *, decides: bool, leads: bool) -> tuple[str, ...]:
-    """Return what somebody may do with a request, the proposed step last."""
+    """Return the decisions that somebody may take on a request, the recommended one last.
+
+    `decides` says that they have the rights of whoever gave the task, and `leads` that they are one
+    of the council's leaders. To "refer" is to pass the request up to those leaders.
+    """
     if leads:
         return "refuse", "other_day", "grant"
     if not decides or state == ExtensionState.REFERRED:

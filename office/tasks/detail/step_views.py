@@ -1,4 +1,8 @@
-"""Shows a step's form, takes the step once, and takes it back."""
+"""Shows a step's form, takes the step once, and takes it back.
+
+A step is one decision about a task, such as accepting a report or granting more time. `STEPS` has
+them by the name that is used in the page's address.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +33,7 @@ if TYPE_CHECKING:
 
 
 def form_page(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show the form; one that was sent comes back with what was typed."""
+    """Show the form of the step in the address. A submitted one comes back with what was typed."""
     step = _get_step(request)
     with request.site.office.connect() as connection:
         target = load_target(connection, request, step)
@@ -73,7 +77,10 @@ def take(request: PageRequest) -> Response:
 def find_undoable_step(
     connection: Connection, action: str, person: str, task: int
 ) -> tuple[str, int] | None:
-    """Return the step's name and the change's id, if a person's action here can be undone."""
+    """Return the step's name and the change's id, or None if there is nothing to undo.
+
+    `action` is the key of the form submission with which `person` took a step on this task.
+    """
     for created in undoable_changes(connection, action, person):
         result = connection.scalar(select(action_batches.c.result).filter_by(act=action))
         return next(((name, created) for name in STEPS if _result_of(task, name) == result), None)
@@ -109,7 +116,7 @@ def undo(request: PageRequest) -> Response:
 
 
 def _delete_unread_notices(tx: Change, task: int, at: int) -> None:
-    """Drop the notices of a change that nobody has read."""
+    """Delete the unread notices about a task that were sent by the change made at `at`."""
     of_change = notice.c.at == at, notice.c.link.in_((f"{PATH}/{task}", f"{WORK}/{task}"))
     tx.connection.execute(notice.delete().where(*of_change, notice.c.read_at.is_(None)))
 

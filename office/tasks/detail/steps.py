@@ -1,4 +1,9 @@
-"""Each decision about a task: who may take it, its form, and what it does."""
+"""Each decision about a task: who may take it, its form, and what it does.
+
+A task's lead is the body (an agency or committee) that answers for it, and its giver is the person
+who assigned it. A request is a request for more time. A task's source is the text it was given
+from, such as an article of a resolution. `STEPS`, at the end, pairs each form with its action.
+"""
 
 from __future__ import annotations
 
@@ -120,12 +125,14 @@ def _accept_form(connection: Connection, request: PageRequest, target: DecisionT
 
 
 def _day_form(connection: Connection, request: PageRequest, target: DecisionTarget) -> Form:
+    """Return the form that grants a deadline other than the one that was asked for."""
     form = DayForm(request.user.language, request.form or None)
     form.present = target.task.due
     return form
 
 
 def _redating_form(connection: Connection, request: PageRequest, target: DecisionTarget) -> Form:
+    """Return the form that corrects a mistyped deadline. Only an imported task's may be past."""
     form = RedatingForm(request.user.language, request.form or None)
     form.earliest = target.task.given_on if target.task.imported_on else request.today
     return form
@@ -161,6 +168,7 @@ def _withdrawal_form(connection: Connection, request: PageRequest, target: Decis
 
 
 def _correction_form(connection: Connection, request: PageRequest, target: DecisionTarget) -> Form:
+    """Return the form that corrects a task's words, amount, named person and helping bodies."""
     task, names = target.task, accounts.names(request.site.auth)
     stored = {**task.as_dict(), "helping": "\n".join(_helper_names(connection, task.id))}
     form = CorrectionForm(request.user.language, request.form or None, stored)
@@ -189,6 +197,7 @@ def _accept(tx: Change, target: DecisionTarget, data: FormData) -> None:
 
 
 def _return(tx: Change, target: DecisionTarget, data: FormData) -> None:
+    """Send a report back to its body, with the reason."""
     task_reports.judge(tx, target.report.id, accepted=False, verdict=data["remark"])
 
 
@@ -206,6 +215,7 @@ def _grant(tx: Change, target: DecisionTarget, data: FormData) -> None:
 
 
 def _refer(tx: Change, target: DecisionTarget, data: FormData) -> None:
+    """Pass a request for more time up to the Standing Committee."""
     task_extensions.refer(tx, target.extension.id)
 
 
@@ -221,12 +231,14 @@ def _give_up(tx: Change, target: DecisionTarget, data: FormData) -> None:
 
 
 def _reopen(tx: Change, target: DecisionTarget, data: FormData) -> None:
+    """Open an ended task again. Refuse if its words were erased together with its source."""
     if target.task.title in erased_titles():
         raise UserError("tasks.moved_on")
     operations.reopen(tx, target.task.id, data["remark"])
 
 
 def _reassign(tx: Change, target: DecisionTarget, data: FormData) -> None:
+    """Give the task to the chosen unit, or to a typed body (`stranger`) that is not a unit."""
     if data["lead"]:
         chosen = get_or_404(tx.connection, Unit, int(data["lead"]))
         lead = Body(chosen.name, chosen.id)

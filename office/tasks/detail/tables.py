@@ -1,4 +1,7 @@
-"""Changes of the co-operating bodies, for the history: a removed one has no row left to ask."""
+"""Records each change of a task's co-operating bodies, for the task's history.
+
+A removed body's own row is deleted, so the history could not find it otherwise.
+"""
 
 from sqlalchemy import Column, ForeignKey, Integer, Table
 

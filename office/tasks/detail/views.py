@@ -100,7 +100,11 @@ def _person_has_left(connection: Connection, task: Task, today: date) -> bool:
 
 
 def _decisions(connection: Connection, request: PageRequest, task: Task) -> dict[str, Any]:
-    """Return the page's values for the task's reports and requests, and who may decide them."""
+    """Return the page's values for the task's reports and its requests for more time.
+
+    They include which of these await the user's decision, the decisions `offered` on an open
+    request, and the task's timeline (`line`).
+    """
     sent = select(reports).filter_by(task=task.id).where(reports.c.state != ReportState.DRAFT)
     query = select(extensions).filter_by(task=task.id).order_by(extensions.c.id.desc())
     newest = sent.order_by(reports.c.day.desc(), reports.c.id.desc())

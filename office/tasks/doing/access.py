@@ -1,6 +1,9 @@
-"""Finds out who is visiting a task's page.
+"""Finds out who is visiting a task's page, and for which body they act.
 
-That is somebody to whom it is given, the holder of a link, or the office entering a paper.
+That is a signed-in person to whom the task is given, the holder of a link, or a clerk who types in
+a report that came on paper. A link is a secret web address that opens the work without signing in.
+A task's lead is the body (an agency or committee) that answers for it; helpers are bodies that
+co-operate.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Tells the outgoing register when a task puts a paper into its lead's accounts."""
+"""Records an outgoing paper as delivered once a task lets its addressee read it.
+
+A task may name the paper that asks for the work. The people of its lead, the body that answers for
+the task, can then open that paper from their user accounts.
+"""
 
 from sqlalchemy import select
 

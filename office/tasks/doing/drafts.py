@@ -1,4 +1,10 @@
-"""What a body has written on a task, and the draft that it goes on with."""
+"""What a body has written on a task, and the draft that it goes on with.
+
+The visitor is whoever has the task's page open for a body: a signed-in user, the holder of a mailed
+link, or a clerk typing in a report that came `on_paper`. Their role is `lost` once the task has
+gone to another body. A task's lead is the body (an agency or committee) that answers for it;
+helpers are bodies that co-operate.
+"""
 
 from __future__ import annotations
 
@@ -77,7 +83,11 @@ class TaskReports:
         return [file for file in self.files if report and file.row_id == str(report.id)]
 
     def form(self, *, merged: bool = True) -> ReportForm:
-        """Return the report's form with what was sent. With `merged` it starts from the draft."""
+        """Return the report's form, filled with what the request has submitted.
+
+        With `merged`, its stored values are those of the draft, or of the returned report that is
+        being corrected.
+        """
         request, role, start = self.who.request, self.who.role, self.start
         stored = start.as_dict() if start else None
         if stored and stored["day"] == UNDATED:
@@ -128,9 +138,10 @@ def save(tx: Change, written: TaskReports, typed: Mapping[str, Any], uploads: St
 
 
 def as_typed(written: TaskReports) -> dict[str, Any]:
-    """Return a report's values from a form that nobody can correct any more.
+    """Return the submitted report's values without refusing any of them.
 
-    Input that a field cannot read is added to the text.
+    This is for a task that ended or changed hands while the form was open, so that its writer can
+    no longer correct it. Input that a field cannot read is added to the text.
     """
     form, request = written.form(merged=False), written.who.request
     form.validate()
@@ -145,7 +156,11 @@ def as_typed(written: TaskReports) -> dict[str, Any]:
 
 
 def get_reports(request: PageRequest, connection: Connection) -> TaskReports:
-    """Load the visitor's reports. A link that ended with its task only hands in a last draft."""
+    """Load the reports that the visitor may read.
+
+    Refuse a link whose task was withdrawn or has gone to another body, unless that happened just
+    now and there is a last report to hand in.
+    """
     who = get_visitor(request, connection)
     written = TaskReports(connection, who)
     link_has_ended = who.link and (who.role.lost or who.role.task.status == Status.WITHDRAWN)

@@ -1,4 +1,8 @@
-"""The lead asks for more time, or the office enters that it has asked on paper."""
+"""The lead asks for more time, or the office enters that it has asked on paper.
+
+A task's lead is the body (an agency or committee) that answers for it. The visitor (`who`) is the
+user, link holder or clerk who acts for it.
+"""
 
 from __future__ import annotations
 

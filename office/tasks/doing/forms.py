@@ -20,6 +20,8 @@ LONGEST = 10_000
 
 
 class ReportForm(Form):
+    """A body's report on a task. Its `claim` is the status that it says the task has reached."""
+
     amount_questioned = False
 
     text = LongTextField("doing.text", longest=LONGEST)
@@ -31,6 +33,7 @@ class ReportForm(Form):
     def complete(self, task: Task, today: date, *, has_files: bool) -> bool:
         """Return whether a valid form may be sent. If not, show beside its fields what it lacks."""
         typed = self.data
+        # Evidence is a file or, for a report on paper (only those have a day), its number.
         proven = has_files or ("day" in typed and bool(typed["notation"]))
         try:
             check_report(typed["claim"], has_text=bool(typed["text"]), has_evidence=proven)
@@ -40,7 +43,10 @@ class ReportForm(Form):
         return check_paper_day(self, task, today) and not self.errors
 
     def question_amount(self, task: Task) -> None:
-        """Show a question beside the amount if the lead claims "done" without all of it."""
+        """Ask the user to confirm the amount if the report claims "done" without all of it.
+
+        The question is shown as an error beside that field.
+        """
         typed = self.data
         if "amount_done" in typed and amount_in_doubt(
             typed["claim"], task.amount, typed["amount_done"]

@@ -1,4 +1,8 @@
-"""The office's page of a task's links: it mails, copies and revokes them."""
+"""The office's page of a task's links: it mails, copies and revokes them.
+
+A link is a secret web address that opens the work without signing in. The lead is the body that
+answers for the task.
+"""
 
 from __future__ import annotations
 
@@ -41,6 +45,7 @@ def describe_reach(connection: Connection, request: PageRequest, task: Task) -> 
 
 
 def page(request: PageRequest, links: dict[str, Any] | None = None) -> Response:
+    """Show a task's links. `links` replaces the panel's values, as after a submitted form."""
     links = links or LINK_PANEL.context(request)
     with request.site.office.connect() as connection:
         task = _get_task_for_body(connection, request)
@@ -56,6 +61,7 @@ def page(request: PageRequest, links: dict[str, Any] | None = None) -> Response:
 
 
 def act(request: PageRequest) -> Response:
+    """Mail, copy or revoke a link, as the submitted form asks."""
     return LINK_PANEL.handle(request, page)
 
 
@@ -73,6 +79,7 @@ def _get_task_for_body(connection: Connection, request: PageRequest) -> Task:
 
 
 def _link_target(connection: Connection, request: PageRequest) -> LinkTarget:
+    """Return the task and the body whose links the panel manages, and whether it may add any."""
     task = _get_task_for_body(connection, request)
     return LinkTarget(
         subject=task.id,

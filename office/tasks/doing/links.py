@@ -1,4 +1,8 @@
-"""Links on which a body without an account works on one task, as long as it has a part in it."""
+"""Links on which a body without an account works on one task, as long as it has a part in it.
+
+A link is a secret web address that opens the work without signing in. A link belongs to a body, or
+to one person; a personal one works only while its address is that person's mailbox.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The tasks that are given to somebody: their part of the list, their to-dos, and search."""
+"""The tasks that are given to somebody: their part of the list, their to-dos, and search.
+
+A task's lead is the body (an agency or committee) that answers for it; helpers are bodies that
+co-operate.
+"""
 
 from __future__ import annotations
 
@@ -80,7 +84,11 @@ def views_of(actor: Actor) -> Mapping[str, ColumnElement[bool]]:
 
 
 def _load(request: PageRequest, connection: Connection, ids: Sequence[int]) -> list[dict[str, Any]]:
-    """Return tasks with their helpers, and the draft and last report of the user's side."""
+    """Return tasks with their helpers, and the draft and last report of the user's side.
+
+    `asked` says that a request for more time is waiting. Only the first row gets `explain`, the
+    explanation of delay that the user still owes.
+    """
     actor = actor_of(request)
     units = {post.unit for post in actor.posts}
     query = select(tasks, led_by(actor).label("leads"), TO_EXTEND.label("asked"))
@@ -123,7 +131,10 @@ WORKLIST = Worklist(
 
 
 def find(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
-    """Search a body's own tasks. Those who may read all tasks find them in the office's list."""
+    """Search a body's own tasks. Return the hits, and whether there may be more.
+
+    Those who may read all tasks get nothing here, because they find them in the office's list.
+    """
     if not request.user.posts() or may(actor_of(request), READ, None):
         return [], False
     near = (T.words.contains(normalize_text(word), autoescape=True) for word in query.words)

@@ -1,4 +1,8 @@
-"""Mails what a body is told about a task to the holders of its links."""
+"""Mails what a body is told about a task to the holders of its links.
+
+A link is a secret web address that opens the task without signing in. A task's lead is the body (an
+agency or committee) that answers for it; helpers are bodies that co-operate.
+"""
 
 from __future__ import annotations
 
@@ -58,7 +62,11 @@ def mail_lead(
     *,
     has_accounts: bool,
 ) -> None:
-    """Queue a notice for each link of the task's `body`, and mark or revoke links as it moves."""
+    """Queue the notice `key` for each link of the task's `body`.
+
+    If the notice says that the task was taken from that body, its links are marked as taken. If it
+    says that the task is given to it, links so marked earlier are revoked.
+    """
     theirs = LINKS.held_by(task.id, task.body)
     if key == TAKEN:
         connection.execute(links.update().where(theirs).values(taken_at=now))

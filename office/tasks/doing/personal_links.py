@@ -1,4 +1,8 @@
-"""Mails a link in place of a task's notice to somebody who cannot sign in to the task."""
+"""Mails a link in place of a task's notice to somebody who cannot sign in to the task.
+
+The link is a secret web address that opens the task without signing in. "My work" is the set of
+pages that delegates open with a card and PIN.
+"""
 
 from typing import TYPE_CHECKING, Any
 
@@ -23,7 +27,11 @@ if TYPE_CHECKING:
 
 
 def mail_with_link(connection: Connection, row: Row[Any], has_pin: bool, now: int) -> bool:
-    """Queue a task's notice for its reader's personal link. Return False for other notices."""
+    """Queue a mail with a personal link in place of a notice, and return whether it is handled.
+
+    Return False if the notice is not about a task, or if its reader has no mailbox or can open the
+    task with a PIN. Otherwise return True, even if they may get no link and nothing is mailed.
+    """
     notice = Notice.from_row(row)
     task, person = parse_id(notice.link.removeprefix(f"{WORK}/")), notice.person
     box = get_mailbox(connection, person)

@@ -1,4 +1,7 @@
-"""Links to a task for a body without an account, and their mails. None is in the change log."""
+"""Links to a task for a body without an account, and their mails. None is in the change log.
+
+A link is a secret web address that opens the work without signing in.
+"""
 
 from sqlalchemy import BigInteger, Column, Integer, Table, Text
 

@@ -1,4 +1,9 @@
-"""The page of one task with its report, the same for everybody who may report on it."""
+"""The page of one task with its report, the same for everybody who may report on it.
+
+The visitor (`who`) is a signed-in user, the holder of a mailed link, or a clerk typing in a paper.
+`written` holds the reports and the draft of the body for which they act. A request is a request for
+more time.
+"""
 
 from __future__ import annotations
 
@@ -145,6 +150,7 @@ def _save_draft(
         and written.start
         and written.has_content(written.returned, form.data, digests)
     ):
+        # A returned report may not be sent again unchanged.
         form["text"].errors, accepted = [text(form.language, "doing.unmended")], False
     draft = drafts.save(tx, written, form.data if accepted else {}, uploads)
     if sending and accepted and not request.form.get("anyway"):

@@ -1,4 +1,10 @@
-"""Builds the draft of a step's paper for `office.paperwork`."""
+"""Builds the draft of a step's paper for `office.paperwork`.
+
+A step is one measure against a late task, such as a letter that urges it; its rung is which of the
+seven kinds it is. A paper's subject is the key under which it is stored:
+`escalation:<task>:<rung>:<count>`. A `standing` step is one whose paper was not returned or
+annulled.
+"""
 
 from __future__ import annotations
 
@@ -38,7 +44,10 @@ if TYPE_CHECKING:
 
 
 def load_draft(request: PageRequest, key: str) -> PaperDraft | None:
-    """Return a step's paper. Until it is issued, only those who may write one get it."""
+    """Return the draft of the paper with the subject `escalation:<key>`, or None if there is none.
+
+    Until the paper is issued, those who may not write it get None too.
+    """
     subject, actor = f"escalation:{key}", actor_of(request)
     with request.site.office.connect() as connection:
         if (task := find_task(connection, PartKey.parse(key).id, readable(actor))) is None:

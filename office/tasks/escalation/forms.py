@@ -1,4 +1,4 @@
-"""What is typed about a step and about an explanation."""
+"""The forms for a step against a late task, such as an urging letter, and for explaining a delay."""
 
 from __future__ import annotations
 
@@ -23,6 +23,8 @@ class PastForm(Form):
 
 
 class LetterForm(Form):
+    """A step's letter, as the form of an earlier release submits it."""
+
     to = TextField("escalation.field_to", required=True, width=6)
     text = LongTextField("escalation.field_text", required=True, longest=12000)
 
@@ -35,6 +37,8 @@ class EnteredForm(PastForm):
 
 
 class AskForm(PastForm):
+    """Asks a body to explain its delay. `limit` chooses how long it has to answer."""
+
     question = LongTextField("escalation.field_question", required=True, longest=1000)
     limit = ChoiceField("escalation.field_limit", LIMITS, default=EXPLAINING_LIMITS[0])
     day = DateField("escalation.field_asked_on", required=True)

@@ -1,4 +1,8 @@
-"""The lead's side, signed in or on its link: it explains the delay and reads what it was sent."""
+"""The pages on which a late task's lead explains the delay and reads the letters sent to it.
+
+A task's lead is the body (an agency or committee) that answers for it. It is signed in, or comes on
+a mailed link. A step is one measure against the delay, such as an urging letter.
+"""
 
 from __future__ import annotations
 
@@ -49,6 +53,7 @@ def page(request: PageRequest) -> Response:
 
 
 def _give(request: PageRequest, who: TaskVisitor, text: str, notation: str) -> None:
+    """Store the lead's explanation, unless the same text already awaits its verdict."""
     with change(request.site.office, who.by, request.now) as tx:
         escalation = _get_lead(request, tx.connection)[1]
         if not (escalation.given and escalation.given.text == text):  # else the form came twice

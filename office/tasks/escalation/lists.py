@@ -1,4 +1,8 @@
-"""The tasks that wait for a step or an explanation, as a list and on "Việc hôm nay"."""
+"""The tasks that wait for a step or an explanation, as a list and on "Việc hôm nay".
+
+A step is one measure against a late task, such as an urging letter; an explanation is the
+responsible body's account of its delay. "Việc hôm nay" is the user's page of to-dos.
+"""
 
 from __future__ import annotations
 
@@ -47,7 +51,12 @@ _OWED = (
 
 @cached_sql
 def views(today: date) -> dict[str, ColumnElement[bool]]:
-    """Return the condition of each view of the list. "due" is `Escalation.next` in SQL."""
+    """Return the condition of each view of the list.
+
+    "due": the next step should be taken (`Escalation.next` in SQL). "unissued": a step's paper is
+    not issued yet. "owed": an explanation was asked for. "given": one awaits its verdict. "all":
+    the task has any step or explanation.
+    """
     stepped = select(steps.c.task).select_from(_STEPS)
     unissued = stepped.where(outgoing.c.state.in_(UNISSUED))
     given = select(explanations.c.task).filter_by(state=ExplanationStatus.GIVEN)

@@ -1,4 +1,7 @@
-"""Where a hearing, a questioning and a renewed supervision are arranged."""
+"""Where a hearing, a questioning and a renewed supervision are arranged.
+
+These are three of the steps (`Rung`) that the council can take against a late task.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +19,11 @@ if TYPE_CHECKING:
 
 
 def arrangement_pages(request: PageRequest, escalation: Escalation) -> dict[str, str]:
-    """Return the page of each such step that was begun, if the user may open it."""
+    """Return, by kind of step, the address of the page on which it is arranged.
+
+    Only steps that were begun against the responsible body of a task that is still failing are
+    included, and only pages that the user may open.
+    """
     task, session = escalation.task, request.site.sessions.schedule().council
     title = say("escalation.supervised_again", title=task.title)
     begun = {"title": title[:300], "bodies": task.body}

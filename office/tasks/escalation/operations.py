@@ -1,4 +1,9 @@
-"""A step is taken when its paper is issued, or entered from a paper that was written elsewhere."""
+"""Records the steps that are taken against a late task.
+
+A step is one measure against a late task, such as a letter that urges it; its rung is which of the
+seven kinds it is. It is taken when its paper is issued here, or when it is entered from a paper
+that was written elsewhere. A task's lead is the body (an agency or committee) that answers for it.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +40,11 @@ def load_escalation_in(tx: Change, task: int) -> Escalation:
 
 
 def add_paper(shown: Escalation, rung: Rung, tx: Change, edition: int) -> None:
-    """Begin the step of a submitted paper, unless the task has changed while it was typeset."""
+    """Record the step of a paper that was just submitted. `edition` is the outgoing paper's id.
+
+    Refuse if no step may be taken now, or if the task differs from the one `shown` when the paper
+    was typeset.
+    """
     escalation = load_escalation_in(tx, shown.task.id)
     if escalation.obstacle:
         raise UserError(escalation.obstacle)
@@ -72,6 +81,8 @@ def issued(tx: Change, row: Row[Any]) -> None:
     """Date the step of an issued paper, and notify the lead.
 
     Refuse a paper that has become untrue.
+
+    It has if the task is no longer failing, or has another lead. Papers of no step are ignored.
     """
     paper = OutgoingPaper.from_row(row)
     if step := _find_step(tx, paper):

@@ -1,4 +1,9 @@
-"""Leads from a step to its paper, and edits the templates of the papers."""
+"""Leads from a step to its paper, and edits the templates of the papers.
+
+A step is one measure against a late task, such as a letter that urges it; its rung is which of the
+seven kinds it is. Papers are written on the office's common pages, where a subject (a key such as
+`escalation:7:urge:1`) identifies each. `moved(action, subject)` returns the handler of such a page.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The seven steps in their order, and which of them is due."""
+"""The seven steps that the council can take against a late task, and which of them is next."""
 
 from collections.abc import Iterable
 from datetime import date

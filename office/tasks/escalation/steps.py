@@ -1,4 +1,10 @@
-"""Loads what has been done about a late task, and works out what comes next."""
+"""Loads what has been done about a late task, and works out what comes next.
+
+A step is one measure against a late task, such as a letter that urges it; its rung is which of the
+seven kinds it is. An explanation is the lead's account of its delay. A task's lead is the body (an
+agency or committee) that answers for it. A paper's subject is the key under which its text is
+stored.
+"""
 
 from __future__ import annotations
 
@@ -129,7 +135,11 @@ class Escalation(Struct, frozen=True):
         return f"escalation:{self.task.id}:{rung}:{len(written) + 1}"
 
     def before(self, step: StepWithPaper | None) -> Escalation:
-        """Return the escalation as a step's paper describes it: its lead, and the earlier steps."""
+        """Return the escalation as it stood before a step, with the lead that the step addressed.
+
+        The step's paper is worded from this. For no step, or one whose paper was returned or
+        annulled, return the escalation as it is now.
+        """
         if step is None or step.state not in STANDING:
             return self
         earlier = [other for other in self.taken if other.id < step.id]
@@ -162,7 +172,7 @@ class Escalation(Struct, frozen=True):
         return max((day for day in days if day >= self.today), default=None)
 
     def is_outdated(self, step: StepWithPaper) -> bool:
-        """Return whether a step's paper has become untrue: the cause is gone, or the lead."""
+        """Return whether a step's paper is untrue: the task no longer fails, or has another lead."""
         return not self.failing or step.body != self.task.body
 
     def is_owed(self, explanation: DelayExplanation) -> bool:

@@ -1,4 +1,8 @@
-"""The steps that were taken, the explanations that were asked for, and the letters' wording."""
+"""The steps that were taken, the explanations that were asked for, and the letters' wording.
+
+A step is one measure against a late task, such as a letter that urges it; its rung is which of the
+seven kinds it is. An explanation is a body's account of its delay.
+"""
 
 from datetime import date
 

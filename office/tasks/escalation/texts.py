@@ -1,4 +1,9 @@
-"""The paper of each step: its template, what fills it, and whom it goes to."""
+"""The paper of each step: its template, what fills it, and whom it goes to.
+
+A step is one measure against a late task, such as a letter that urges it; its rung is which of the
+seven kinds it is. `words` are the office's stored templates and settings for these papers, by name.
+A slot is a placeholder in a template.
+"""
 
 from __future__ import annotations
 
@@ -67,7 +72,7 @@ def recipients_of(words: Mapping[str, str], to: str, body: str) -> tuple[str, ..
 
 
 def quoted_values(connection: Connection, escalation: Escalation) -> tuple[str, ...]:
-    """Return what the record puts into a step's template."""
+    """Return the texts that the task and its steps put into a template, without empty ones."""
     return tuple(filter(None, _values(connection, escalation).values()))
 
 
@@ -104,11 +109,13 @@ def _council_name(council: str) -> str:
 
 
 def _describe_deadline(escalation: Escalation) -> str:
+    """Return the task's deadline in words, with the original one if it was extended."""
     first, due = format_value(escalation.task.first_due), format_value(escalation.task.due)
     return due if first == due else say("escalation.paper_extended", first=first, day=due)
 
 
 def _cite_earlier_papers(escalation: Escalation) -> str:
+    """Return the sentence that cites the papers already issued to this body, or "" if none."""
     cited = (
         say("escalation.paper_cited", number=step.notation, day=format_value(step.day))
         for step in escalation.of_lead

@@ -1,4 +1,9 @@
-"""The council's page of a task's escalation, and the forms that add to it."""
+"""The council's page of a task's escalation, and the forms that add to it.
+
+The escalation is all that was done about a late task: steps, and explanations of the delay by its
+lead, the body that answers for it. A step is one measure against a late task, such as a letter that
+urges it; its rung is which of the seven kinds it is.
+"""
 
 from __future__ import annotations
 
@@ -65,7 +70,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def act(request: PageRequest) -> Response:
-    """Handle a button of that page."""
+    """Handle a button of the escalation page: undo, or one of the actions of `_act`."""
     try:
         if "undo" in request.form:
             undo_action(request, steps, explanations)
@@ -157,6 +162,10 @@ def _handle_form(
     """Save a valid form with `save`, or else show it. `name` chooses the page's words."""
 
     def read(connection: Connection) -> PastForm:
+        """Build the form. Its day may lie between the giving of the task and today.
+
+        An explanation on paper may not be dated before it was asked for.
+        """
         escalation = get_escalation(connection, request)
         begun = {"day": escalation.today, "question": text("vi", "escalation.usual_question")}
         form = kind(request.user.language, request.form or None, None if request.form else begun)

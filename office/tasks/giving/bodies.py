@@ -1,4 +1,7 @@
-"""Finds whom a sentence charges, and who is to co-operate."""
+"""Finds in a Vietnamese sentence the body that is told to do something, and those that co-operate.
+
+The first is the lead. The names of bodies are masked with `BODY` before the patterns run.
+"""
 
 from __future__ import annotations
 
@@ -131,6 +134,7 @@ class Bodies:
             )
 
         def within(match: re.Match[str] | None) -> list[str]:
+            """Return the bodies that are named inside a match."""
             return [
                 entry.meaning
                 for entry in phrase_matches

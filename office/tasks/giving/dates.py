@@ -1,4 +1,8 @@
-"""Reads a deadline as Vietnamese texts write it. "Trước ngày 30/9" includes that day."""
+"""Reads a deadline as Vietnamese texts write it. "Trước ngày 30/9" includes that day.
+
+`since` is the text's own date, and `works` tells whether a day is a working day. `bare` is the text
+in lower case without diacritics ("marks"), at the same offsets.
+"""
 
 from __future__ import annotations
 
@@ -88,9 +92,11 @@ class Deadline(NamedTuple):
 
 
 def deadline_in(words: str, since: date, works: Works) -> Deadline | None:
-    """Return the latest deadline of a text.
+    """Return the latest deadline that a text sets, or None if it sets none.
 
-    One without a year is the next after `since`, unless it has just passed: a person decides then.
+    Its `day` is None if only a person can work it out, as for a lunar date. A date without a year
+    is the next one after `since`; but one that has just passed is returned as that past day, so
+    that a person decides.
     """
     bare = "".join((fold(sign) or " ")[0] for sign in words)  # as long as the text
     for match in LUNAR_DATE.finditer(words):
@@ -152,6 +158,8 @@ def _end(match: re.Match[str], span: Callable[..., Span], year: int, since: date
         first, last = span(match, year, since)
     except ValueError:  # 31/9
         return None
+    # "Trước" (before) a month or year means the day before it begins, unless its end is named.
+    # Before a single day includes that day.
     return first - DAY if match["by"] == "truoc" and not match["end"] and first < last else last
 
 
@@ -175,7 +183,10 @@ def _days(start: date, count: int, of: str) -> int:
 
 
 def _relative(match: re.Match[str], since: date, works: Works) -> tuple[date | None, int]:
-    """Count from a full date or from the text's own. Return the day, and where its words end."""
+    """Work out a deadline such as "10 ngày kể từ ngày ký", counted from a full date or `since`.
+
+    Return the day, or None if it counts from anything else, and the offset at which its words end.
+    """
     # Without marks "sau mười" (after ten) is "sáu mươi" (sixty).
     count = None if match["count"].startswith("sau") else parse_numeral(match["count"])
     of, way = match["of"], match["way"]

@@ -34,6 +34,13 @@ def check_body_exists(field: Field, raw_value: str, directory: Directory, today:
 
 
 class LineForm(Form):
+    """One task that is about to be given.
+
+    `piece` chooses the part of the source's text that it comes from, `lead` is the body that will
+    answer for it, and `helping` lists those that co-operate. The page sets `directory`, `today` and
+    `since`, the source's date.
+    """
+
     piece = NameField("giving.piece", required=True, width=6, unknown="giving.changed_meanwhile")
     title = TitleField("giving.task", required=True)
     lead = TextField("giving.lead", width=4, longest=500)

@@ -1,4 +1,9 @@
-"""A leader's instruction is typed, and can be corrected until it has tasks."""
+"""A leader's instruction is typed, and can be corrected until it has tasks.
+
+A subject is the key of the source that a task comes from, such as `petition:12`. Here it is
+`instruction:<id>`. A line is a task that is proposed from the text and not yet given, and "Việc hôm
+nay" is the user's page of to-dos.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""One line of a sheet in a form."""
+"""The form that edits one proposed task before it is given.
+
+A sheet is the screen that shows a source's text, cut into pieces, beside the tasks proposed from
+it; a line is one such task. The lead is the body that will answer for the task.
+"""
 
 from __future__ import annotations
 
@@ -28,9 +32,10 @@ NEW = "new"
 
 
 def line_of(sheet: Sheet, key: str) -> SheetRow | None:
-    """Return the sheet's line with this key, or for `NEW` a further line.
+    """Return the sheet's line with this key, or None if there is none or it is already given.
 
-    A further line begins with the body and the deadline of the source's last words.
+    For the key `NEW`, return a further, untitled line. It begins with the body and the deadline
+    that are proposed for the last piece of the text.
     """
     if key != NEW or not sheet.pieces:
         return sheet.line(key)

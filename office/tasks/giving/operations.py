@@ -1,4 +1,8 @@
-"""Keeps a line, gives those that are ready, and takes that back. The caller checks the rights."""
+"""Saves proposed tasks, gives those that are ready, and undoes that. The caller checks the rights.
+
+A sheet is the screen that shows a source's text, cut into pieces, beside the tasks proposed from
+it; a line is one such task.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +44,7 @@ def save_line(tx: Change, line: SheetRow, state: State, task: int | None = None)
 
 
 def give_ready(tx: Change, sheet: Sheet) -> int:
-    """Give the lines that have a body and a day, keep the others, and return how many went."""
+    """Give the lines that have a body and a deadline, save the others, and return how many went."""
     going = {line.key for line in sheet.ready}
     for line in sheet.open:
         if line.key in going:

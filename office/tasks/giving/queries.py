@@ -1,4 +1,8 @@
-"""What a source has led to, for its own page and "Việc hôm nay"."""
+"""Lists the tasks given from a source, for the source's own page and for the page of to-dos.
+
+A subject is the key of the source that a task comes from, such as `petition:12`. A line is a
+proposed task; it is held back if it was saved but not yet given.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Withdraws the tasks of a source that turns out to be a state secret, and erases their words."""
+"""Withdraws the tasks of a source that turns out to be a state secret, and erases their words.
+
+A subject is the key of the source that a task comes from, such as `petition:12`.
+"""
 
 from __future__ import annotations
 
@@ -34,6 +37,7 @@ def forget(tx: Change, subjects: Collection[str]) -> None:
     """Erase the words of these subjects' tasks, drafts and reports, and withdraw the tasks."""
 
     def ids(table: Table) -> list[int]:
+        """Return the ids of a table's rows for these subjects that are not erased yet."""
         query = select(table.c.id).where(
             table.c.subject.in_(subjects), table.c.title.not_in(erased_titles())
         )

@@ -1,7 +1,9 @@
-"""Finds the text behind a subject, in `SOURCES` and other slices' `task_sources`.
+"""Loads the text of a source from which tasks can be given, as `Passage`s.
 
-A source gets the subject without its prefix, and returns nothing for what does not exist or may
-not become a task. The actor is None where no user is asking.
+A subject is the key of the source that a task comes from, such as `petition:12`. Each prefix has a
+reader, in `SOURCES` or in another package's `Slice.task_sources`. It gets the subject without its
+prefix, and returns nothing for what does not exist or may not become a task. The actor is None
+where no user is asking. A `single` passage is not cut into several tasks.
 """
 
 from __future__ import annotations
@@ -90,6 +92,7 @@ def _resolution(connection: Connection, key: str, actor: Actor | None) -> list[P
 
 
 def _petition(connection: Connection, key: str, actor: Actor | None) -> list[Passage]:
+    """Return a petition's text and its bodies, or nothing if it was merged, split or moved."""
     petition = fetch_first(connection, Petition, select(petitions).filter_by(id=parse_id(key)))
     if petition is None or petition.state in UNCOUNTED:
         return []
@@ -128,6 +131,7 @@ def _document(connection: Connection, key: str, actor: Actor | None) -> list[Pas
 
 
 def _instruction(connection: Connection, key: str, actor: Actor | None) -> list[Passage]:
+    """Return the text of a leader's typed instruction."""
     instruction = fetch_first(
         connection, Instruction, select(instructions).filter_by(id=parse_id(key))
     )

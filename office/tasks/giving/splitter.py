@@ -1,4 +1,7 @@
-"""Cuts a text into the pieces that may each become a task. No word is lost or changed."""
+"""Cuts a text into the pieces that may each become a task. No word is lost or changed.
+
+A piece is a run of sentences or clauses that asks for one thing.
+"""
 
 import re
 from typing import NamedTuple
@@ -74,6 +77,7 @@ def _is_heading(words: str, *, over: bool, last: bool) -> bool:
     """Return whether a line only introduces others. `over` says that a deeper level follows."""
     if not words or words.startswith("|"):  # a row of a table
         return True
+    # A heading is in capitals, ends with a colon, or stands unpunctuated over a deeper level.
     return not last and (words.isupper() or words[-1] == ":" or (over and words[-1] not in ".;"))
 
 

@@ -1,4 +1,9 @@
-"""Proposes tasks from a passage. It stores nothing and gives nothing."""
+"""Proposes tasks from a passage. It stores nothing and gives nothing.
+
+A passage is the text of one source, such as an article of a resolution; a `single` one, such as a
+petition, makes just one task. A piece is a sentence or clause of it. The lead is the body that will
+answer for a task.
+"""
 
 from __future__ import annotations
 
@@ -100,6 +105,11 @@ class Proposer:
         return deadline if deadline and (deadline.day or not passage.single) else None
 
     def _propose(self, passage: Passage, piece: str, inherited: Inherited) -> Proposal:
+        """Return the task that is proposed for one piece.
+
+        Its lead is the body that the piece names, or else the inherited one, or else the source's
+        own. For a `single` passage the source's own comes first.
+        """
         charge, deadline = self.bodies.charge(piece), self._deadline(passage, piece)
         known = self.bodies.name_of(passage.lead)
         lead = (passage.single and known) or charge.lead or inherited.lead or known

@@ -1,4 +1,9 @@
-"""Tasks that are not given yet, and the instructions of leaders as they were typed."""
+"""Tasks that are not given yet, and the instructions of leaders as they were typed.
+
+A sheet is the screen that shows a source's text, cut into pieces, beside the tasks proposed from
+it; a line is one such task. A subject is the key of the source that a task comes from, such as
+`petition:12`.
+"""
 
 from datetime import date
 

@@ -1,4 +1,9 @@
-"""The one screen on which the words of any source become tasks."""
+"""The one screen on which the words of any source become tasks.
+
+That screen is the sheet. It shows a source's text beside the tasks proposed from it, each called a
+line. A subject is the key of the source that a task comes from, such as `petition:12`. The lead is
+the body that will answer for a task.
+"""
 
 from __future__ import annotations
 
@@ -79,7 +84,11 @@ def undo(request: PageRequest) -> Response:
 
 
 def _apply_form(tx: Change, request: PageRequest) -> str | None:
-    """Do what the form asks. Return the changed line's key, "" for all lines, or None for none."""
+    """Do what the form's `act` asks: discard the saved lines, give the ready ones, or change one.
+
+    Return the changed line's key, "" after an action on all lines, or None if the form is not valid
+    or the source is gone.
+    """
     sheet, action = _sheet(tx.connection, request), request.form.get("act")
     if action == "discard":
         for row in _held_line_ids(tx.connection, request):
@@ -109,6 +118,7 @@ def _change_line(tx: Change, request: PageRequest, sheet: Sheet) -> str | None:
 
 
 def _sheet(connection: Connection, request: PageRequest) -> Sheet | None:
+    """Build the sheet of the subject in the query, or return None if it has no usable text."""
     passages = passages_of(connection, request.query["subject"], actor_of(request))
     return Sheet(connection, passages, request.today) if passages else None
 

@@ -55,6 +55,8 @@ class StatusField(ChoiceField):
 
 
 class RowForm(Form):
+    """Validates one row of an imported file. `extended` is the deadline after more time was given."""
+
     title = LongTextField("views.task", required=True, longest=8000)
     source_title = NameField("views.source_title")
     body = NameField("views.body", required=True)

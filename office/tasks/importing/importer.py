@@ -1,4 +1,4 @@
-"""The import of tasks. Whoever imports a task follows it, as if they had given it."""
+"""Imports tasks from a file. Whoever imports a task follows it up, as if they had given it."""
 
 from __future__ import annotations
 
@@ -53,6 +53,7 @@ class TaskImporter(Importer):
                 add_old_task(tx, bodies, old)
 
     def is_imported(self, row: Mapping[str, Any]) -> bool:
+        """Return whether a stored task came from an import."""
         return bool(row["source"] == Source.IMPORTED)
 
 

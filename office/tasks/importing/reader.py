@@ -1,4 +1,8 @@
-"""Makes tasks of a file's rows. All of this runs in a child process."""
+"""Makes tasks of a file's rows. All of this runs in a child process.
+
+An imported task's subject is a fingerprint of its words, body and deadline, by which a second
+import recognises it. The lead is the body that answers for a task.
+"""
 
 from __future__ import annotations
 
@@ -78,7 +82,10 @@ class TaskReader(FormReader, frozen=True, dict=True):
         return None if row.why else ImportRecord(msgspec.json.encode(old).decode(), is_double)
 
     def _settle_status(self, row: Row) -> str:
-        """Return the status that a row's cell, its headings or its note on progress name."""
+        """Return the status that a row's cell, its headings or its note on progress name.
+
+        Return "" if they name none. The row's cell is rewritten with the status's usual label.
+        """
         if "%" in row.heading("status") and re.fullmatch(r"0|[2-9]|\d\d+", row.written("status")):
             row.put("status", f"{row.written('status')}%")
         written, note = row.written("status"), row.written("remark")
@@ -90,6 +97,7 @@ class TaskReader(FormReader, frozen=True, dict=True):
             status = STATUSES.confirm_ended(row, "status", status, note)
         if status and status != UNDECIDED:
             row.put("status", self.form(self.language).fields["status"].format(status))
+        # The label says less than the cell did, so the cell's words are kept in the remark.
         is_lost = status == Status.PARTLY_DONE or not STATUSES.read(written).status
         if status in OPEN and is_lost and written.lower() not in ("", *EMPTY_INPUTS):
             _keep_in_remark(row, written)
@@ -105,7 +113,10 @@ class TaskReader(FormReader, frozen=True, dict=True):
         return latest
 
     def _check_double(self, row: Row, old: OldTask) -> bool:
-        """Return whether a task is known, and leave it out if so. Ask about a likely one."""
+        """Return whether this task was imported or read before, and leave its row out if so.
+
+        If a stored task only has the same title and body, ask the user whether to skip the row.
+        """
         if old.subject in self.subjects:
             row.leave_out(DUPLICATE)
             return True

@@ -1,4 +1,9 @@
-"""Counts a measure for a period. Each count keeps the address of the list of exactly its rows."""
+"""Counts a measure for a period. Each count keeps the address of the list of exactly its rows.
+
+A measure is one performance indicator, counted as a `part` that met it out of a `whole`. Measures
+of work count tasks or petitions by body; the others count sessions or papers. A line is one row of
+a measure's table.
+"""
 
 from __future__ import annotations
 
@@ -129,7 +134,7 @@ class Figures:
         return IndicatorRow("", part, whole, extended, self._link(measure, self.period))
 
     def sum_of(self, measure: str, lines: list[IndicatorRow]) -> IndicatorRow:
-        """Return the total without reading the rows again."""
+        """Return the total of lines that are already loaded, without asking the database again."""
         link = self._link(measure, self.period) if measure in WORK else None
         return _sum(lines)._replace(link=link)
 

@@ -1,4 +1,8 @@
-"""The sheet as a workbook and as a paper, both with the same tables."""
+"""Exports the KPI sheet as a workbook or as a PDF, both with the same tables.
+
+The KPI sheet shows each measure beside its target. A measure is one performance indicator, counted
+as a `part` that met it out of a `whole`. `Sheets` maps a table's title to its headings and rows.
+"""
 
 from __future__ import annotations
 
@@ -105,6 +109,7 @@ def _summary(
 
 
 def _paper(request: PageRequest, figures: Figures, note: str, sheets: Sheets) -> Official:
+    """Lay the tables out as an unnumbered official document, with `note` above them."""
     language = figures.language
     return Official(
         kind=text(language, "kpi.title").upper(),
@@ -143,6 +148,7 @@ def _blocks(language: str, sheets: Sheets) -> Iterator[Block]:
 
 
 def _chart(language: str, totals: dict[str, IndicatorRow]) -> Chart:
+    """Return a bar chart of the percentage reached by each measure that counts anything."""
     bars = tuple(
         (text(language, f"kpi.tab_{value}"), hundredths(part, whole), share(part, whole))
         for value, (_, part, whole, *_) in totals.items()

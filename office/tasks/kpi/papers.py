@@ -1,4 +1,8 @@
-"""The measures of documents, resolutions and explanation sessions, each a line at a time."""
+"""Counts the measures that concern documents, resolutions and explanation sessions.
+
+A measure is one performance indicator, counted as a `part` that met it out of a `whole`. A line is
+one row of its table, such as one resolution.
+"""
 
 from __future__ import annotations
 

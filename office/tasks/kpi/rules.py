@@ -1,4 +1,7 @@
-"""What is measured, for which period, and whether a figure reaches its target."""
+"""What is measured, for which period, and whether a figure reaches its target.
+
+A measure is one performance indicator, counted as a `part` that met it out of a `whole`.
+"""
 
 import re
 from datetime import date, timedelta
@@ -58,12 +61,19 @@ def line_of(measure: str) -> str:
 
 
 def in_time(due: date, done: date | None, today: date) -> tuple[int, int]:
-    """Return `(1, 1)` if it was done in time, `(0, 1)` if it is late, and `(0, 0)` until then."""
+    """Return the part and the whole that one thing with a deadline adds to a measure.
+
+    That is `(1, 1)` if it was done in time, `(0, 1)` if it is late, and `(0, 0)` while it is
+    neither done nor overdue.
+    """
     return int(done is not None and done <= due), int(done is not None or due < today)
 
 
 def verdict(part: int, whole: int, percent: int | None) -> str:
-    """Return how a figure compares with its target. It is not rounded: 84.996 % misses 85."""
+    """Return how a figure compares with its target. It is not rounded: 84.996 % misses 85.
+
+    The result is "reached", "short", "watched" if there is no target, or "empty" if nothing counts.
+    """
     if not whole:
         return "empty"
     if percent is None:

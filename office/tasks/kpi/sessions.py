@@ -1,4 +1,9 @@
-"""Counts each session's open record in a job, so that no page has to open a journal."""
+"""Counts the KPI measures of each session in a job, so that no page has to replay a journal.
+
+A measure is one performance indicator, counted as a `part` that met it out of a `whole`. A `Share`
+is that pair. A journal is a session's log of events, and an `Account` is the record read from it,
+here without state secrets.
+"""
 
 from __future__ import annotations
 
@@ -148,7 +153,7 @@ def _discussion(account: Account) -> Share:
 
 
 def _questioning(export: Export, *, asked: bool) -> Share:
-    """Return whether a regular session held questioning. Other sessions do not count."""
+    """Return the share that says whether a regular session held questioning; `(0, 0)` for others."""
     if not _REGULAR.search(normalize_text(export.session.kind or export.session.name)):
         return 0, 0
     taken = any(item.kind is ItemKind.QUESTIONING and item.started_at for item in export.agenda)

@@ -1,4 +1,7 @@
-"""The targets that a council sets itself, and what a job has counted in each session's journal."""
+"""The targets that a council sets itself, and what a job has counted in each session's journal.
+
+A measure is one performance indicator, counted as a `part` that met it out of a `whole`.
+"""
 
 from datetime import date
 

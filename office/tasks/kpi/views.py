@@ -1,4 +1,7 @@
-"""The sheet, one measure by body or session, and its target."""
+"""The pages of the KPI sheet: all measures, one measure by body or session, and its target.
+
+A measure is one performance indicator, counted as a `part` that met it out of a `whole`.
+"""
 
 from __future__ import annotations
 
@@ -114,7 +117,7 @@ def set_target(request: PageRequest) -> Response:
 
 
 def enter(request: PageRequest) -> Response:
-    """Add a line by hand, or remove one."""
+    """Show or save the form that enters a paper or explanation session by hand, or remove one."""
     measure, period = _measure(request), _period(request)
     if measure not in ENTERED:
         raise NotFound

@@ -1,4 +1,7 @@
-"""The page on which people enter their own absences, and what today says of them."""
+"""The page on which people enter their own absences, and the to-dos that warn of them.
+
+A clash is a task's deadline that falls into an absence.
+"""
 
 from __future__ import annotations
 
@@ -147,6 +150,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _units(request: PageRequest) -> list[int | None]:
+    """Return the ids of the user's units, and None for the council itself."""
     return [None, *(entry.unit for entry in actor_of(request).posts)]
 
 

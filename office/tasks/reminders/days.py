@@ -1,4 +1,7 @@
-"""The page on which the office sets the council's days of reminders, and a head their unit's."""
+"""The page on which the office sets the council's days of reminders, and a head their unit's.
+
+These say how many days before and after a task's deadline its body is reminded.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The days on which somebody stands in for a colleague."""
+"""Hands over the periods in which a leaver was to stand in for a colleague.
+
+When somebody leaves a post (a `Departure`), the hand-over page lists each thing they hold as a
+`Held`: `lost` says that they can no longer keep it, and `receivers` who could take it.
+"""
 
 from collections.abc import Iterator, Sequence
 from datetime import date

@@ -1,4 +1,9 @@
-"""When the lead of a task is reminded of its deadline."""
+"""When the lead of a task is reminded of its deadline.
+
+A task's lead is the body (an agency or committee) that answers for it. A schedule lists the days
+before and after the deadline, for the council or for one unit. A step is one such day as a number,
+negative before the deadline.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The terms of a task that follows its changed source."""
+"""The form that updates a task after the text it was given from has changed."""
 
 from datetime import date
 

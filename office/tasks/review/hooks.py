@@ -1,4 +1,9 @@
-"""Marks the tasks whose source has changed, after every change and as days pass."""
+"""Marks the tasks whose source has changed, after every change and as days pass.
+
+A source is what a task was given from, and the task's `subject` is its key, such as `petition:12`.
+A mark is the task's `source_change`: it says what changed, until somebody keeps, updates or
+withdraws the task.
+"""
 
 from __future__ import annotations
 
@@ -77,7 +82,11 @@ def _save(tx: Change, updates: Updates) -> None:
 
 
 def _mark(tx: Change, updates: Updates) -> None:
-    """Store the marks, and do with the newly marked tasks what the source's form says."""
+    """Store the marks, then keep or withdraw the newly marked tasks as the user chose.
+
+    The choice is made in the form that changed the source. If it is still to be asked for, raise
+    `ConfirmationNeeded`.
+    """
     _save(tx, updates)
     ids = [id for id, values in updates.items() if values.get("source_change")]
     if not (ids and tx.request):

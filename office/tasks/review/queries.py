@@ -1,4 +1,9 @@
-"""What the pages of a source and of a task show of each other."""
+"""What the pages of a source and of a task show of each other.
+
+A source is what a task was given from, and a subject is its key, such as `petition:12`. A task is
+marked while a change of its source awaits a decision. Its terms are its words, deadline, amount and
+responsible body.
+"""
 
 from __future__ import annotations
 
@@ -87,7 +92,10 @@ def open_tasks(request: PageRequest, subjects: Collection[str]) -> Iterator[Depe
 
 
 def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
-    """Tell the signer of a resolution about the open tasks of those that it acts on."""
+    """Yield warnings for whoever is about to sign a resolution that amends or repeals others.
+
+    There is one for each affected resolution that still has open tasks.
+    """
     with request.site.office.connect() as connection:
         unissued = select(outgoing.c.id).filter_by(id=paper).where(outgoing.c.state.in_(UNISSUED))
         id = connection.scalar(select(resolutions.c.id).where(resolutions.c.paper.in_(unissued)))

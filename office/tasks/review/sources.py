@@ -1,4 +1,8 @@
-"""Reads what the sources of tasks say now, and whether they still stand."""
+"""Reads what the sources of tasks say now, and whether they still stand.
+
+A subject is the key of the source that a task comes from, such as `petition:12`. A passage is the
+source's text. A `Relation` says that a later act amends or repeals a resolution.
+"""
 
 from __future__ import annotations
 

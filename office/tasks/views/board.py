@@ -1,4 +1,8 @@
-"""The board: a column for each of the six statuses, and the next thing to do about them."""
+"""The board: a column for each of the six statuses, and the next thing to do about them.
+
+The gold button is the page's one main action. A request is a request for more time, a step is a
+measure against a late task, and a task's lead is the body that answers for it.
+"""
 
 from __future__ import annotations
 
@@ -45,7 +49,7 @@ _OWED = select(explanations.c.id).where(
 
 
 class Card(Task, frozen=True):
-    """A task on the board, with the marks that its card shows."""
+    """A task on the board, with flags for what waits: a report, more time, or an explanation."""
 
     to_judge: bool
     to_extend: bool
@@ -137,6 +141,7 @@ def _next_escalation(
 
 @cached_sql
 def _first_to_decide(own: ColumnElement[bool]) -> Select[Any]:
+    """Select the task due first, among `own`, whose report or request awaits a decision."""
     waiting = select(tasks, TO_JUDGE.label("to_judge")).where(own, TO_JUDGE | WAITING["extension"])
     return waiting.order_by(tasks.c.due, tasks.c.id).limit(1)
 

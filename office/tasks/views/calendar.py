@@ -79,6 +79,7 @@ def _day(scope: Scope, day: date, rows: list[CalendarTask], *, works: bool) -> D
 def _by_day(
     connection: Connection, scope: Scope, first: date, last: date, today: date
 ) -> dict[date, list[CalendarTask]]:
+    """Return the tasks that the calendar shows from `first` to `last`, by day."""
     result = defaultdict(list)
     for task in fetch_all(
         connection, CalendarTask, _first_of_each_day(scope.where, first, last, today)

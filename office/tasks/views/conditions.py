@@ -1,4 +1,8 @@
-"""Whose a task is and what it waits for, in SQL, alike for every view."""
+"""Whose a task is and what it waits for, in SQL, alike for every view.
+
+A task may wait for a verdict on a report, a decision on more time (by its giver, or "referred" to
+the council's leaders), or a review because its source has changed.
+"""
 
 from __future__ import annotations
 

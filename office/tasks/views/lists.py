@@ -1,4 +1,7 @@
-"""What the table of tasks shows and filters by. Board and calendar take the same filters."""
+"""What the table of tasks shows and filters by. Board and calendar take the same filters.
+
+A subject is the key of the source that a task comes from, such as `petition:12`.
+"""
 
 from __future__ import annotations
 
@@ -76,13 +79,16 @@ class TaskListing(Listing):
     actor: Actor = Actor("")  # noqa: RUF009 (frozen)
 
     def where(self, selection: Selection) -> ColumnElement[bool]:
+        """Return the condition of the chosen filters, without withdrawn tasks unless asked for."""
         asked = Status.WITHDRAWN in selection.filters.get("status", ())
         return super().where(selection) if asked else all_of(super().where(selection), COUNTED)
 
     def is_dated(self, name: str) -> bool:
+        """Return whether a filter takes a range of days. "day" is the day in the calendar."""
         return name == "day" or (name in tasks.c and super().is_dated(name))
 
     def condition(self, name: str, values: tuple[str, ...]) -> ColumnElement[bool]:
+        """Return the condition that a task has one of the values chosen for the filter `name`."""
         if name == "day":
             return is_between(calendar_day(self.today), *map(parse_filter_date, values))
         if name == "subject_begins":
@@ -104,6 +110,7 @@ class TaskListing(Listing):
         return WAITING if name == "waiting" else _EITHER.get(name, {})
 
     def options(self, connection: Connection, name: str, visible: ColumnElement[bool]) -> list[str]:
+        """Return the values to offer in a filter's menu. Only givers and bodies are looked up."""
         if name == "owner":  # its index answers this
             return list(connection.scalars(_owners(visible)))
         return super().options(connection, name, visible) if name == "body" else []
@@ -116,6 +123,7 @@ class TaskListing(Listing):
         return ordered_rows(tasks, self.where(selection), *order)
 
     def _key(self, name: str) -> ColumnElement[Any]:
+        """Return the expression by which the column `name` is sorted."""
         if name == "status":
             return _status_order(self.today)
         return tasks.c.number if name == "code" else super()._key(name)
@@ -229,7 +237,7 @@ def listing_for(
 
 
 def _title_of_subject(connection: Connection, listing: TaskListing, name: str, value: str) -> str:
-    """Return the title under which a subject's tasks cite it."""
+    """Return the title under which a subject's tasks cite it; of several, the first and "…"."""
     ends = select(func.min(tasks.c.source_title), func.max(tasks.c.source_title))
     ends = ends.where(readable(listing.actor))
     first, last = connection.execute(ends.where(listing.condition(name, (value,)))).one()

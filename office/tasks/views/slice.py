@@ -1,4 +1,4 @@
-"""Registers the table, the board, the calendar, the records of bodies, and their socket."""
+"""Registers the table, board and calendar of tasks, each body's record, and the live updates."""
 
 from typing import Any
 

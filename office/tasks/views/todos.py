@@ -39,7 +39,12 @@ _LISTS = {
 
 
 def _groups(actor: Actor, day: date) -> dict[str, ColumnElement[bool]]:
-    """Return the condition of each group of tasks that waits for somebody."""
+    """Return the condition of each group of tasks that waits for somebody.
+
+    They wait for a verdict on a report, a decision on more time ("referred" if the leaders must
+    take it) or a review of their changed source, or are overdue ("backlog" if already so at their
+    import).
+    """
     own = followed_by(actor, day) & COUNTED & in_workspace(tasks)
     return {
         "report": own & WAITING["report"],

@@ -1,4 +1,7 @@
-"""Finds the day whose leads have not reported yet, for the key that reminds them."""
+"""Finds the first deadline whose tasks have no report yet, for the calendar's reminder button.
+
+A task's lead is the body (an agency or committee) that answers for it.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +35,11 @@ AT_ONCE = 100
 
 
 class UnreportedDay(NamedTuple):
-    """A day on which `due` open tasks fall. Of `tasks` of them, `bodies` leads may be reminded."""
+    """A day on which `due` open tasks must be done.
+
+    `tasks` counts those for which a reminder may be sent, `bodies` counts their leads, and `ids`
+    are the first `AT_ONCE` of them.
+    """
 
     day: date
     due: int
