@@ -1,4 +1,8 @@
-"""The bodies' own e-mail addresses, and all links that an address holds."""
+"""The bodies' own e-mail addresses, and all links that an address holds.
+
+A link is a secret web address on which a body answers without signing in. It is mailed, or copied
+by a clerk. `subject` is the key of the page that shows a section, such as a unit's.
+"""
 
 from typing import Any
 from urllib.parse import urlencode
@@ -54,7 +58,11 @@ def revoke_address(tx: Change, body: str, address: str, *, with_copied: bool = F
 
 
 def address_book(request: PageRequest, subject: str = "") -> dict[str, Any] | None:
-    """Return how each body is reached, for the list of bodies."""
+    """Return how each body is reached, or None if the user is not of the Office.
+
+    `known` has the addresses by name. The others are sets of unit names: those that exist today,
+    those with staff, and those that the user's list of units shows.
+    """
     if not request.user.may(OFFICE):
         return None
     names = select(unit.c.name)
@@ -70,9 +78,9 @@ def address_book(request: PageRequest, subject: str = "") -> dict[str, Any] | No
 
 
 def other_bodies(request: PageRequest, subject: str) -> dict[str, Any] | None:
-    """Return the address book with the bodies that the list of units lacks, or None if none does.
+    """Return the address book with `others`, the bodies that the list of units does not show.
 
-    Those are ministries, and units whose page the user cannot open.
+    Those are ministries, and units whose page the user cannot open. Return None if there are none.
     """
     book = address_book(request)
     if book and (others := {*book["known"], *book["current"]} - book["listed"]):

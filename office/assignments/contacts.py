@@ -1,4 +1,8 @@
-"""Finds the people and the e-mail address through which a body is reached."""
+"""Finds the people and the e-mail address through which a body is reached.
+
+An item is one piece of work that a body owes, such as a task or a petition. Its lead is the unit
+that answers for it, and its assigner the person who gave it.
+"""
 
 from collections.abc import Mapping
 from datetime import date

@@ -1,4 +1,10 @@
-"""The links that somebody has copied, and those that were mailed to their own address."""
+"""The links that somebody has copied, and those that were mailed to their own address.
+
+A link is a secret web address on which a body answers without signing in, so whoever copied or
+received it still has access. When somebody leaves a post (a `Departure`), the hand-over page lists
+each thing they hold as a `Held`: `lost` says that they can no longer keep it, and `receivers` who
+could take it.
+"""
 
 from collections.abc import Iterator
 from datetime import timedelta

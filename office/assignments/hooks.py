@@ -1,4 +1,7 @@
-"""Answers the kit's questions about a person's assignments."""
+"""Hooks with which the shared code in `office.kit` asks about the work that a person owes.
+
+An item is one piece of that work, such as a task or a petition. Each kind has a `Worklist`.
+"""
 
 from typing import Any
 

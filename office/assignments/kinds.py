@@ -1,4 +1,9 @@
-"""What a module declares, as `Slice.assignment`, to take part in lists, reminders and links."""
+"""What a module declares, as `Slice.assignment`, to take part in lists, reminders and links.
+
+An item is one piece of work that a body owes, such as a task or a petition. A link is a secret web
+address on which the body answers without signing in, and a subject is the id of what it opens. A
+step is a reminder's distance in days from the deadline.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The part of a clerk's page that mails, copies and revokes links, and shows their log."""
+"""The part of a clerk's page that mails, copies and revokes links, and shows their log.
+
+A link is a secret web address on which a body answers without signing in. Its subject is the id of
+what it opens, such as a task.
+"""
 
 from __future__ import annotations
 

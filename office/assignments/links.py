@@ -1,4 +1,8 @@
-"""Links on which a body without an account answers, and the log of their use."""
+"""Links on which a body without an account answers, and the log of their use.
+
+A link is a row that lets one body open one subject, such as a task, without signing in. The subject
+is given by its id. A key is the secret in the link's URL; a link may have several, and they expire.
+"""
 
 from __future__ import annotations
 
@@ -229,7 +233,10 @@ class Links(Struct, frozen=True, kw_only=True):
     def _existing(
         self, connection: Connection, subject: int, body: str, address: str
     ) -> int | None:
-        """Return the link for an address, or None if there is room for a new one."""
+        """Return the id of the body's active link for an address, or None if it has none.
+
+        Refuse if it has none and already holds `MAX_LINKS` others.
+        """
         links = self.list_active(connection, self.held_by(subject, body))
         existing = next((link.id for link in links if link.address == address), None)
         if existing is None and len(links) >= MAX_LINKS:

@@ -1,4 +1,8 @@
-"""The list of all that a body owes, its filters, its counts and its lines on today's page."""
+"""The list of all that a body owes, its filters, its counts and its lines on today's page.
+
+An item is one piece of owed work. Each kind of item, such as tasks or petitions, declares a
+`Worklist`. A view is a named filter of a list, such as "owed".
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Mail to the holders of links, and their one daily mail with the reminders of all kinds."""
+"""Mail to the holders of links, and their one daily mail with the reminders of all kinds.
+
+A link is a secret web address on which a body answers without signing in, and a link's subject is
+the id of what it opens. A kind is a kind of work, such as tasks or petitions. A digest is the daily
+mail.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Mails all that a body owes to an address, as when another official has taken it over."""
+"""Mails all that a body owes to an address, as when another official has taken it over.
+
+An item is one piece of work that a body owes, such as a task or a petition, and its subject is the
+id of what the body's link opens. A link is a secret web address that opens the work without signing
+in.
+"""
 
 from sqlalchemy import Connection
 

@@ -2,6 +2,11 @@
 
 The job first runs soon after midnight, so that the day's reminders join the morning's mail.
 Those that it records after that mail leave at once.
+
+An item is one piece of work that a body owes, such as a task or a petition, and its subject is the
+id of what the body's link opens. A step is a reminder's distance in days from the deadline,
+negative before it. A mark is the stored record of a sent reminder. To escalate is to tell the
+body's heads and whoever assigned the work.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""When a deadline may be extended, which reminders count as sent, and which one escalates."""
+"""When a deadline may be extended, which reminders count as sent, and which one escalates.
+
+A step is a reminder's distance in days from the deadline, negative before it.
+"""
 
 from collections.abc import Sequence
 from datetime import date, timedelta
@@ -23,11 +26,12 @@ def check_extension(wanted: date, due: date, today: date, *, pending: bool) -> N
 
 
 def counts_as_sent(step_day: date, sent_on: date | None, today: date) -> bool:
-    """Return whether a stored reminder replaces its own step and the earlier ones.
+    """Return whether a stored reminder counts as sent, so that its step and earlier ones are done.
 
-    It does not before its step's day, so a clock that ran ahead suppresses no earlier step. From
-    that day on it does, so a clock that is set back repeats none. Older petition reminders have
-    no `sent_on`.
+    `step_day` is the day for which it was scheduled. It does not count before that day, so a clock
+    that ran ahead suppresses no earlier step. From that day on it does, so a clock that is set back
+    repeats none, unless `sent_on` is more than `CLOCK_LEAP` ahead. Older petition reminders have no
+    `sent_on`.
     """
     return step_day <= today and (sent_on or today) <= today + CLOCK_LEAP
 

@@ -1,4 +1,4 @@
-"""The log of the bodies' links."""
+"""The log of what happens to the links on which bodies answer without signing in."""
 
 from sqlalchemy import BigInteger, Column, Index, Integer, Table, Text
 
