@@ -1,6 +1,9 @@
 """A session's verified record, reduced to what its readers may know.
 
 Minutes, annexes and resolutions are made from this `Account` and from nothing else.
+
+The journal is the session's log of numbered events, and the export is its summary as plain records.
+An item is an entry on the agenda. A result stands until it is annulled or replaced by a later vote.
 """
 
 from __future__ import annotations
@@ -222,7 +225,7 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
 
     @cached_property
     def steps_of(self) -> dict[str, list[Happening]]:
-        """The events of each vote."""
+        """The journal events of each vote, in order, by the vote's id."""
         steps: dict[str, list[Happening]] = {vote: [] for vote in self.votes}
         for happening in self.happenings:
             if happening.vote in steps:

@@ -1,4 +1,10 @@
-"""Builds an account while a journal is verified, and leaves out what its readers may not know."""
+"""Builds an account while a journal is verified, and leaves out what its readers may not know.
+
+An account is a session's verified record, reduced to what its readers may know. The open part of
+the record leaves out what happened behind closed doors; the whole part includes it. Of a secret
+item (a state secret), an account tells only its position on the agenda and its times.
+`visible_events` are the numbers of the journal events that may be disclosed.
+"""
 
 from __future__ import annotations
 
@@ -212,6 +218,7 @@ class AccountBuilder:
         return _open_export(whole, export(proven, self.chronicle, public=True), reader)
 
     def _events_on(self, items: frozenset[str]) -> frozenset[int]:
+        """Return the numbers of the events that concern these agenda items."""
         return frozenset(happening.number for _, happening in self._seen if happening.item in items)
 
     def _happenings(
@@ -392,7 +399,10 @@ def elected_posts(meeting: Meeting, votes: Container[str]) -> dict[str, tuple[st
 
 
 def _unconfirmed(meeting: Meeting, votes: set[str]) -> dict[str, tuple[str, ...]]:
-    """Return the posts that a closed session has left unconfirmed, as far as `votes` show it."""
+    """Return, by ballot, the elected posts whose confirming resolution is missing.
+
+    Return nothing until the session is closed. Only the votes in `votes` are considered.
+    """
     posts: dict[str, tuple[str, ...]] = {}
     if meeting.session.stage is Stage.CLOSED:
         for confirmation, post, ballot in without_resolution(meeting):

@@ -1,4 +1,7 @@
-"""The counting committee's records as printed in the hall, without the blanks to fill by hand."""
+"""The counting committee's records as printed in the hall, without the blanks to fill by hand.
+
+A sheet is a ballot on persons, such as an election.
+"""
 
 from __future__ import annotations
 
@@ -46,6 +49,7 @@ def sheets_in(meeting: Meeting, export: Export) -> dict[str, dict[str, SheetWord
 
 
 def _sheet_words(meeting: Meeting, vote: Vote, language: str) -> SheetWords:
+    """Return a ballot's title and, once it is declared, its people, outcomes and vacancies."""
     title = heading_of(meeting, vote, language)
     if vote.sheet_result is None or vote.stage is not VoteStage.DECLARED:
         return SheetWords(title=title)
@@ -71,5 +75,5 @@ def _filled_blocks(meeting: Meeting, vote: Vote, language: str) -> Iterator[Coun
 
 
 def _is_blank(paragraph: Paragraph) -> bool:
-    """Return whether this is one of `fact_lines` whose value is to be written by hand."""
+    """Return whether a paragraph is like "- label: ....", to be filled in by hand."""
     return paragraph.text.startswith("- ") and DOTS in paragraph.text.partition(": ")[2]

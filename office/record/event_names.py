@@ -6,9 +6,10 @@ from hub.catalogue import catalogue
 
 
 def key_of_event(name: str, *fallbacks: str, own: str = "") -> str:
-    """Return the catalogue key of an event's name.
+    """Return the catalogue key of the text that names a journal event.
 
-    The first that exists wins: that of the slice `own`, the common one, or one of `fallbacks`.
+    Try the keys of the feature `own` (such as "minutes"), then the common ones, then `fallbacks`,
+    and return the first that exists.
     """
     spelled = re.sub("(?<!^)(?=[A-Z])", "_", name).lower()
     keys = (f"{own}.event_{spelled}", f"record.event_{spelled}", *fallbacks)

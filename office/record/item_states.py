@@ -1,4 +1,7 @@
-"""How far the council got with an item, for both the minutes and the portal."""
+"""How far the council got with an item, for both the minutes and the portal.
+
+An item is an entry on the agenda, and its parts are the items below it.
+"""
 
 from enum import StrEnum, auto
 

@@ -1,4 +1,10 @@
-"""Loads a session's account: in this process for a job or command, in a child for a page."""
+"""Loads a session's account: in this process for a job or command, in a child for a page.
+
+An account is a session's verified record, reduced to what its readers may know. The open part of
+the record leaves out what happened behind closed doors; the whole part includes it. A hub is the
+server process that runs live meetings; replaying a journal there would stall them, so pages use a
+child process.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Tracks who is a delegate at each sitting, which the session's final list does not say."""
+"""Tracks who is a delegate at each sitting, which the session's final list does not say.
+
+A mandate is a person's standing as a delegate. A roll lists everybody who had one during a sitting.
+"""
 
 from collections.abc import Iterator
 

@@ -105,6 +105,7 @@ def _row(
 
 
 def _kind(entry: AttendanceRecord | None) -> str:
+    """Return how a person attended, or `UNKNOWN` if nothing was recorded."""
     return entry.kind if entry else UNKNOWN
 
 

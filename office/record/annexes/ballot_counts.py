@@ -1,4 +1,8 @@
-"""The counting committee's record of each secret ballot."""
+"""The counting committee's record of each secret ballot.
+
+A sheet is a ballot on persons, with one line for each person. A mark is a choice that a voter can
+make on a line.
+"""
 
 from __future__ import annotations
 
@@ -80,7 +84,7 @@ def _sheet(context: AnnexContext, sheet: SheetRecord) -> Iterator[TableRow]:
 
 
 def _public(context: AnnexContext, vote: VoteRecord) -> Iterator[TableRow]:
-    """Yield the rows for the press: one for each person or question."""
+    """Yield the rows for the press: one for each person or matter that was voted on."""
     lines: dict[tuple[str, str], list[str]] = {}
     for _, name, choice, count, part, outcome in _counts(context, vote):
         lines.setdefault((str(name or vote.title), str(outcome)), []).append(

@@ -1,4 +1,9 @@
-"""Submits true extracts of the issued minutes for signature, and takes back outdated ones."""
+"""Submits true extracts of the issued minutes for signature, and takes back outdated ones.
+
+A true extract is a signed copy of what the minutes say about one decision. It goes out as a paper
+whose subject (its key) is `extract:SESSION:ITEM:VOTE:EDITION`; the last part identifies the minutes
+and corrections that it quotes.
+"""
 
 from __future__ import annotations
 
@@ -63,7 +68,7 @@ def of_session(session: int, item: str = "") -> ColumnElement[bool]:
 def papers_of(
     connection: Connection, account: Account, source: IssuedMinutes
 ) -> dict[Decision, OutgoingPaper]:
-    """Return the last paper of each extract from the minutes as they stand."""
+    """Return, by decision, the latest submitted extract that quotes the current minutes."""
     last = {paper.subject: paper for paper in list_papers(connection, of_session(account.session))}
     named = {
         decision: subject_of(source, decision) for decision in account.decisions if source.paper

@@ -1,4 +1,7 @@
-"""Draws seat plans and charts in black on white: shapes carry the meaning, so copies keep it."""
+"""Draws seat plans and charts in black on white: shapes carry the meaning, so copies keep it.
+
+A mark is the symbol on a seat that shows how its delegate voted.
+"""
 
 from __future__ import annotations
 
@@ -42,6 +45,7 @@ def _cut(words: str, size: int, room: float) -> str:
 
 
 def _chart(chart: Chart) -> Image.Image:
+    """Draw a horizontal bar chart, scaled to its longest bar."""
     picture = Image.new("L", (WIDTH, ROW * len(chart.bars) + 10), WHITE)
     pen, longest = ImageDraw.Draw(picture), max(value for _, value, _ in chart.bars) or 1
     for place, (label, value, words) in enumerate(chart.bars):
@@ -53,6 +57,7 @@ def _chart(chart: Chart) -> Image.Image:
 
 
 def _plan(plan: Seats) -> Image.Image:
+    """Draw the hall's seats, each with its mark."""
     hall, left, scale = _hall(tuple(seat[:3] for seat in plan.seats), tuple(plan.legend.items()))
     pen = ImageDraw.Draw(picture := hall.copy())
     for x, y, _, mark in plan.seats:
@@ -64,7 +69,7 @@ def _plan(plan: Seats) -> Image.Image:
 def _hall(
     seats: tuple[tuple[float, float, str], ...], legend: tuple[tuple[Mark, str], ...]
 ) -> tuple[Image.Image, float, float]:
-    """Return the plan's labels and legend, with its left edge and its scale."""
+    """Draw the seats' labels and the legend. Return that picture, its left edge and scale."""
     wide = max(x for x, _, _ in seats) + MARGIN
     high = max(y for _, y, _ in seats) + MARGIN
     scale = min(WIDTH / wide, TALLEST / high, 3)

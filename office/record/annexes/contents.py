@@ -1,4 +1,8 @@
-"""What an annex holds. The page, the paper and the spreadsheets show the same."""
+"""What an annex holds. The page, the paper and the spreadsheets show the same.
+
+An account is a session's verified record, reduced to what its readers may know. A named vote is one
+that records each delegate's choice.
+"""
 
 from __future__ import annotations
 

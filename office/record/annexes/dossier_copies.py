@@ -1,4 +1,8 @@
-"""Files each signed and numbered extract in the dossier of its item."""
+"""Files each signed and numbered extract in the dossier of its item.
+
+An extract quotes the minutes on one decision, and a dossier is the set of documents for an agenda
+item. A paper's subject is the key of what it is about, such as `minutes:3`.
+"""
 
 from __future__ import annotations
 
@@ -39,7 +43,7 @@ def on_issue(tx: Change, row: Row[Any]) -> None:
 
 
 def _file(job: Job[PaperArgs]) -> None:
-    """File the signed PDF; once it has its pages, issue it to the dossier's readers."""
+    """File an extract's signed PDF, and issue it to the dossier's readers once converted."""
     with change(job.office, HUB, job.now) as tx:
         job.require_lease(tx.connection)
         is_issued = outgoing.c.state == outgoing_operations.State.ISSUED
@@ -52,7 +56,10 @@ def _file(job: Job[PaperArgs]) -> None:
 
 
 def _document(tx: Change, paper: OutgoingPaper) -> int:
-    """File a paper as a version of its extract's document if it is not yet, and return that."""
+    """Return the id of the dossier's document for an extract.
+
+    Unless this signed PDF is filed already, first file it as a version of that document.
+    """
     item, vote = decision_in(paper.subject)
     identity = {"session": paper.session, "item": item, "vote": vote}
     existing = tx.connection.execute(select(extracts).filter_by(**identity)).first()

@@ -1,4 +1,9 @@
-"""The extract of a decision: the minutes' own words on one item and its vote, and no others."""
+"""The extract of a decision: the minutes' own words on one item and its vote, and no others.
+
+A line is one paragraph of the minutes, with a lasting key and the journal events that it rests on.
+An extract is true (certified) only if it quotes issued minutes; otherwise it is marked as a draft.
+Its subject is the key under which the register of outgoing papers keeps it.
+"""
 
 from __future__ import annotations
 
@@ -41,6 +46,7 @@ class IssuedMinutes(NamedTuple):
 
 
 def load_issued_minutes(connection: Connection, session: int) -> IssuedMinutes:
+    """Load a session's issued minutes. `paper` is None if there are none."""
     subject = f"minutes:{session}"
     papers = list_papers(
         connection, outgoing.c.session == session, outgoing.c.state == State.ISSUED
@@ -107,6 +113,7 @@ def places_of(account: Account, source: IssuedMinutes, language: str) -> Places:
 
 
 def _number_and_day(minutes: OutgoingPaper, language: str) -> dict[str, str]:
+    """Return the minutes' number and date, as values for a catalogue text."""
     assert minutes.day is not None, "issued minutes have their day"
     return {"number": minutes.notation, "day": dated(minutes.day, language)}
 

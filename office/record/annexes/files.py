@@ -1,6 +1,9 @@
 """Makes the annexes as parts of the minutes and as files.
 
 Whatever draws or typesets is meant to run in a child process.
+
+An account is a session's verified record, reduced to what its readers may know. Its open part
+leaves out what happened behind closed doors.
 """
 
 from __future__ import annotations
@@ -41,6 +44,7 @@ def annex_contents(account: Account, language: str) -> list[AnnexContents]:
 
 
 def annexes_of(account: Account, language: str) -> tuple[Annex, ...]:
+    """Return the annexes as they are printed after the minutes, with their drawings."""
     return tuple(
         Annex(subject.title, _blocks(subject)) for subject in annex_contents(account, language)
     )
@@ -90,6 +94,7 @@ def render_drawing(drawing: Drawing) -> bytes:
 
 
 def _block(content: Content) -> Block:
+    """Return text or a table unchanged, and a drawing as a rendered picture."""
     if isinstance(content, Paragraph | Table):
         return content
     return Picture(render_drawing(content), content.description)
@@ -140,6 +145,7 @@ def _xlsx(data: Spreadsheet, note: str) -> bytes:
 
 
 def _csv(data: Spreadsheet, mark: str) -> bytes:
+    """Return a table as CSV. `mark`, the label printed on every page, becomes a last row."""
     from hub.record.question_tables import as_csv
 
     rows = (data.heads, *data.rows, *([(mark,)] if mark else ()))

@@ -60,6 +60,7 @@ def _summed(lengths: dict[str, list[int]]) -> list[SpeakingTime]:
 
 
 def _chart(context: AnnexContext, name: str, sums: list[SpeakingTime]) -> Chart:
+    """Return a bar chart of speaking times. `name` is that of its picture file."""
     bars = tuple(
         (
             speaking_time.name,
@@ -72,6 +73,7 @@ def _chart(context: AnnexContext, name: str, sums: list[SpeakingTime]) -> Chart:
 
 
 def _table(context: AnnexContext, head: str, sums: list[SpeakingTime]) -> Table:
+    """Return a numbered table of speaking times. `head` names the column of speakers."""
     rows = number_rows(
         (
             speaking_time.name,

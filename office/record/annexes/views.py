@@ -1,4 +1,8 @@
-"""The page of a session's annexes and extracts, and their files. It shows the open part only."""
+"""The page of a session's annexes and extracts, and their files.
+
+An extract quotes the minutes on one decision. The page shows nothing of what happened behind closed
+doors.
+"""
 
 from __future__ import annotations
 

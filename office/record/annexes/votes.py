@@ -1,4 +1,9 @@
-"""Declared votes: all by their totals, and named ones by name, by group and on the seat plan."""
+"""Declared votes: all by their totals, and named ones by name, by group and on the seat plan.
+
+A vote is declared once the chair has announced its result. A named vote records each delegate's
+choice; a mark is that choice, or the reason why there is none. A verifiable vote is a secret one
+with an encrypted ballot box.
+"""
 
 from __future__ import annotations
 
@@ -66,7 +71,11 @@ def votes(context: AnnexContext) -> AnnexContents | None:
 
 
 def noted_title(context: AnnexContext, vote: VoteRecord) -> str:
-    """Return a vote's title for a spreadsheet, whose rows travel without any note below them."""
+    """Return a vote's title for a spreadsheet, with any caveats in brackets.
+
+    These say that the result is no longer valid, or give the notice on verifiable votes. A
+    spreadsheet has no footnotes to hold them.
+    """
     title = with_status(vote.title, vote, context.language)
     return f"{title} ({notice(context.language)})" if vote.box else title
 

@@ -1,4 +1,8 @@
-"""The debate and the resolutions in Akoma Ntoso 3.0, the OASIS standard for parliaments."""
+"""The debate and the resolutions in Akoma Ntoso 3.0, the OASIS standard for parliaments.
+
+An account is a session's verified record, reduced to what its readers may know. A line is a
+paragraph of the minutes.
+"""
 
 from __future__ import annotations
 
@@ -152,6 +156,7 @@ def add_references(meta: Element, council: str) -> Element:
 
 
 def add_preface(document: Element, title: str, mark: str) -> Element:
+    """Add and return the `preface`, with the title and any status label (`mark`)."""
     preface = add(document, "preface")
     if mark:
         add(add(preface, "p"), "docStatus", mark)
@@ -160,6 +165,7 @@ def add_preface(document: Element, title: str, mark: str) -> Element:
 
 
 def _voting(vote: VoteRecord) -> Voting:
+    """Return a vote's outcome and counts. Unissued ballots are taken out of "not_voted"."""
     result, counts = vote.result, {what: getattr(vote.tally, what) for what in COUNTS}
     counts |= {"not_voted": counts["not_voted"] - vote.unissued, "unissued": vote.unissued}
     counts |= {why.value: count for why, count in vote.unreached.items()}
@@ -256,6 +262,7 @@ def _contents(element: Element, node: Node) -> None:
 
 
 def _blocks(parent: Element, blocks: Iterable[Block]) -> None:
+    """Append paragraphs and tables to an element. A picture becomes its description."""
     for block in map(display_block, blocks):
         if isinstance(block, Table):
             _table(parent, block)

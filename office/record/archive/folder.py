@@ -1,4 +1,9 @@
-"""Writes a session's archive into an empty folder, and checks it as its readers will."""
+"""Writes a session's archive into an empty folder, and checks it as its readers will.
+
+The open part of the record leaves out what happened behind closed doors; the whole part includes
+it. The head is the digest of the journal's last event, and a holding is the entry for one paper in
+the archive's list.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Writes what a person opens: `index.html` with its fonts and scripts, and a note on checking."""
+"""Writes what a person opens: `index.html` with its fonts and scripts, and a note on checking.
+
+An event is withheld if the archive gives only its hash.
+"""
 
 from __future__ import annotations
 

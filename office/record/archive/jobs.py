@@ -1,4 +1,8 @@
-"""The job that makes an archive's ZIP. It is stored and erased with the dossiers' ZIPs."""
+"""The job that makes an archive's ZIP. It is stored and erased with the dossiers' ZIPs.
+
+`part` says which archive is meant: the open one, or the whole one with what happened behind closed
+doors.
+"""
 
 from __future__ import annotations
 
@@ -70,7 +74,8 @@ def _pack(part: Part, job: Job[PackArgs]) -> Outcome:
             whole.seek(0)
             drop_bundles(settings, prefix_of(session, part))
             open_store(settings).put(storage_key(name), whole)
-    if zip_name(job.office, session, part) != name:  # that erasure has not found this ZIP
+    # Something became secret meanwhile, and the deletion that it queued may have run too early.
+    if zip_name(job.office, session, part) != name:
         drop_bundles(settings, name)
         raise Retry("archive.changed")
     key = "archive.done_with_drafts" if summary.drafts else "archive.done"

@@ -1,4 +1,8 @@
-"""Exports the office's rows behind an archive's papers as `office.json`, and imports them."""
+"""Exports the office's rows behind an archive's papers as `office.json`, and imports them.
+
+These are the database rows from which an office can be restored. A rendition is an uploaded file as
+converted to PDF and pages for reading. A speech is `spoken` if the archive has its transcript.
+"""
 
 from __future__ import annotations
 
@@ -56,7 +60,7 @@ def write_rows(
             **_papers(connection, writer, digests),
             **_transcripts(connection, session, spoken),
         }
-    # Those that are not in the archive are not named: their ids will be given out again.
+    # Clear references to rows that the archive lacks: their ids will be given out again.
     for table, column, other in (
         (resolutions, "document", documents),
         (texts, "version", versions),

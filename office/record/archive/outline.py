@@ -1,6 +1,8 @@
 """A resolution as a tree of chapters, articles, clauses and points, each with a lasting id.
 
 An id is made of printed numbers, as in `art_2__cl_1__point_a`, so it survives changes around it.
+
+A unit is an article, a clause (1., 2.) or a point (a), b)).
 """
 
 from __future__ import annotations

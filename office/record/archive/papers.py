@@ -1,4 +1,9 @@
-"""Adds the session's own papers: minutes, resolutions, annexes and other outgoing papers."""
+"""Adds the session's own papers: minutes, resolutions, annexes and other outgoing papers.
+
+The open archive leaves out what happened behind closed doors; the whole archive includes it. A
+paper's subject is the key of what it is about, such as `minutes:3`. A holding is the entry for one
+paper in the archive's list.
+"""
 
 from __future__ import annotations
 
@@ -89,6 +94,7 @@ def add_annexes(writer: ArchiveWriter) -> None:
 
 
 def adopted(writer: ArchiveWriter) -> list[AdoptedResolution]:
+    """Return the adopted resolutions that belong in this archive."""
     return adopted_in(writer.settings, writer.office, writer.account)
 
 
@@ -155,7 +161,7 @@ def add_others(writer: ArchiveWriter) -> None:
 
 
 def _outgoing(writer: ArchiveWriter) -> list[OutgoingPaper]:
-    """Return the session's outgoing papers, except the withheld ones."""
+    """Return the session's outgoing papers, except those withheld as state secrets."""
     of_session = outgoing.c.session == writer.account.session
     with writer.office.connect() as connection:
         return list_papers(connection, of_session, *not_withheld())

@@ -1,4 +1,9 @@
-"""Writes and reads a session's journal and opened boxes: `journal.jsonl` and `counts.json`."""
+"""Writes and reads a session's journal and opened boxes: `journal.jsonl` and `counts.json`.
+
+The journal is the session's chain of numbered events, and its head is the last of them. A box holds
+the anonymous ballots of a secret vote. An account is a session's verified record, reduced to what
+its readers may know.
+"""
 
 from __future__ import annotations
 

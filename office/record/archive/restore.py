@@ -68,6 +68,7 @@ def _verify_archive(archive: Path) -> int:
 
 
 def _fill_boxes(connection: Connection, session: int, boxes: Mapping[str, Box]) -> None:
+    """Insert the anonymous counted ballots of each secret vote into the live database."""
     for vote, box in boxes.items():
         own = {"meeting": session, "vote": vote}
         ballots = [{**own, "random": key, "choice": choice} for key, choice in box.counted]
@@ -78,7 +79,7 @@ def _fill_boxes(connection: Connection, session: int, boxes: Mapping[str, Box]) 
 
 
 def _fill_trackers(connection: Connection, session: int, meeting: Meeting) -> None:
-    """Store the trackers of verifiable votes without their ballots.
+    """Store the trackers (the ballots' fingerprints) of verifiable votes, without the ballots.
 
     An archive outlives today's encryption, so it holds no encrypted ballots.
     """

@@ -1,4 +1,9 @@
-"""Decides which events an archive gives only as a hash, so that the chain can still be checked."""
+"""Decides which events an archive gives only as a hash, so that the chain can still be checked.
+
+The chain is the journal, in which each event's digest covers the one before. Only the open archive
+withholds events: those behind closed doors, on secret items, or of votes whose ballots nobody may
+see. A veil is a period behind closed doors.
+"""
 
 from __future__ import annotations
 
@@ -51,7 +56,11 @@ def withheld_in(account: Account, meeting: Meeting, rows: Iterable[Row]) -> froz
 
 
 def _is_unseen(vote: Vote) -> bool:
-    """Return whether a vote's events would reveal what no screen shows, not even the chair's."""
+    """Return whether a vote's events would reveal what no screen shows, not even the chair's.
+
+    That is the count of an annulled secret vote, or the choices in a named vote whose names are not
+    shown.
+    """
     if vote.form is Form.SECRET:
         turned = bool(vote.box and vote.box.shares)  # shares tell the count before the hub does
         return vote.stage is VoteStage.ANNULLED and (vote.is_counted or turned)

@@ -18,7 +18,10 @@ from office.session.access import SessionContext
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
-    """Yield the line, which is done once the closed session's archive has been downloaded."""
+    """Yield the archive's step in the session's checklist.
+
+    It is done once the session is closed and an up-to-date archive has been downloaded.
+    """
     t = partial(text, request.user.language)
     done = context.meeting.session.stage is Stage.CLOSED and _was_downloaded(request, context)
     yield ChecklistItem(

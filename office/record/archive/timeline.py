@@ -1,4 +1,8 @@
-"""The session's moments in order, worded for the list and display of the archive's page."""
+"""The session's moments in order, worded for the list and display of the archive's page.
+
+A moment is one entry in that list, such as a speech, a vote's opening or its result. An account is
+a session's verified record, reduced to what its readers may know.
+"""
 
 from __future__ import annotations
 
@@ -86,6 +90,7 @@ class Timeline:
         }
 
     def _sitting(self, sitting: SittingRecord, opened: str) -> dict[str, object]:
+        """Return a sitting's label, with its date, and its start and end in milliseconds."""
         day, until = to_local_time(opened), sitting.closed_at or self.account.export.head.at
         date = f"{day.day}/{day.month}"
         label = sitting.title if date in sitting.title else f"{sitting.title} · {date}"
@@ -168,6 +173,7 @@ class Timeline:
         return needed, " · ".join(filter(None, apart))
 
     def _speech(self, speech: SpeechRecord) -> Moment:
+        """Return the moment for a speech, with its transcript, audio, questions and promises."""
         account, (speech_text, words) = self.account, self.spoken.get(speech.id, (None, []))
         kind = self.word(f"record.speaks_{speech.kind}").capitalize()
         kind = " · ".join(filter(None, (kind, self.rooms.get(speech.room))))

@@ -178,7 +178,11 @@ class Vote:
         self.declared(e, outcomes == e["outcomes"])
 
     def opened(self, e: Any, box: bytes, same: bool) -> None:
-        """Check an opened box against its proof. `same` says that it matches the stated counts."""
+        """Check the contents of an opened ballot box against the digest in its event.
+
+        `same` says that they match the stated counts. A verifiable vote needs only one tracker for
+        each voter. An empty box passes here, but `read_journal` then demands that it was discarded.
+        """
         proven = self.tracked if self.verifiable else same and sha256(box).hexdigest() == e["proof"]
         self.unboxed = not (proven or self.verifiable or self.counts["box"] or self.counts["lines"])
         require((proven or self.unboxed) and self.stage == "closed", BOX)
@@ -203,13 +207,20 @@ class Vote:
         self.stage, self.recounted = "declared", not self.verifiable
 
     def follows(self, against: int, step: str) -> str:
-        """Return the consequence of so many votes of low or no confidence."""
+        """Return the consequence of `against` votes of low or no confidence.
+
+        Reaching the last limit means dismissal. Reaching only the first means that the person may
+        resign, or else faces `step`. Below it, return "none".
+        """
         bases = {"total": self.total, "returned": self.tally["returned"]}
         met = [0 < against >= needed(rule, bases[rule["base"]]) for rule in self.limits]
         return "dismissal" if met[-1] else f"may_resign_else_{step}" if met[0] else "none"
 
     def standing(self, votes: list[int], line: int) -> str:
-        """Return a candidate's outcome. The most votes take the seats; a tie may go by age."""
+        """Return the outcome of the candidate at index `line`, given everybody's `votes`.
+
+        The most votes take the seats. If the ballot says so, the older candidate wins a tie.
+        """
         lines, own = self.sheet["lines"], self.sheet["lines"][line]
         if votes[line] < needed(self.rule, self.base):
             return "not_reached"
@@ -326,6 +337,7 @@ def report(journal: Journal, heads: list[str]) -> str:
 
 
 def main() -> int:
+    """Check the archive and print the report, or what is wrong. Return the exit status."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("folder", nargs="?", type=Path, default=Path(__file__).parent)
     parser.add_argument("--head", action="append", default=[], metavar="DIGEST")

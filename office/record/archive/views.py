@@ -1,4 +1,8 @@
-"""The page on which a session's archive is made and fetched."""
+"""The page on which a session's archive is made and fetched.
+
+`part` says which archive is meant: the open one, or the whole one with what happened behind closed
+doors. A paper's subject is the key of what it is about, such as `minutes:3`.
+"""
 
 from __future__ import annotations
 

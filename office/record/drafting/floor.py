@@ -1,4 +1,9 @@
-"""The lines about speeches, written opinions, groups' summaries, questions and promises."""
+"""The lines about speeches, written opinions, groups' summaries, questions and promises.
+
+A line is one paragraph of the minutes, with a lasting key and the journal events that it rests on.
+An account is a session's verified record, reduced to what its readers may know. A question is one
+that a delegate puts to an office-holder.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""A line of the minutes, and the text blocks from which lines are worded."""
+"""A line of the minutes, and the text blocks from which lines are worded.
+
+A line is one paragraph. A text block is a standard sentence of the minutes, which the office may
+reword. The catalogue is the software's own set of translated texts.
+"""
 
 from __future__ import annotations
 

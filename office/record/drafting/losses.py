@@ -1,4 +1,8 @@
-"""The lines that record a loss of data and the chair's decision. No office can reword them."""
+"""The lines that record a loss of data and the chair's decision. No office can reword them.
+
+A loss is a stretch of journal events that a server failure destroyed. A line is one paragraph of
+the minutes.
+"""
 
 from __future__ import annotations
 

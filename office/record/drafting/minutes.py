@@ -1,4 +1,10 @@
-"""Puts the lines in order: the heading, then sitting by sitting and item by item, then the end."""
+"""Puts the lines in order: the heading, then sitting by sitting and item by item, then the end.
+
+A line is one paragraph of the minutes, with a lasting key and the journal events that it rests on.
+An account is a session's verified record, reduced to what its readers may know. A span is a time
+during which an agenda item was under way. A text block is a standard sentence of the minutes, which
+the office may reword.
+"""
 
 from __future__ import annotations
 
@@ -138,6 +144,7 @@ def _business(
     for item, parts in results:
         if item in account.items:
             number = parts[0].start if isinstance(parts[0], Span) else parts[0].events[0]
+            # An item may get several headings, so later ones add the sitting and event to the key.
             key = f"item:{item}:{sitting.id}" if item in earlier else f"item:{item}"
             key = key if main[item] in parts else f"item:{item}:{sitting.id}:{number}"
             block = "item" if any(isinstance(part, Span) for part in parts) else "item_ahead"

@@ -1,4 +1,8 @@
-"""Orders a sitting's lines as things happened, keeping together what belongs to one item."""
+"""Orders a sitting's lines as things happened, keeping together what belongs to one item.
+
+A line is one paragraph of the minutes, with a lasting key and the journal events that it rests on.
+A line is placed by the first of those events.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,10 @@
 """The lines that say what became of a vote: halted, annulled, replaced or repeated.
 
 They use no text blocks, so that an office cannot reword them away.
+
+A text block is a standard sentence of the minutes, which the office may reword. A line is one
+paragraph of the minutes, with a lasting key and the journal events that it rests on. Where a
+function takes `line`, that is the vote's own line, which it copies with a new key and text.
 """
 
 from __future__ import annotations

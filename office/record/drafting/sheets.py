@@ -1,4 +1,8 @@
-"""The lines of elections and other ballots on persons: the adopted list, and the counts."""
+"""The lines of elections and other ballots on persons: the adopted list, and the counts.
+
+A line is one paragraph of the minutes. A sheet is a ballot on persons, and a mark is a choice that
+a voter can make for a person on it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The lines of a sitting itself: who attended, the quorum, breaks, closed doors and its end."""
+"""The lines of a sitting itself: who attended, the quorum, breaks, closed doors and its end.
+
+A line is one paragraph of the minutes, with a lasting key and the journal events that it rests on.
+A mandate is a person's standing as a delegate.
+"""
 
 from __future__ import annotations
 
@@ -36,6 +40,7 @@ def undated(title: str, held: date) -> str:
     """Return a sitting's title without its planned day, since the minutes give the real one."""
 
     def without(match: re.Match[str]) -> str:
+        """Return nothing for a match that is a date, and the match itself for other numbers."""
         same = (int(match["day"] or 0), int(match["month"] or 0)) == (held.day, held.month)
         spelled = re.search(r"(?i)ngày|tháng|\d{4}", match[0])
         return "" if same or spelled or _BEFORE_DATE.search(title[: match.start()]) else match[0]
@@ -49,7 +54,10 @@ def undated(title: str, held: date) -> str:
 
 
 def events(account: Account, sitting: SittingRecord, step: str) -> tuple[int, ...]:
-    """Return the events by which a sitting was "Opened" or "Closed"."""
+    """Return the numbers of the events that opened or closed a sitting.
+
+    `step` is "Opened" or "Closed".
+    """
     sitting_events = (
         happening for happening in account.happenings if happening.sitting == sitting.id
     )

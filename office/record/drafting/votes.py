@@ -1,4 +1,9 @@
-"""The lines of amendments and votes: counts, percentages and what came of them."""
+"""The lines of amendments and votes: counts, percentages and what came of them.
+
+A line is one paragraph of the minutes, with a lasting key and the journal events that it rests on.
+A vote is declared when the chair announces its result. `frozen` has the numbers of delegates as
+they were fixed when the vote opened.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Lists the discussions that groups have ended, and words the minutes of each."""
+"""Lists the discussions that groups have ended, and words the minutes of each.
+
+During a session, delegates split into groups, each in its own room, to discuss agenda items. A
+paper's subject is the key under which it is stored. An edition is one version of a paper that was
+submitted for signature. An account is a session's verified record, reduced to what its readers may
+know.
+"""
 
 from collections.abc import Collection, Iterator
 from typing import NamedTuple
@@ -48,7 +54,10 @@ class Discussion(NamedTuple):
 
 
 def section(request: PageRequest, subject: str) -> dict[str, object] | None:
-    """Return what the groups' page shows of their minutes, or None if there is nothing to show."""
+    """Return what the groups' page shows of their minutes, or None if there is nothing to show.
+
+    `subject` is `session:NUMBER`.
+    """
     session = parse_id(subject.removeprefix("session:"))
     if not request.user.roles_in(session) & RECORD_READERS:
         return None

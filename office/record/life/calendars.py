@@ -1,4 +1,9 @@
-"""An act's first and last days, as later acts leave them. It reads no database or clock."""
+"""An act's first and last days, as later acts leave them. It reads no database or clock.
+
+An act is a legal document, and its days are those on which it is in force. Some of its parts may
+have days of their own. A redating is a change that a later act makes to such a day. A place is an
+article, clause or point of an act.
+"""
 
 from __future__ import annotations
 
@@ -66,7 +71,8 @@ class Bounds(NamedTuple):
     def after(self, change: Redating, since: date, *, is_certain: bool) -> Bounds:
         """Return the bounds after a change of date that acts from `since`.
 
-        Unless it `is_certain`, the old day stays possible.
+        Unless it `is_certain`, the old day stays possible. If the change names no day, any day from
+        `since` on is possible.
         """
         short, long = (calendar.day_of(change) for calendar in self)
         eve = max(since, date.min + timedelta(days=1)) - timedelta(days=1)
@@ -94,7 +100,10 @@ class Bounds(NamedTuple):
         return Bounds(shortest, longest)
 
     def in_doubt(self, change: Redating, since: date) -> Bounds:
-        """Return the bounds after a redating whose own words have been changed in turn."""
+        """Return the bounds after a redating whose own provision was later amended.
+
+        The old day, the new day and an unknown day all stay possible.
+        """
         unknown = replace(change, day=None)
         return self.after(change, since, is_certain=False).after(unknown, since, is_certain=False)
 

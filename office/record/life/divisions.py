@@ -1,4 +1,9 @@
-"""Finds the articles of a repealed or suspended chapter or section in its act's text."""
+"""Finds the articles of a repealed or suspended chapter or section in its act's text.
+
+A relation is what one legal act does to another, such as amending or repealing it. Its `part` is
+the wording that says what it concerns ("Chương II"), and its `places` are the articles, clauses and
+points so named.
+"""
 
 from __future__ import annotations
 
@@ -47,7 +52,10 @@ class _Article(NamedTuple):
 
 
 def locate_divisions(connection: Connection, relations: Iterable[Relation]) -> list[Relation]:
-    """Add its articles to each relation that ends chapters or sections of a stored text."""
+    """Return the relations, adding the articles of any chapters or sections that they end.
+
+    This needs the ended act's text to be stored in the library.
+    """
     outline = cache(partial(_load_outline, connection))
     return [
         _with_articles(relation, outline(relation.to.key))

@@ -1,4 +1,11 @@
-"""Works out the force of a provision on a day. It reads neither a database nor a clock."""
+"""Works out the force of a provision on a day. It reads neither a database nor a clock.
+
+An act is a legal document, and force is whether it applies. A relation is what one legal act does
+to another, such as amending or repealing it. A place is an article, clause or point of an act. The
+acting place is the provision that makes a relation. An amendment lapses when the text that it
+amends no longer applies. A redating changes another act's first or last day; if it is unclear, the
+act has bounds: a shortest and a longest possible life.
+"""
 
 from __future__ import annotations
 
@@ -92,6 +99,7 @@ class History:
                 self._add(relation)
 
     def _add(self, relation: Relation) -> None:
+        """Index a relation under each act that it may concern, and an amendment by its source."""
         for key in relation.meant:
             self.upon[key].append(relation)
             if relation.redatings:
@@ -198,7 +206,7 @@ class _Amendment(NamedTuple):
 
 
 class _ForceCalculator:
-    """Works out the answer to one question about force, and caches its steps.
+    """Works out the force for one call of `force_of` or `days_of`, and caches its steps.
 
     A step that leads back to itself gets a provisional answer.
     """
@@ -308,7 +316,11 @@ class _ForceCalculator:
         return answers.pop() if len(answers) == 1 else _Truth.MAYBE
 
     def _as_redated(self, relation: Relation, day: date) -> list[Relation]:
-        """Return a relation with the shortest and the longest life that its own act can have."""
+        """Return the versions of a relation that later changes to its own act's days allow.
+
+        These are one for that act's shortest life and one for its longest, or the relation alone if
+        those days were never changed.
+        """
         if not (relation.by and relation.source in self._history.redated):
             return [relation]
         if (id(relation), day) not in self._redated:
@@ -396,7 +408,10 @@ class _ForceCalculator:
     def _lapsed(
         self, act: IssuedResolution, day: date, place: Place, annex: int | None
     ) -> tuple[str, list[_Amendment]]:
-        """Return what the fate of the amended texts means for a place of the amending act."""
+        """Return whether a place of an amending act has lapsed, with the amendments behind that.
+
+        The status is "lapsed", "partly_lapsed" or "in_force".
+        """
         if not (every := self._amendments_by(act.key, day)):
             return "in_force", []
         only_amends = bool(_AMENDING_TITLE.match(act.title))

@@ -1,4 +1,7 @@
-"""Decides which acts a citation can mean, since different issuers use the same numbers."""
+"""Decides which acts a citation can mean, since different issuers use the same numbers.
+
+An act is a legal document. An empty issuer means this council, and None an unknown one.
+"""
 
 from __future__ import annotations
 
@@ -48,6 +51,7 @@ def best_matches(
         return same_day or found  # a national number names its issuer
 
     def territory(issuer: str | None) -> str:
+        """Return an issuer's territory for comparison; nothing if the issuer is unknown."""
         return "" if issuer is None else territory_key(issuer or council)
 
     cited = territory_key(reference.issuer)

@@ -1,4 +1,10 @@
-"""Enters resolutions, their stages and their relations."""
+"""Enters resolutions, their stages and their relations.
+
+A stage is a dated step from proposal to expiry. A relation is what one legal act does to another,
+such as amending or repealing it. Relations that are typed or imported are rows of `links`. A `Life`
+is an act or a proposal (one without a number yet), and `effects` is the loaded register of acts and
+relations. `typed` holds a form's values.
+"""
 
 from __future__ import annotations
 
@@ -41,7 +47,8 @@ def stored_issuer(connection: Connection, name: str | None) -> str | None:
 def keep(tx: Change, effects: Effects, life: Life | None, typed: Mapping[str, Any]) -> str:
     """Save a typed act or proposal, and return its key. `life` is None for a new one.
 
-    A proposal that gets the number of a session's resolution is merged into that resolution.
+    A proposal that gets the number of a session's resolution is merged into that resolution. Raise
+    UserError for any other number that is taken or annulled.
     """
     typed = {"issuer": life.issued.issuer if life and life.issued else "", **typed}
     has_text = bool(life and life.issued and life.issued.file_name)
@@ -65,7 +72,8 @@ def keep(tx: Change, effects: Effects, life: Life | None, typed: Mapping[str, An
 def update_act(tx: Change, id: int, facts: Mapping[str, Any]) -> None:
     """Update an entered act's columns.
 
-    If its number changes, relations that were read from a text and cite the old number leave it.
+    If its number changes, relations that were read from a text and cite the old number stop
+    pointing to this act.
     """
     if "notation" in facts:
         outdated = select(links.c.id).where(
@@ -82,7 +90,10 @@ def update_act(tx: Change, id: int, facts: Mapping[str, Any]) -> None:
 def _same_number(
     connection: Connection, effects: Effects, life: Life | None, typed: Mapping[str, Any]
 ) -> IssuedResolution | None:
-    """Return the issuer's act with this number; the edited one itself if it has that already."""
+    """Return the same issuer's act that has the typed number, or None.
+
+    If several have it, prefer the act that is being edited.
+    """
     if typed["issuer"] is None:
         return None
     reference = Reference(typed["notation"], typed["day"].year)
@@ -148,6 +159,7 @@ def relate(
     else:
         other = _checked_target(tx.connection, effects, life, to)
         typed = {**typed, "issued_on": None, "title": ""}
+    # Refuse a duplicate: the same kind of relation to the same act, part, end and area.
     if any(
         (found.kind, found.name, found.part, found.until, found.area)
         == (typed["kind"], name, typed["part"], typed["until"], typed.get("area", ""))

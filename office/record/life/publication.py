@@ -1,4 +1,7 @@
-"""When a resolution was adopted, and by when it must be published."""
+"""When a resolution was adopted, and by when it must be published.
+
+The upgrade is the day on which this installation got its current rules for deadlines.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Loads the resolutions whose stages are tracked: those of sessions, and those entered."""
+"""Loads the resolutions whose stages are tracked: those of sessions, and those entered.
+
+A stage is a step from proposal to expiry. An entered act was typed or imported, not adopted at a
+session held here. A subject is the key of a session's resolution among the outgoing papers.
+`effects` is the loaded register of acts.
+"""
 
 from __future__ import annotations
 

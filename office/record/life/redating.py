@@ -1,4 +1,10 @@
-"""Finds what each relation does to the provisions that give another act's first and last days."""
+"""Finds what each relation does to the provisions that give another act's first and last days.
+
+A relation is what one legal act does to another, such as amending or repealing it. A place is an
+article, clause or point of an act. A rewording is the new text that an amendment puts at a place. A
+redating is the resulting change to the day on which an act, or a part of it, starts or ends. A
+reading is what the library's parser found in an act's text.
+"""
 
 from __future__ import annotations
 
@@ -186,7 +192,10 @@ def _unlocated(relation: Relation, provisions: Sequence[DateProvision]) -> Itera
 
 
 def _stands_at(provision: DateProvision, place: Place, relation: Relation) -> bool:
-    """Return whether a date provision stands at a place that a relation changes."""
+    """Return whether a date provision overlaps a place that a relation changes.
+
+    Both must be in the act's own articles, or both in an annex.
+    """
     is_there = bool(provision.place.article) and overlaps(provision.place, place)
     return is_there and bool(provision.annex) == relation.in_annex
 
@@ -208,9 +217,10 @@ def _taken_away(relation: Relation, rewording: Rewording, old: DateProvision) ->
 
 
 def _as_typed(relation: Relation, read: tuple[Redating, ...]) -> tuple[Redating, ...]:
-    """Put what a clerk has typed in place of what was read.
+    """Return the redatings, with what a clerk has typed in place of what the parser read.
 
-    The day is the whole act's, unless all that was read of its kind is about one part.
+    The typed day is the whole act's, unless all that was read of its kind is about one part. Return
+    none if the clerk says that the relation changes no day.
     """
     if relation.redates in ("", KEEPS_DATES):
         return () if relation.redates else read

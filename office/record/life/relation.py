@@ -1,4 +1,9 @@
-"""What one act does to another, or says about the dates of its own parts."""
+"""What one act does to another, or says about the dates of its own parts.
+
+An act is a legal document, and a relation is, for example, an amendment or a repeal. A place is an
+article, clause or point of an act. A relation's `part` is the wording that says what it concerns
+("khoản 2 Điều 3"), and its `places` are parsed from that; with no `part` it concerns the whole act.
+"""
 
 from __future__ import annotations
 
@@ -134,7 +139,7 @@ class Relation(Struct, frozen=True):
 
     @property
     def _divisions(self) -> list[re.Match[str]]:
-        """The chapters, annexes and subjects that it concerns beside its places."""
+        """The chapters, annexes and topics that `part` names in addition to its places."""
         has_both = self.places and self.kind not in OWN_DATES and not self.located
         return list(_DIVISION.finditer(self.part)) if has_both else []
 

@@ -1,4 +1,8 @@
-"""Finds the numbers that resolutions had before they were corrected or issued again."""
+"""Finds the numbers that resolutions had before they were corrected or issued again.
+
+A name is a resolution's number and year. An edition is one version of a paper that was submitted
+for signature. A typed resolution was entered by hand, not adopted at a session held here.
+"""
 
 from __future__ import annotations
 
@@ -53,7 +57,7 @@ def former_names(connection: Connection) -> dict[Name, str]:
 
 
 def renumbered(effects: Effects, former: dict[Name, str]) -> dict[Name, IssuedResolution]:
-    """Return the issued resolutions by those former names that nothing has now."""
+    """Return the issued resolutions by their former names, except names in use again."""
     return {
         name: resolution
         for name, key in former.items()

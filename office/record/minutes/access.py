@@ -1,4 +1,8 @@
-"""What every page of the minutes begins with: the session, the part, and who may change it."""
+"""What every page of the minutes begins with: the session, the part, and who may change it.
+
+The part is either the open minutes, or the separate minutes of the closed sittings, which are
+drafted from the whole record (`Part.WHOLE`).
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Finds what changed after the minutes were adopted or submitted, and tells the secretary."""
+"""Finds what changed after the minutes were adopted or submitted, and tells the secretary.
+
+The council may adopt its minutes by a vote. A happening is an event of the session's journal, and a
+line is a paragraph of the minutes. A correction is a separate paper that changes minutes after they
+are issued.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +37,10 @@ _EARLIER = re.compile(r"\bhop (?:lan )?(?:truoc|thu (\d+))")
 
 
 def adoption(account: Account) -> Happening | None:
-    """Return the last declaration that adopts this session's own minutes and still stands."""
+    """Return the event that declared this session's minutes adopted, or None.
+
+    It is the last such result that has not been annulled or replaced.
+    """
     items = {vote: account.items[item].title for item, vote in account.drafts.items()}
     for happening in reversed(account.happenings):
         vote = account.votes.get(happening.vote) if happening.name == "ResultDeclared" else None

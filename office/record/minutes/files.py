@@ -1,4 +1,8 @@
-"""The lines and files of the minutes, for the command line, the archive and extracts."""
+"""The lines and files of the minutes, for the command line, the archive and extracts.
+
+A line is one paragraph. A correction is a separate paper that changes minutes after they are
+issued. A paper's subject is the key of what it is about, such as `minutes:3:correction:1`.
+"""
 
 from __future__ import annotations
 

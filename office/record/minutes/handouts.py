@@ -1,4 +1,9 @@
-"""Remembers fingerprints of each exported DOCX, to recognise an upload that lacks its origin."""
+"""Remembers fingerprints of each exported DOCX, to recognise an upload that lacks its origin.
+
+The origin is the note inside a DOCX that says which paper it was exported from. A mark is the
+fingerprint of one line (paragraph). The two parts are the open minutes and those of the closed
+sittings.
+"""
 
 from __future__ import annotations
 

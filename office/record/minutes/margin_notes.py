@@ -1,4 +1,8 @@
-"""What stands beside a line: its events in plain words, and what was edited in it."""
+"""What stands beside a line: its events in plain words, and what was edited in it.
+
+A line is one paragraph of the minutes, with a lasting key and the journal events that it rests on.
+An account is a session's verified record, reduced to what its readers may know.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Puts issued minutes at the top of the next session's programme, with the signed papers."""
+"""Puts issued minutes at the top of the next session's programme, with the signed papers.
+
+`course` is the history of the minutes' submitted papers: the minutes and their corrections. A paper
+is withheld if it names a state secret.
+"""
 
 from __future__ import annotations
 
@@ -57,7 +61,7 @@ def find_next_session(request: PageRequest, course: PaperHistory) -> NextSession
 
 
 def _subject(course: PaperHistory) -> str:
-    """Return the subject under which the minutes are placed on an agenda."""
+    """Return the key by which the next session's agenda refers to these minutes."""
     return f"minutes:{course.session}"
 
 

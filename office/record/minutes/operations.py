@@ -1,4 +1,9 @@
-"""Changes, inserts and deletes lines, each with its reason, and takes such an edit back."""
+"""Changes, inserts and deletes lines, each with its reason, and takes such an edit back.
+
+A line is one paragraph of the minutes, and an entry is a line with its manual edit. An edit is
+pending until its paper is issued. `seen` is the fingerprint of the line as the editor saw it. A row
+whose `holds` is false is an edit that was taken back.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The minutes and their corrections as official papers."""
+"""The minutes and their corrections as official papers.
+
+A correction is a separate paper that changes minutes after they are issued. An entry is a paragraph
+(line) of the minutes together with its manual edit, if any. An edit is pending until it is issued.
+"""
 
 from __future__ import annotations
 

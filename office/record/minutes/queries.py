@@ -1,4 +1,10 @@
-"""Reads the minutes as they stand: drafted, submitted, issued or being corrected."""
+"""Reads the minutes as they stand: drafted, submitted, issued or being corrected.
+
+A correction is a separate paper that changes minutes after they are issued. An entry is a paragraph
+(line) of the minutes together with its manual edit, if any. A layer is the set of edits that go
+into one paper: the open minutes, the closed sittings' minutes, or one correction. A paper's subject
+is the key of what it is about, such as `minutes:3`.
+"""
 
 from __future__ import annotations
 

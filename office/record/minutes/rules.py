@@ -1,4 +1,9 @@
-"""Applies manual edits to the drafted lines, and finds those that somebody should look at."""
+"""Applies manual edits to the drafted lines, and finds those that somebody should look at.
+
+A line is one paragraph of the minutes, drafted from the session's journal. Its figures are the
+counts that it takes from there, and its verdict says whether a vote passed; edits must change
+neither.
+"""
 
 from __future__ import annotations
 
@@ -69,7 +74,11 @@ class Entry(Struct, frozen=True):
 
     @property
     def warning(self) -> str:
-        """Why somebody should look at it, as the end of a catalogue key; else empty."""
+        """Why somebody should look at its edit, as the end of a catalogue key; else empty.
+
+        "moved": the drafted text has changed since the edit. "lost": the drafted line is gone.
+        "figures": the edit contradicts the journal's counts.
+        """
         if self.hand is None or self.settled:
             return ""
         if self.hand.original != self.source:
@@ -118,7 +127,8 @@ def normalize_paragraph(paragraph: Paragraph) -> Paragraph:
 def fingerprint_line(paragraph: Paragraph) -> str:
     """Return the fingerprint of a normalized paragraph.
 
-    One without runs or an inset has the same as in files exported before those existed.
+    A paragraph without formatted runs, a table or a picture is hashed in the older shape, so that
+    files exported before those existed still match.
     """
     normalized = normalize_paragraph(paragraph)
     first = {

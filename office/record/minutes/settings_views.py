@@ -1,4 +1,8 @@
-"""The office's settings for minutes: its text blocks, its usual recipients and its deadline."""
+"""The office's settings for minutes: its text blocks, its usual recipients and its deadline.
+
+A text block is a standard sentence of the minutes, which the office may reword. A slot is a
+placeholder in it, stored as `{name}` and shown as words in square brackets.
+"""
 
 from __future__ import annotations
 
@@ -121,6 +125,7 @@ def index(
 
 
 def save(request: PageRequest) -> Response:
+    """Save one text block if the form names one, and otherwise the deadline and recipients."""
     if "block" not in request.form:
         return _save_customs(request)
     try:

@@ -1,4 +1,8 @@
-"""The secretary approves the lines; a job then makes the paper, submits it and so locks them."""
+"""The secretary approves the lines; a job then makes the paper, submits it and so locks them.
+
+A line is one paragraph of the minutes. `seen` is the fingerprint of all lines as the secretary
+approved them. A correction is a separate paper that changes minutes after they are issued.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Manual edits, settings and submitted lines of the minutes. The draft is never stored."""
+"""Manual edits, settings and submitted lines of the minutes. The draft is never stored.
+
+A line is one paragraph. `blocks` has the standard sentences that the office has reworded, and
+`customs` its deadline and usual recipients.
+"""
 
 from sqlalchemy import (
     JSON,

@@ -1,4 +1,8 @@
-"""The minutes on "Việc hôm nay": to submit in time, to mend, and to hand to the next session."""
+"""The minutes' to-dos on the Today page ("Việc hôm nay").
+
+They are to submit the minutes in time, to mend returned ones, and to put issued ones on the next
+session's agenda (the step "carry").
+"""
 
 from __future__ import annotations
 
@@ -26,7 +30,7 @@ LATEST = 5  # sessions that are looked at
 
 
 def today(request: PageRequest) -> list[Todo]:
-    """Yield a to-do for each recent session whose minutes need the user's attention."""
+    """Return a to-do for each recent session whose minutes need the user's attention."""
     if not request.user.first_session(RECORD_KEEPERS):
         return []
     outlines, todos = request.site.sessions.outlines(), []

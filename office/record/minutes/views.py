@@ -1,4 +1,9 @@
-"""The minutes beside the journal, and the changing of one line."""
+"""The minutes beside the journal, and the changing of one line.
+
+A line is one paragraph of the minutes, with a lasting key and the journal events that it rests on.
+The journal is the session's log of events. A layer names the paper that edits go into: the minutes,
+or a correction of issued minutes.
+"""
 
 from __future__ import annotations
 

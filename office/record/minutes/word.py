@@ -1,4 +1,8 @@
-"""Takes the minutes back from Word. Each changed line becomes an edit with a reason."""
+"""Takes the minutes back from Word. Each changed line becomes an edit with a reason.
+
+A line is one paragraph. A file's origin says which paper it was exported from, with fingerprints
+(marks) of each line's text and format at that time.
+"""
 
 from __future__ import annotations
 
@@ -62,7 +66,11 @@ class MinutesTarget(WordTarget):
         return replace(returned, blocks=list(lines), origin=origin)
 
     def _noted_origin(self, connection: Connection, lines: Sequence[Paragraph]) -> Origin | None:
-        """Return the origin of a file from release 0.4, whose keys lead to a stored note."""
+        """Rebuild the origin of a file from release 0.4, from the fingerprints stored at export.
+
+        The keys of its lines say which export it was. Without keys, only check that the file is of
+        these minutes, and return None.
+        """
         named = Counter(line.key.partition(":")[0] for line in lines if line.key)
         if not named:
             handouts.require_own(connection, self.account, lines)
@@ -102,7 +110,8 @@ class MinutesTarget(WordTarget):
     def _line_edits(self, changes: Sequence[FileChange], now: int) -> Iterator[LineEdit]:
         """Yield an edit for each change.
 
-        A new line follows the one above it. The first heading stays the first.
+        A new line is anchored to the line above it. One inserted at the very top goes below the
+        first heading.
         """
         above, done = self.entries[0].line.key, 0
         for change in changes:

@@ -1,4 +1,8 @@
-"""Works out when each recording is deleted, warns of that, and deletes it."""
+"""Works out when each recording is deleted, warns of that, and deletes it.
+
+The period is the number of days for which recordings are kept. Today is the page of each user's
+to-dos, which shows the warning.
+"""
 
 from __future__ import annotations
 
@@ -60,7 +64,10 @@ class Recording(Struct, frozen=True, kw_only=True):
 
 
 def read_meetings(settings: Settings) -> dict[int, Meeting]:
-    """Return the outlines of the meetings that have a folder of recordings on this machine."""
+    """Return, by number, the meetings that have a folder of recordings on this machine.
+
+    Each is only an outline, read without replaying its whole journal.
+    """
     names = (folder.name for folder in settings.recordings_dir.glob("*/"))
     numbers = sorted(int(name) for name in names if name.isdecimal())
     with read_live(settings) as journals:

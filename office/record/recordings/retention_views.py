@@ -1,4 +1,4 @@
-"""The page that sets how long recordings are kept, and the warning on Today."""
+"""The page that sets how long recordings are kept, and the warning on the to-do page."""
 
 from __future__ import annotations
 
@@ -122,11 +122,13 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _form(request: PageRequest, connection: Connection) -> PeriodForm:
+    """Return the period's form, with the posted value or else the stored one."""
     stored = {"days": retention_days(connection)}
     return PeriodForm(request.user.language, request.form or None, stored)
 
 
 def _recordings(request: PageRequest, days: int | None) -> list[Recording]:
+    """Return all recordings, with the days on which a period of `days` would delete them."""
     settings = request.site.auth.settings
     meetings = retention.read_meetings(settings)
     with request.site.office.connect() as connection:

@@ -3,6 +3,9 @@
 A speaker has the floor from being called until being thanked. What others say in between, breaks
 and closed periods are left out. A vote begins a little before it is opened and ends a little after
 its result. A speech that the desk took back gets no clip.
+
+The desk is the chair's console. A span is a stretch of time, a voice is an audio source, and a film
+is a recorded video. A `Wanted` is one clip that is to be cut, and the plan lists them all.
 """
 
 from __future__ import annotations
@@ -121,6 +124,7 @@ def voices_of(meeting: Meeting, speech: Speech, room: str) -> tuple[str, ...]:
 
 
 def _turn(meeting: Meeting, speech: Speech, room: str) -> Turn:
+    """Return the empty record of a speech that has just begun."""
     return Turn(
         speech=speech,
         room=room,
@@ -215,9 +219,9 @@ def _within(moment: Span, heard: Iterable[Span]) -> Iterator[Span]:
 
 
 def _apart(meeting: Meeting, heard: AudioTimeline) -> dict[str, tuple[Span, ...]]:
-    """Return when each audio source was not heard in the hall.
+    """Return, by audio source, the times at which it was outside the hall's business.
 
-    These are the groups' rooms, and the people who spoke in one.
+    The sources are the discussion groups' rooms, and the people who spoke in one.
     """
     apart: dict[str, list[Span]] = {}
     for room in meeting.rooms.values():
@@ -252,10 +256,10 @@ def by_item(rows: Iterable[RowT]) -> list[tuple[str, list[RowT]]]:
 
 
 def film_of(progress: Progress | None, wanted: Wanted) -> tuple[Film, float] | None:
-    """Return the film that shows a clip, and the second of it from which it does.
+    """Return the video that shows a clip and the second at which the clip starts in it, or None.
 
-    A clip that lies in several recorded films has one of its own. Where that was not made, the
-    recorded one that shows the most stands in.
+    A clip that spans several recorded videos gets a joined one of its own. If that was not made,
+    use the recorded video that covers most of the clip.
     """
     if progress and wanted.id in progress.joined:
         return Film(file=f"{wanted.id}.webm", began=wanted.began, length=wanted.length), 0.0

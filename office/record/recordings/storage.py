@@ -1,4 +1,8 @@
-"""Reads the folder of a recorded sitting, with the clips that have been cut so far."""
+"""Reads the folder of a recorded sitting, with the clips that have been cut so far.
+
+A clip is the audio of one speech or vote. The plan lists the clips to cut, and a film is a recorded
+video.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The page on which any speech and any vote of a sitting can be heard, read and seen again."""
+"""The page on which any speech and any vote of a sitting can be heard, read and seen again.
+
+A clip is the audio of one speech or vote, cut from the sitting's recording. A `Wanted` is a planned
+clip, a `Made` a finished one, and a film a recorded video. The shelf is the recording's folder.
+"""
 
 from __future__ import annotations
 
@@ -249,6 +253,7 @@ def _download_name(plan: Plan, name: str) -> str:
 
 
 def _get_sitting(request: PageRequest) -> SittingContext:
+    """Return the sitting that the address names, with its recording, or raise NotFound."""
     context = get_session(request)
     sitting = or_404(context.meeting.sittings.get(request.path.get("sitting", "")))
     return SittingContext(context, sitting, open_shelf(request, context, sitting.id))

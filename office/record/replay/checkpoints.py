@@ -1,4 +1,8 @@
-"""A journal replayed in memory, so that any moment is a few events away from a checkpoint."""
+"""A journal replayed in memory, so that any moment is a few events away from a checkpoint.
+
+The journal is the session's log of numbered events. A checkpoint is the meeting's state, kept after
+every so many events.
+"""
 
 from __future__ import annotations
 

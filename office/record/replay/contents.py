@@ -84,6 +84,7 @@ class Contents:
 
 
 def _entry(step: Step) -> Entry:
+    """Return an event's entry in the index. Its `subject` is the package that defines it."""
     event, happening = step.event, happening_of(step)
     vote = step.after.votes.get(happening.vote)
     person = getattr(event, "person", "")

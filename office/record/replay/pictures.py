@@ -1,4 +1,8 @@
-"""Rebuilds what one screen was sent at a past moment, as far as the visitor may see it."""
+"""Rebuilds what one screen was sent at a past moment, as far as the visitor may see it.
+
+The visitor is the user of the replay page. A screen receives the meeting's state as named parts, in
+messages called frames. The desk is the chair's console.
+"""
 
 from __future__ import annotations
 

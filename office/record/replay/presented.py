@@ -1,4 +1,4 @@
-"""The pages that were presented, for whoever may read their document today."""
+"""Serves the document pages that were shown in the hall, to whoever may read them today."""
 
 from __future__ import annotations
 
@@ -47,6 +47,7 @@ def words(request: PageRequest) -> Response:
 
 
 def _readable(request: PageRequest, context: SessionContext) -> ColumnElement[bool]:
+    """Return the condition that a document is of this session, and the user may find it."""
     return findable(reader_of(request)) & (documents.c.session == context.number)
 
 

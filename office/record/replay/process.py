@@ -1,6 +1,9 @@
 """Replays journals in a child process, which caches the last ones until it idles for a minute.
 
 In the hub, replaying would hold the interpreter's lock against the hall's sockets.
+
+The hub is the server process that runs live meetings. A journal's head is the digest of its last
+event.
 """
 
 from __future__ import annotations
@@ -44,6 +47,7 @@ def moment_for(request: PageRequest, session: int, query: ReplayQuery) -> Moment
 
 
 def _moment(location: JournalLocation, head: str, query: ReplayQuery) -> Moment:
+    """Replay a journal and return the wanted moment. This runs in the child process."""
     return moment_on(load_replay(location, head), query)
 
 
@@ -93,6 +97,7 @@ def load_replay(location: JournalLocation, head: str) -> ReplayedJournal:
 
 
 def _rows(location: JournalLocation, after: int) -> list[journal.Row]:
+    """Read the journal's events that follow the one numbered `after`."""
     engine = read_only_engine(location.data, location.database)
     try:
         with engine.connect() as connection:
@@ -103,4 +108,5 @@ def _rows(location: JournalLocation, after: int) -> list[journal.Row]:
 
 @lru_cache(maxsize=MAX_CACHED)
 def _cached_replay(_: JournalLocation) -> ReplayedJournal:
+    """Return the cached replay for a journal, which starts empty. The argument is the key."""
     return ReplayedJournal()

@@ -1,4 +1,8 @@
-"""How the page words a moment, and where things stand on its scrubber."""
+"""How the page words a moment, and where things stand on its scrubber.
+
+The scrubber is the time bar below the replayed screen, and a block is a sitting, item, speech or
+vote on it. An `hour` is a wall-clock time in microseconds since 1970.
+"""
 
 from __future__ import annotations
 
@@ -48,7 +52,7 @@ class MomentFormatter:
         return format_weekday(self._language, localtime(hour).date(), 0)
 
     def label(self, line: EventRow) -> str:
-        """Return the name of a listed event, or else that of its subject."""
+        """Return the name of a listed event, or else of its category, such as voting."""
         subject, name = line.kind.split()
         key = key_of_event(name, f"replay.of_{subject}", "replay.of_sitting")
         return text(self._language, key, count=line.count)

@@ -2,6 +2,9 @@
 
 The journal cannot forget them. So whatever belongs to such an item is dropped from the parts, and
 every text that was ever written under it is struck wherever else it was copied to.
+
+The parts are the named JSON objects that a screen receives. To strike a text is to replace it with
+`STRUCK`.
 """
 
 from __future__ import annotations
@@ -104,7 +107,10 @@ class Secrets:
 
 
 def _prune_orders(kept: dict[str, Any], whole: dict[str, Any]) -> dict[str, Any]:
-    """Take the ids of what was dropped out of the order that stands beside its collection."""
+    """Return `kept` with the ids of dropped objects removed from its ordering lists.
+
+    Those are the lists whose names end in "order". `whole` is the object before redaction.
+    """
     gone = {
         key
         for name, collection in kept.items()

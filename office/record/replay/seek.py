@@ -1,4 +1,7 @@
-"""Finds the wanted moment in a replayed journal, and gathers all that the page shows of it."""
+"""Finds the wanted moment in a replayed journal, and gathers all that the page shows of it.
+
+An `hour` is a wall-clock time in microseconds since 1970.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Reads a time as people type it: `10:42`, `10h42`, `3 giờ chiều 9/12`, or a day: `25.12`."""
+"""Reads a time as people type it: `10:42`, `10h42`, `3 giờ chiều 9/12`, or a day: `25.12`.
+
+Times are microseconds since 1970. `shown` is the day that the replay page is showing.
+"""
 
 from __future__ import annotations
 
@@ -75,7 +78,11 @@ def _when(raw_value: str, today: date) -> ExtractedTimes:
 
 
 def _with_slash(raw_value: str, sat: Sequence[date]) -> str:
-    """Write `25.12` as a day if the council sat then, or if it cannot be the hour."""
+    """Return the text with a pair such as `25.12` rewritten as the date `25/12`.
+
+    That is done if the pair cannot be a time, if it is one of the days in `sat`, or if the rest of
+    the text has a time. Otherwise the text is returned unchanged.
+    """
     pairs, days = list(_PAIR.finditer(raw_value)), {(element.day, element.month) for element in sat}
     surest_first = (
         *(match for match in pairs if not extract_times(match[0]).hours),

@@ -1,4 +1,9 @@
-"""The events around a moment, where its keys lead, and the scrubber below it."""
+"""The replay page's list of events, the targets of its previous and next buttons, and its scrubber.
+
+The scrubber is the time bar below the replayed screen, and a block is a sitting, item, speech or
+vote on it. The visitor is the user of the page. An `hour` is a wall-clock time in microseconds
+since 1970.
+"""
 
 from __future__ import annotations
 
@@ -90,6 +95,7 @@ class Timeline:
         )
 
     def _numbers(self, names: Iterable[str]) -> list[int]:
+        """Return the numbers of the visible events that have one of these names."""
         return [entry.number for entry in self._visible if entry.name in names]
 
     def _about(self, entry: Entry) -> str:
@@ -173,6 +179,7 @@ def _rows(entries: Iterable[Entry]) -> Iterator[tuple[Entry, int]]:
 
 
 def _kind(entry: Entry) -> str:
+    """Return an event's category and name, separated by a space."""
     return f"{entry.subject} {entry.name}"
 
 

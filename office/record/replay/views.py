@@ -1,4 +1,8 @@
-"""The page on which a past moment is looked at, and the part of it that changes with each step."""
+"""The page on which a past moment is looked at, and the part of it that changes with each step.
+
+The visitor is the user of this page. Only one who is `at_desk` may see the chair's console and the
+tablets; anybody else sees the hall display.
+"""
 
 from __future__ import annotations
 

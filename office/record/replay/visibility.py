@@ -1,4 +1,8 @@
-"""Decides which past events one visitor may know of, and under which titles."""
+"""Decides which past events one visitor may know of, and under which titles.
+
+A visitor is a user of the replay page; one who is `at_desk` may see what the chair's console saw. A
+closed period (a veil) is a time behind closed doors.
+"""
 
 from __future__ import annotations
 
@@ -53,10 +57,12 @@ class Visibility:
         )
 
     def item_title(self, item: str) -> str:
+        """Return an item's title with any secret struck out; nothing if the item is hidden."""
         known = self.end.items.get(item)
         return self.secrets.text(known.title) if known else ""
 
     def vote_title(self, vote: str) -> str:
+        """Return a vote's title with any secret struck out; nothing if the vote is hidden."""
         known = self.end.votes.get(vote)
         return self.secrets.text(known.title) if known else ""
 

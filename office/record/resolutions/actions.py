@@ -1,6 +1,11 @@
 """What the secretary does on a resolution's page.
 
 Each action is one change, and returns the anchor on the page to which the user is sent.
+
+A piece is a paragraph or table of the text. A matter is an amendment or a check that the text must
+reflect, and a point is a matter with its state: the secretary settles it by an edit or a
+confirmation. The series says whether the resolution is normative (lays down general rules) or
+individual.
 """
 
 from __future__ import annotations
@@ -204,6 +209,7 @@ def _attach(
 
 
 def _day(raw_value: str) -> date | None:
+    """Parse a typed date. Return None if nothing was typed."""
     return date.fromisoformat(iso) if (iso := to_iso_date(raw_value)) else None
 
 

@@ -1,4 +1,8 @@
-"""The adopted resolutions of a session, for the archive."""
+"""The adopted resolutions of a session, for the archive.
+
+An edition is one version of a paper that was submitted for signature. The open part of the record
+leaves out what happened behind closed doors.
+"""
 
 from msgspec import Struct
 from msgspec.structs import replace

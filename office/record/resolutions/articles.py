@@ -1,4 +1,8 @@
-"""The articles of resolutions that a promise can be tied to: submitted, and adopted in the open."""
+"""The articles of resolutions that a promise can be tied to: submitted, and adopted in the open.
+
+A promise is a commitment that an office-holder made at a session. A resolution is submitted once it
+has been sent for signature.
+"""
 
 from __future__ import annotations
 

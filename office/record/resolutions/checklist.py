@@ -1,4 +1,8 @@
-"""The adopted resolutions on a session's checklist."""
+"""The adopted resolutions on a session's checklist.
+
+A resolution is submitted once it is sent for signature. A resolution's `basis` is a fingerprint of
+the votes that adopt it, and empty if none does.
+"""
 
 from collections.abc import Iterator
 from functools import partial

@@ -1,4 +1,8 @@
-"""What the secretary must confirm about a resolution's text, title, recipients and dates."""
+"""What the secretary must confirm about a resolution's text, title, recipients and dates.
+
+A point is one thing to confirm, with the keys of the paragraphs (pieces) that it concerns. A
+normative resolution lays down general rules, and must give `NOTICE` before it takes effect.
+"""
 
 from __future__ import annotations
 

@@ -19,7 +19,10 @@ from office.record.resolutions.text.extraction import extract_draft
 def compose_texts(
     office: Engine, settings: Settings, account: Account, adopted: Iterable[DraftDecision]
 ) -> dict[str, Official]:
-    """Return the texts of newly adopted resolutions on elections, by the ids of their votes."""
+    """Return the texts of newly adopted resolutions on elections, by the ids of their votes.
+
+    The first module that offers `compose_resolution` words them. Return none if no module does.
+    """
     with office.connect() as connection:
         known = {
             item: row.basis

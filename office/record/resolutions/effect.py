@@ -1,4 +1,10 @@
-"""Loads which act changes which. `office.record.life.force` says what follows from that."""
+"""Loads which act changes which. `office.record.life.force` says what follows from that.
+
+An act is a legal document. A relation is what one legal act does to another, such as amending or
+repealing it. It is either recorded with a session's resolution, or a link: a row of `links` that
+was typed or read from an imported text. A proposed relation awaits a clerk's confirmation. An
+absent act is cited, but is not in the register.
+"""
 
 from __future__ import annotations
 
@@ -301,11 +307,13 @@ def _load_stored(
 
 
 def _load_recorded(connection: Connection, which: ColumnElement[bool]) -> Iterator[Relation]:
+    """Yield the relations that were recorded with sessions' resolutions and meet `which`."""
     for row in connection.execute(select(relations).where(which).order_by(relations.c.id)):
         yield Relation(row.id, str(row.resolution), row.kind, Reference(row.notation, row.year))
 
 
 def _from_link(link: _Link) -> Relation:
+    """Return a row of `links` as a relation whose two acts are not yet identified."""
     return Relation(
         link.id,
         link.resolution,
@@ -329,6 +337,7 @@ def _from_link(link: _Link) -> Relation:
 
 
 def _decode_place(encoded: str) -> Place:
+    """Parse `article/clause/point`, such as `3/2/a`."""
     return Place(*encoded.split("/", 2))
 
 

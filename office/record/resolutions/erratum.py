@@ -1,4 +1,8 @@
-"""The letter that corrects an issued resolution's form or typing: Decree 30/2020, Article 18(3)."""
+"""The letter that corrects an issued resolution's form or typing: Decree 30/2020, Article 18(3).
+
+An edition is one version of a paper that was submitted for signature. A subject is the key under
+which a paper is stored; the letter's subject holds the id of the edition that it corrects.
+"""
 
 from __future__ import annotations
 
@@ -83,7 +87,10 @@ def load_erratum(request: PageRequest, key: str) -> PaperDraft | None:
 
 
 def section(request: PageRequest, subject: str) -> Erratum | None:
-    """Return a resolution's issued letter for every reader, and its page for the office."""
+    """Return what a resolution's page shows of its correcting letter, or None if nothing.
+
+    Everybody sees an issued letter. Opening the letter's own page needs a role in the session.
+    """
     with request.site.office.connect() as connection:
         rows = list_resolutions(
             connection, (outgoing.c.subject == subject) & (outgoing.c.state == State.ISSUED)

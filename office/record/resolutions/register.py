@@ -1,4 +1,9 @@
-"""Loads the acts of the register: the sessions' resolutions, and those entered or imported."""
+"""Loads the acts of the register: the sessions' resolutions, and those entered or imported.
+
+An act is a legal document, and its notation is its printed number ("12/NQ-HĐND"). A session's
+resolution is called recorded or kept, and has its id as its key. An entered act was typed or
+imported, and has a key such as `n12`. A reference is a citation of an act.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,11 @@
-"""One resolution as it stands: the council's decision, the office's work on it, and its paper."""
+"""One resolution as it stands: the council's decision, the office's work on it, and its paper.
+
+A piece is one paragraph, table or picture of the text, with a lasting key. A point is an amendment
+or a check that the secretary may have to settle. A supplied draft is one that the office put in
+place of the voted one. A resolution is locked once it is submitted for signature. It is `closed` if
+it rests on a closed sitting, and `withheld` if it was adopted in one. A normative resolution lays
+down general rules; any other is individual.
+"""
 
 from __future__ import annotations
 
@@ -297,7 +304,12 @@ class VotedResolution:
 
     @cached_property
     def stage(self) -> str:
-        """How far it is. If it is locked, its paper's state or else "overtaken" by a vote."""
+        """How far it is.
+
+        Before submission: "rejected", "reading" (its draft is being parsed), "textless", "open"
+        (points are unsettled), "returned" or "ready". Afterwards: its paper's state, or "overtaken"
+        if the votes have changed since.
+        """
         if self.locked:
             stands = self.decided.supports(self._stored.submitted_on)
             return str(self._stored.state) if stands else "overtaken"
@@ -353,6 +365,7 @@ class VotedResolution:
 
     @property
     def signer(self) -> Signer:
+        """Who certifies it: the chosen person, or else the usual one."""
         chosen = self._stored.signer, self._stored.capacity
         return certifier(self.account.export, self.account.chair, *chosen)
 

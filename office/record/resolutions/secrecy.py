@@ -1,4 +1,8 @@
-"""Erases a resolution whose item or draft turns out to be a state secret. Its number stays."""
+"""Erases a resolution whose item or draft turns out to be a state secret. Its number stays.
+
+To forget a resolution is to erase it so. An agenda item is marked when the office declares it a
+state secret. An edition is one version of a paper that was submitted for signature.
+"""
 
 from __future__ import annotations
 

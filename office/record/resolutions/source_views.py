@@ -1,4 +1,7 @@
-"""Gives a resolution another draft: a version in the dossier, an uploaded file, or typed text."""
+"""Gives a resolution another draft: a version in the dossier, an uploaded file, or typed text.
+
+A dossier is the set of documents for an agenda item. A version is one upload of such a document.
+"""
 
 from __future__ import annotations
 

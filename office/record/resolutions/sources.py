@@ -1,4 +1,9 @@
-"""Finds the version of a draft that the delegates had at the vote, and reads its words."""
+"""Finds the version of a draft that the delegates had at the vote, and reads its words.
+
+A dossier is the set of documents for an agenda item. A version is one upload of such a document,
+and its rendition is that file converted to pages. The text columns are those of a resolution's row
+in `texts`; `doubts` lists the reasons why a person should check what was read.
+"""
 
 from __future__ import annotations
 
@@ -118,7 +123,11 @@ def read(office: Engine, settings: Settings, version: VersionDetails) -> Values:
 def blocks_of(
     office: Engine, settings: Settings, version: VersionDetails
 ) -> tuple[list[Block], list[Block], str]:
-    """Return a version's body, all its blocks, and "scan" or "layout" if read from its pages."""
+    """Return a version's body, all its blocks, and how they were read.
+
+    The last is empty for a Word file, and "scan" or "layout" for text taken from the pages. All
+    three are empty if the file has not been converted.
+    """
     if version.rendition_state != "ready":
         return [], [], ""
     with office.connect() as connection:

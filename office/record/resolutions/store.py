@@ -1,4 +1,8 @@
-"""Loads and stores resolutions with their texts, and builds their addresses and subjects."""
+"""Loads and stores resolutions with their texts, and builds their addresses and subjects.
+
+A subject is the key under which the register of outgoing papers keeps a resolution:
+`resolution:SESSION:ITEM`. A draft's details are its title and recipients.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Submits resolutions for certification, and files the issued one in its item's dossier."""
+"""Submits resolutions for certification, and files the issued one in its item's dossier.
+
+To submit is to typeset a resolution and send it for signature, which locks its text. A dossier is
+the set of documents for an agenda item. A `withheld` resolution was adopted in a closed sitting.
+"""
 
 from __future__ import annotations
 
@@ -158,7 +162,10 @@ def on_issued(tx: Change, paper_row: Row[Any]) -> None:
 
 
 def on_annulled(tx: Change, paper_row: Row[Any]) -> None:
-    """Withdraw an annulled resolution's waiting correction, and follow any newer vote on it."""
+    """Withdraw an annulled resolution's waiting correction.
+
+    If the council has voted on it again since it was submitted, queue the job that updates it.
+    """
     paper = OutgoingPaper.from_row(paper_row)
     for row in list_resolutions(tx.connection, resolutions.c.paper == paper.id):
         withdraw_paper(tx, erratum_subject(paper.id), text("vi", "resolutions.erratum_needless"))

@@ -1,4 +1,8 @@
-"""The to-dos for resolutions on Today. Signing and numbering have their own."""
+"""The to-dos for resolutions on Today. Signing and numbering have their own.
+
+Today is each user's page of to-dos. A resolution has fallen if the votes that adopted it have
+changed since it was submitted for signature.
+"""
 
 from __future__ import annotations
 

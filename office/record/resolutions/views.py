@@ -1,4 +1,8 @@
-"""The pages of resolutions: the list, one beside its amendments, its changes and its files."""
+"""The pages of resolutions: the list, one beside its amendments, its changes and its files.
+
+A resolution has fallen if it was submitted for signature, but no valid vote adopts it any more. It
+is `closed` if it rests on a closed sitting.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The draft that was voted on, kept for comparison when the office supplies another."""
+"""The draft that was voted on, kept for comparison when the office supplies another.
+
+A version is one uploaded file of the draft. To read it is to parse it into pieces (paragraphs and
+tables), which a job does once the file has been converted to pages.
+"""
 
 from __future__ import annotations
 

@@ -69,12 +69,16 @@ class _ResolutionTarget(WordTarget):
         return ""
 
     def _is_from_journal(self, change: FileChange) -> bool:
-        """Return whether a change is in, or right after, a line that the journal adds."""
+        """Return whether a change is in, or right after, a paragraph that cannot be edited.
+
+        Those are added from the session's record, such as the sentence on adoption.
+        """
         editable = [piece.block for piece in self.resolution.revised.pieces]
         above = self.resolution.official().blocks[max(0, change.at - 1)]
         return (change.old or above) not in editable
 
     def _edits(self, blocks: Sequence[Block], first: Edit) -> list[Edit]:
+        """Return the edits that turn the text into `blocks`, numbered and reasoned as `first`."""
         return edits_from(blocks, self.resolution.revised.pieces, self.resolution.as_printed, first)
 
     def store(self, tx: Change, taken: ChosenChanges) -> None:

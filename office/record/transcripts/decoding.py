@@ -1,4 +1,8 @@
-"""Turns utterances into timed words with Whisper. Only child processes import this."""
+"""Turns utterances into timed words with Whisper. Only child processes import this.
+
+A span is one utterance, as a range of samples. A window is several spans that are decoded together.
+Hints are names and terms that the speech may contain.
+"""
 
 from __future__ import annotations
 

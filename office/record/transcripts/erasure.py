@@ -19,9 +19,10 @@ OVERWRITE = JobKind("transcripts.overwrite", lambda job: overwrite_deleted(job.o
 
 
 def follow_mark(connection: Connection, id: object) -> None:
-    """Erase the transcripts of an item that was marked secret. `id` is the mark's.
+    """Erase the transcripts of an item that was marked secret. `id` is its row in `paper_items`.
 
-    If the mark was taken back, let the job look again at all speeches that it has withheld.
+    If that row is gone, the mark was taken back. Then delete all placeholders for withheld
+    speeches, so that the transcribing job considers them again.
     """
     mark = connection.execute(select(paper_items).filter_by(id=id)).first()
     if mark is None:

@@ -1,4 +1,7 @@
-"""What the council knows that helps to recognise a speech: names, places, the topic and terms."""
+"""What the council knows that helps to recognise a speech: names, places, the topic and terms.
+
+A hint is one such phrase, which is given to the speech model as its prompt.
+"""
 
 from __future__ import annotations
 

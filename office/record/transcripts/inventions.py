@@ -42,10 +42,11 @@ def without_inventions(words: list[Heard], prompt: str) -> list[Heard]:
 
 
 def _echoes(words: list[Heard], plain: list[str], prompt: str) -> Iterator[int]:
-    """Yield the positions of words that only repeat the prompt.
+    """Yield the positions of words that only repeat the prompt, and were not spoken.
 
-    An echo is improbable without the prompt. So is a mumbled title, which must stay. Unlike that
-    title, an echo takes too little time, or runs on from one hint into the next.
+    An echo is a long run of the prompt's words with low probability. A mumbled title looks the same
+    but must stay, so the run must also be too fast, or run on from one phrase of the prompt into
+    the next.
     """
     matcher = SequenceMatcher(None, plain, [_plain(w) for w in prompt.split()], autojunk=False)
     for first, source, size in matcher.get_matching_blocks():

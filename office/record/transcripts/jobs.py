@@ -1,4 +1,9 @@
-"""The periodic job that finds new clips of speeches and transcribes them."""
+"""The periodic job that finds new clips of speeches and transcribes them.
+
+A clip is the audio file of one speech. Hints are names and terms that it may contain. A speech is
+withheld, and never transcribed, if it was made in private or on a secret item. A slot is a worker's
+capacity to run one job.
+"""
 
 from __future__ import annotations
 

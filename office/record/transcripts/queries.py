@@ -1,4 +1,8 @@
-"""What was said in a session, for its minutes and its archive. Only open speeches have a text."""
+"""What was said in a session, for its minutes and its archive. Only open speeches have a text.
+
+A speech is open if it was not made behind closed doors or on a secret item. A passage is a few
+consecutive sentences of a transcript.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,8 @@
 """The child process that transcribes clips.
 
 It reads a file's name and hints on each line, and writes the words in pieces, then `null`.
+
+A clip is the audio file of one speech, and hints are names and terms that it may contain.
 """
 
 import sys
@@ -9,7 +11,7 @@ from msgspec import json
 
 from office.record.transcripts.model import Heard, Model
 
-SURE = 0.5  # below this probability a word is dotted
+SURE = 0.5  # below this probability a word is shown as uncertain
 
 
 def main(folder: str, device: str) -> None:

@@ -1,4 +1,8 @@
-"""Words in passages, and how a correction keeps their times."""
+"""Words in passages, and how a correction keeps their times.
+
+A passage is a few consecutive sentences of a transcript. A word is `unsure` if the speech model
+doubted it, and `by_hand` if a person typed it.
+"""
 
 from __future__ import annotations
 
@@ -76,7 +80,10 @@ def apply_correction(words: Sequence[Word], raw_value: str) -> list[Word]:
 
 
 def clear_doubts(before: Sequence[Word], after: Sequence[Word]) -> list[Word]:
-    """Unmark the other syllable of an uncertain pair of which one was corrected."""
+    """Return the corrected words, with fewer marked as uncertain.
+
+    If one of two adjacent uncertain syllables was corrected, the other counts as checked.
+    """
     pairs = (run for look, run in runs(before, doubting=True) if look == "unsure" and len(run) == 2)
     checked = {word for pair in pairs if not set(pair) <= set(after) for word in pair}
     return [replace(word, unsure=False) if word in checked else word for word in after]

@@ -1,4 +1,8 @@
-"""Finds spoken words for the office's search, and lists unconfirmed transcripts on Today."""
+"""Finds spoken words for the office's search, and lists unconfirmed transcripts on Today.
+
+A passage is a few consecutive sentences of a transcript. A transcript is confirmed once a person
+has checked it. Today is each user's page of to-dos.
+"""
 
 from __future__ import annotations
 
@@ -97,5 +101,5 @@ def today(request: PageRequest) -> Iterator[Todo]:
         yield Todo(title=title, path=path_of(session), act=t("transcripts.check"))
 
 
-# Every change of a mark calls its indexer, so a secret leaves the search as it is marked.
+# Marking an item secret calls `follow_mark`, so its words leave the search at once.
 SEARCH = OwnSearch("transcripts.speech", find, {paper_items: follow_mark})

@@ -1,4 +1,8 @@
-"""Reads and writes the transcript of one speech. A writer must hold the office's write lock."""
+"""Reads and writes the transcript of one speech. A writer must hold the office's write lock.
+
+A passage is a few consecutive sentences of a transcript. A transcript's revision counts its
+changes.
+"""
 
 from __future__ import annotations
 
@@ -49,7 +53,7 @@ def passages_of(connection: Connection, transcript: Transcript | None) -> dict[i
 
 
 def is_secret(connection: Connection, speech: Speech) -> bool:
-    """Return whether a speech's item has been marked secret since the account was read."""
+    """Return whether a speech's agenda item, or one above it, is marked as a state secret now."""
     marks = select(paper_items.c.id).filter_by(session=speech.session)
     return connection.scalar(marks.where(paper_items.c.item.in_(speech.under))) is not None
 

@@ -1,4 +1,7 @@
-"""The words of speeches. No table is logged, so that a state secret can be erased."""
+"""The words of speeches. No table is logged, so that a state secret can be erased.
+
+A passage is a few consecutive sentences of a transcript.
+"""
 
 from datetime import date
 from enum import StrEnum, auto

@@ -1,4 +1,9 @@
-"""The speeches of a session with their texts, and one text beside its clip."""
+"""The speeches of a session with their texts, and one text beside its clip.
+
+A clip is a speech's audio file. A passage is a few consecutive sentences of a transcript. A
+transcript is confirmed once a person has checked it, and withheld if its speech may not be
+transcribed.
+"""
 
 from __future__ import annotations
 

@@ -31,7 +31,10 @@ _PERIOD = re.compile(
 
 
 def is_provision(before: str, verb: str, after: str) -> bool:
-    """Return whether the sentence around a verb such as "áp dụng từ" lays down a rule."""
+    """Return whether the sentence around a verb such as "áp dụng từ" lays down a rule.
+
+    It does not if it speaks of another act, reports the past, or gives a project's schedule.
+    """
     subject = _GROUNDS.sub("", _SENTENCE_END.split(before.lower())[-1])
     rest = re.split(r"[.;](?: |$)| đối với | cho (?!đến)", after.lower())[0]
     if OTHER_ACT.search(subject + verb) or _REPORT.search(subject) or _DESCRIBED.search(rest):
@@ -43,7 +46,10 @@ def is_provision(before: str, verb: str, after: str) -> bool:
 
 
 def period_in(words: str) -> tuple[date | None, str]:
-    """Return the first day and the name of the period that the words begin with."""
+    """Return the first day and the name of the period that the words begin with.
+
+    A period is a school year or term, a month, a quarter or a year. Without one, return (None, "").
+    """
     if not (match := _PERIOD.match(words)):
         return None, ""
     year = int(match["year"])

@@ -1,4 +1,8 @@
-"""Finds a draft's own words between its letterhead and its signature, and its annexes."""
+"""Finds a draft's own words between its letterhead and its signature, and its annexes.
+
+A piece is one paragraph, table or picture of the text, with a lasting key. The legal bases are the
+opening paragraphs ("Căn cứ …") that cite a resolution's grounds.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The adopted text: the draft, then the council's amendments, then the secretary's edits."""
+"""The adopted text: the draft, then the council's amendments, then the secretary's edits.
+
+A piece is one paragraph, table or picture of the text, with a lasting key. An issue is a question
+about the draft that the council voted on separately.
+"""
 
 from __future__ import annotations
 

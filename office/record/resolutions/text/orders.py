@@ -1,4 +1,8 @@
-"""Parses an amendment's words into an order. They must fit a known wording from end to end."""
+"""Parses an amendment's words into an order. They must fit a known wording from end to end.
+
+An order says what to change and where. A unit is an article (điều), clause (khoản) or point (điểm),
+and a place is its address.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""A text as a list of keyed pieces, and the numbering of its articles, clauses and points."""
+"""A text as a list of keyed pieces, and the numbering of its articles, clauses and points.
+
+A unit is an article (level 1), a clause (2) or a point (3), and a place is its address. A mark is
+the number that it begins with.
+"""
 
 from __future__ import annotations
 
@@ -184,7 +188,7 @@ def _numbered(piece: Piece, number: str) -> Piece:
 
 
 def citing(before: Sequence[Piece], after: Sequence[Piece]) -> Iterator[Piece]:
-    """Yield the unchanged wordings that may cite a unit which is gone or has another number."""
+    """Yield the pieces of `after` that may cite a unit which is gone or has another number."""
     was, now = units_of(before), units_of(after)
     moved = {
         f"{('điều', 'khoản', 'điểm')[unit.level - 1]} {unit.place.own}"

@@ -1,4 +1,8 @@
-"""Turns a body that was finished in Word into the edits that the page's editor would make."""
+"""Turns a body that was finished in Word into the edits that the page's editor would make.
+
+A piece is one paragraph, table or picture of the text, with a lasting key. Printing adds pieces,
+such as the sentence on adoption, which cannot be edited.
+"""
 
 from __future__ import annotations
 
@@ -60,7 +64,10 @@ def edits_from(
 
 
 def require_same_people(voted: str, written: str) -> None:
-    """Refuse words that name other people than the voted ones do."""
+    """Raise UserError if the written text drops, exchanges or adds people of the voted one.
+
+    People may be added to a text that named nobody.
+    """
     was, now = (
         Counter(name for line in side.splitlines() for name in people_in(line, addressed=True))
         for side in (voted, written)

@@ -1,4 +1,8 @@
-"""Carries the offer to repeat a correction from the saved form to the page that follows it."""
+"""Carries the offer to repeat a correction from the saved form to the page that follows it.
+
+After a secretary corrects a phrase in one transcript, the page offers to correct it in the
+session's other places too.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +22,10 @@ if TYPE_CHECKING:
 def offers_query(
     request: PageRequest, account: Account, edits: list[tuple[str, str]]
 ) -> dict[str, str]:
-    """Return the query parameters that `read_offers` reads."""
+    """Return the corrections worth repeating, as query parameters for `read_offers`.
+
+    `edits` has the text of each edited passage, before and after.
+    """
     offers = _session_text(request, account).offers(edits) if edits else []
     return {
         f"{side}{number}": phrase
@@ -40,5 +47,6 @@ def read_offers(request: PageRequest, account: Account) -> dict[Correction, int]
 
 
 def _session_text(request: PageRequest, account: Account) -> SessionText:
+    """Load the transcripts of all speeches of the session that may have one."""
     with request.site.office.connect() as connection:
         return SessionText(connection, account.session, speeches_of(account))

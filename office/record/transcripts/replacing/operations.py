@@ -1,4 +1,8 @@
-"""Replaces a phrase at chosen places, and undoes that. The caller holds the write lock."""
+"""Replaces a phrase at chosen places, and undoes that. The caller holds the write lock.
+
+A place is one occurrence of the phrase in a transcript. A confirmed transcript is one that a person
+has checked.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The places in a session that a correction would change, and the replacements made so far."""
+"""The places in a session that a correction would change, and the replacements made so far.
+
+A correction is a wrong phrase with its replacement, and a place is one occurrence of that phrase. A
+batch is all that one submitted form replaced.
+"""
 
 from __future__ import annotations
 
@@ -95,7 +99,10 @@ class SessionText:
             yield Place(key, speech, confirmed, match, *shown)
 
     def offers(self, edits: Iterable[tuple[str, str]]) -> list[Correction]:
-        """Return the corrections in edited passages that would change other places too."""
+        """Return the corrections in edited passages that would change other places too.
+
+        `edits` has each passage's text before and after. The page offers to repeat the results.
+        """
         changes = (change for edit in edits for change in corrections_between(*edit))
         offers = []
         for candidates in islice(changes, MAX_CHANGES):

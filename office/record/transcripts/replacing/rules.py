@@ -1,4 +1,8 @@
-"""Finds a phrase in a speech and fits its replacement to the capitals and punctuation there."""
+"""Finds a phrase in a speech and fits its replacement to the capitals and punctuation there.
+
+A correction is the wrong phrase with its replacement. A passage is a few consecutive sentences of a
+transcript.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The page that previews a correction in the whole session, applies it and undoes it."""
+"""The page that previews a correction in the whole session, applies it and undoes it.
+
+A correction is a wrong phrase with its replacement, and a place is one occurrence of that phrase in
+a transcript. A batch is all that one submitted form replaced.
+"""
 
 from __future__ import annotations
 
@@ -81,6 +85,7 @@ def submit(request: PageRequest) -> Response:
 
 
 def undo(request: PageRequest) -> Response:
+    """Undo one of the user's batches, and report how many places were restored."""
     batch = _batch(request, "".join(filter(str.isalnum, request.form.get("batch", ""))))
     try:
         with write(request.site.office) as connection:
@@ -97,6 +102,7 @@ def _approves(request: PageRequest, correction: Correction) -> bool:
 
 
 def _batch(request: PageRequest, key: str) -> Batch:
+    """Return the user's batch with this key, limited to the speeches that may have a text."""
     session = get_session(request).number
     return Batch(key, request.session.person, session, speeches_of(account_for(request, session)))
 
