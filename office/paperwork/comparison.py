@@ -1,4 +1,10 @@
-"""Compares a paper, as people have written it, with the paper as the record words it."""
+"""Compares a paper, as people have written it, with the paper as the record words it.
+
+The record is the office's stored data from which a paper is worded. A line is a paragraph or table,
+and its `Rule` says how far it may be changed. A difference's `Severity` says what must happen
+before the paper is submitted: from nothing (`WORDING`) to restoring the record's words (`FIXED`).
+Keys are a line's words in normal form.
+"""
 
 from __future__ import annotations
 
@@ -356,6 +362,7 @@ def _comparable(block: Block) -> str:
 
 
 def _is_list_item(line: str) -> bool:
+    """Return whether a line begins with a bullet or number, and is no heading in capitals."""
     return bool(NUMBERING.match(line)) and not line.isupper()
 
 

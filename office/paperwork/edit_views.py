@@ -1,4 +1,10 @@
-"""Edits a paper before it is submitted: in the browser, or by a file that was finished in Word."""
+"""Edits a paper before it is submitted: in the browser, or by a file that was finished in Word.
+
+The record is the office's stored data from which a paper is worded. The proposal is that wording
+before anybody edits it. A question is a difference from the record that a clerk must answer. An
+`entered` paper names a person whose identity is protected (sealed), so its module decides what may
+be stored.
+"""
 
 from __future__ import annotations
 
@@ -84,6 +90,10 @@ def edit(request: PageRequest) -> Response:
     paper = views.get_paper(request, to_edit=True)
 
     def build_form(connection: Connection) -> TextForm:
+        """Return the form, without fields that do not apply or were not sent.
+
+        Refuse a changed text if a Word file has replaced the body meanwhile.
+        """
         now = _reload(connection, paper)
         current = {"title": now.title, "text": now.text, "recipients": "\n".join(now.recipients)}
         if now.draft.entered:
@@ -136,11 +146,13 @@ class _PaperTarget(WordTarget):
         self.paper, self.path = paper, paper.path
 
     def load(self, connection: Connection) -> Official:
+        """Reload the paper, and return it as this user's DOCX shows it."""
         self.paper = _reload(connection, self.paper)
         printed = self.paper.draft.entered and self.paper.draft.entered.printed
         return printed(self.paper.official) if printed else self.paper.official
 
     def questioned(self, taken: ChosenChanges) -> Iterator[str]:
+        """Yield the recorded and written lines that would need an answer after these changes."""
         if self.paper.draft.entered:
             return  # the file's names become placeholders only when it is stored
         stored = msgspec.structs.replace(self.paper.stored, **self._values(taken))
@@ -148,6 +160,10 @@ class _PaperTarget(WordTarget):
             yield from filter(None, (difference.recorded, difference.written))
 
     def store(self, tx: Change, taken: ChosenChanges) -> None:
+        """Store the changed body.
+
+        A first upload also saves the former title and recipients, which discarding it restores.
+        """
         stored = self.paper.stored
         former = {"former_title": stored.title, "former_recipients": stored.recipients}
         _save(tx, self.paper, **self._values(taken), **({} if stored.upload else former))

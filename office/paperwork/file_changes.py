@@ -2,6 +2,9 @@
 
 Every difference is offered. The file's `Origin` only decides which are proposed: those that were
 made in the file, and not those that were made here since it was downloaded.
+
+The origin is a note inside a downloaded file, with a fingerprint (mark) of each line's text and
+format at that time. A line is a paragraph, table or picture.
 """
 
 from __future__ import annotations

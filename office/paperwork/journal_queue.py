@@ -2,6 +2,10 @@
 
 Only a hub writes to a journal, and a job without one may issue a paper. So the requests stay stored
 until `journal_updates.py` has made them.
+
+A request asks that a value of the meeting change to agree with the paper. An update is all the
+requests of one edition (a submitted version of a paper). The journal is the meeting's log of
+events, and a hub is the server process that runs meetings.
 """
 
 from __future__ import annotations

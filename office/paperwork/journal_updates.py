@@ -1,4 +1,10 @@
-"""Checks a paper's requests against a meeting's journal, and makes them once it is issued."""
+"""Checks a paper's requests against a meeting's journal, and makes them once it is issued.
+
+A request asks that a value of the meeting change to agree with the paper; it is overtaken if
+somebody has changed that value otherwise. An update is all the requests of one edition (a submitted
+version of a paper). The journal is the meeting's log of events. Only a hub, the server process that
+runs meetings, writes to it, by carrying out commands.
+"""
 
 from __future__ import annotations
 
@@ -199,6 +205,7 @@ class JournalUpdater:
             take_requests(tx.connection, edition.subject)
 
     def _store_refusal(self, paper: int, error: UserError) -> None:
+        """Store why an update was refused, in the wording that suits an issued paper."""
         refusal = Refusal(ONCE_ISSUED.get(error.reason, error.reason), error.values)
         update = journal_updates.update().filter_by(paper=paper)
         with write(self._site.office) as connection:

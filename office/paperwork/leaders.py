@@ -1,4 +1,8 @@
-"""Finds the leaders who sign for the current workspace: the council or the delegation."""
+"""Finds the leaders who sign for the current workspace: the council or the delegation.
+
+The delegation is the province's group of National Assembly deputies. A capacity is the title
+printed above a signature.
+"""
 
 from msgspec.structs import replace
 

@@ -1,4 +1,7 @@
-"""Keeps the addresses working that papers had in their own modules."""
+"""Keeps the addresses working that papers had in their own modules.
+
+A paper's subject is its key, such as `bill:12`. A step is the last part of its address.
+"""
 
 from __future__ import annotations
 

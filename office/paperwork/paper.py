@@ -1,4 +1,12 @@
-"""Joins a paper's draft, the user's edits and its edition into the paper that is shown."""
+"""Joins a paper's draft, the user's edits and its edition into the paper that is shown.
+
+The record is the office's stored data from which a paper is worded. The draft is that wording:
+facts, which are fixed, and a text that may be edited. An edition is one version of a paper that was
+submitted for signature. A paper's subject is the key of what it is about, such as `bill:12`. A
+request is a clerk's wish that a value of the record change to agree with the paper. A `settled`
+paper went out without an edition. An `entered` one names a protected person, so the register gives
+it a number but keeps no file.
+"""
 
 from __future__ import annotations
 
@@ -123,7 +131,7 @@ class AssembledPaper:
 
     @property
     def words_kept(self) -> bool:
-        """Whether its words are known. A module once kept them only in the edition's files."""
+        """Whether its words are stored. Earlier releases kept some only in the edition's files."""
         kept = self.stored.submitted_facts or self.stored.submitted_text
         return not self.locked or (bool(kept) and not self.only_entered)
 
@@ -231,8 +239,9 @@ class AssembledPaper:
     def up_to_date(self) -> AssembledPaper:
         """Return the paper as it agrees with the record now, for readers' copies.
 
-        An outdated edition gives way to a draft, and so does one whose changes of the record have
-        not been made yet. That draft keeps only the edits that agree with the record.
+        A submitted edition is replaced by a fresh draft if it is outdated or withheld, or if its
+        requests have not changed the record yet. That draft loses its edits if any of them differs
+        from the record in a way that needs an answer.
         """
         is_current = not (self.outdated or self.withheld or self.recorded or self.only_entered)
         if self.locked and is_current:

@@ -1,4 +1,10 @@
-"""The questions on a paper's differences from the record, and the form that answers them."""
+"""The questions on a paper's differences from the record, and the form that answers them.
+
+The record is the office's stored data from which a paper is worded. A question is a difference that
+a clerk must answer before submitting: keep it, restore the record's words, or make a request. A
+request asks that a field of the record change once the paper is issued. An offer is a field that
+the form proposes for such a request.
+"""
 
 from __future__ import annotations
 
@@ -97,6 +103,7 @@ class Review:
 
     @property
     def is_settled(self) -> bool:
+        """Whether no question is open, and no requested field was changed by somebody else."""
         return not (self.questions or self.overtaken)
 
     def require_settled(self) -> None:
@@ -108,6 +115,7 @@ class Review:
         return Severity.WORDING < difference.severity < Severity.CHANGED
 
     def _is_kept(self, difference: Difference) -> bool:
+        """Return whether a clerk has confirmed a difference that may be confirmed."""
         return self.may_keep(difference) and difference.id in self.answers.kept
 
     def offers(self, difference: Difference) -> list[Offer]:

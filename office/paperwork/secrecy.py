@@ -1,4 +1,9 @@
-"""Withholds the papers that mention an item which has become a state secret."""
+"""Withholds the papers that mention an item which has become a state secret.
+
+An item is an entry on a session's agenda. To withhold a paper is to hide its files from everybody.
+An edition is one version of a paper that was submitted for signature. A paper's subject is the key
+of what it is about, such as `bill:12`.
+"""
 
 from collections.abc import Collection, Iterable
 

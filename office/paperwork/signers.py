@@ -2,6 +2,10 @@
 
 A meeting's papers are signed by people of that meeting, and any other paper by the heads of its
 issuer. A signer with a `person` can open the page for signing. The others sign in ink.
+
+A capacity is the title printed above a signature, and a field is one place for a signature, such as
+"secretary". To sign in ink is to sign on paper. An `Export` is a meeting's record. An edition is
+one version of a paper that was submitted for signature.
 """
 
 from __future__ import annotations
@@ -164,6 +168,7 @@ def meeting_signers(export: Export, chair: str, host: Host, *, minutes: bool) ->
     issuer = issuer_of(host.bodies[0], export.session.council)
 
     def signer(field: str, person: str) -> Signer:
+        """Return a person as signer: in the field's capacity, or as the body's head or deputy."""
         name = names.get(person, person)
         if field == "secretary" or person not in heads or (minutes and person == chair):
             return Signer(field, say(f"proceedings.text_capacity_{field}"), name, person)

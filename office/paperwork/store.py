@@ -1,4 +1,9 @@
-"""Reads the editions of the papers, and keeps their words."""
+"""Reads the editions of the papers, and keeps their words.
+
+A paper's subject is the key of what it is about, such as `bill:12`. A paper has one edition for
+each time that it was submitted for signature. A correction is a later paper that replaces an issued
+edition.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Typesets a paper and submits it for signing. Every paper enters the register this way."""
+"""Typesets a paper and submits it for signing. Every paper enters the register this way.
+
+The register lists all outgoing papers, with one edition for each submission. A paper's subject is
+the key of what it is about, such as `bill:12`. A series is a sequence in which papers are numbered.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""The page on which a paper is read, submitted, signed, issued and corrected."""
+"""The page on which a paper is read, submitted, signed, issued and corrected.
+
+The record is the office's stored data from which a paper is worded. An edition is one version of a
+paper that was submitted for signature. A paper is withheld if it mentions a state secret. It is
+`only_entered` if it was signed elsewhere and only got its number here, and its draft is `entered`
+if it names a protected person, so that no file is kept.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,10 @@
 
 An upload stores nothing: it shows what the file would change. That page's form carries the file's
 words, and they are compared with the paper again when it is sent.
+
+A file's origin is the note inside it that says which paper it was downloaded from, and how that
+read then. So each change has a source: the file, the office since the download (`HERE`), or both,
+which is a clash.
 """
 
 from __future__ import annotations
