@@ -1,4 +1,9 @@
-"""Starts a body's next agenda with its open conclusions, and keeps them up to date."""
+"""Starts a body's next agenda with its open conclusions, and keeps them up to date.
+
+A body is a group that holds meetings, such as the Standing Committee or a committee. A conclusion
+is a task that one of its meetings gave. A matter is an item to put on an agenda; its subject, such
+as `conclusion:CODE`, is the key by which it is found there again.
+"""
 
 import logging
 from collections.abc import Collection, Mapping, Sequence
@@ -100,6 +105,7 @@ class AgendaUpdater:
             bodies = body_keys(host)
             listed = {link.subject: link.wording for link in placed if link.session == number}
             is_regular = not host.instant and host.purpose is not MeetingPurpose.HEARING
+            # Only a body's first regular meeting gets new items; others keep theirs up to date.
             if is_regular and bodies not in served:
                 served.add(bodies)
             elif not listed:

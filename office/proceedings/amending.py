@@ -1,6 +1,9 @@
 """Writes the conclusions and promises that an issued paper asks for into the meeting's journal.
 
-The edition's duties say how each note is to read, since they are what was signed.
+A note is a remark, conclusion or promise that is written into the meeting's journal (its log). A
+request asks that one field of a note change, or that a new note be added. A duty is a conclusion or
+promise as one submitted edition of a paper states it. The duties say how each note is to read,
+since they are what was signed. A duty's subject is the key that links it to its tasks.
 """
 
 from __future__ import annotations

@@ -1,4 +1,10 @@
-"""An issued paper is corrected by a new edition, which says what it replaces and what changed."""
+"""An issued paper is corrected by a new edition, which says what it replaces and what changed.
+
+An edition is one version of a paper that was submitted for signature. A line is one keyed part of
+its text. A duty is a conclusion or promise as one submitted edition of a paper states it. Its
+subject is a key such as `meeting:SESSION:NOTE`, where the note is the conclusion or promise in the
+meeting's journal.
+"""
 
 from collections.abc import Iterator, Sequence
 

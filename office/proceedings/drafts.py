@@ -1,4 +1,10 @@
-"""Drafts a meeting's paper, applies the clerk's edits, and submits it for signing."""
+"""Drafts a meeting's paper, applies the clerk's edits, and submits it for signing.
+
+The record, or account, is the meeting's verified journal. A note is a remark, conclusion or promise
+that is written into the meeting's journal (its log). A line is one keyed part of the paper. An
+edition is one version of a paper that was submitted for signature. A paper's subject is its key in
+the register. A request asks that a note change to agree with the paper, once that is issued.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

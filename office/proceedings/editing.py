@@ -1,4 +1,9 @@
-"""Changes a body's paper by a Word file, and settles where it then differs from the record."""
+"""Changes a body's paper by a Word file, and settles where it then differs from the record.
+
+A body is a group that holds meetings, such as the Standing Committee or a committee. The record is
+its meeting's journal, from which the paper is worded line by line. To settle a difference is to
+keep it, restore the record's words, or request that the record change.
+"""
 
 import dataclasses
 from collections.abc import Callable, Collection, Iterator, Sequence
@@ -32,15 +37,18 @@ class MeetingWordTarget(WordTarget):
         self.draft, self.path, self._load, self._now = draft, draft.path, load, now
 
     def load(self, connection: Connection) -> Official:
+        """Reload the draft and return it as a paper, or refuse if it was submitted."""
         self.draft = _require_unlocked(self._load(connection))
         return self.draft.official({}, self.draft.recipients, self._now)
 
     def questioned(self, taken: ChosenChanges) -> Iterator[str]:
+        """Yield the recorded and written lines that would need an answer after these changes."""
         changed = dataclasses.replace(self.draft, upload=ReturnedBody(taken.blocks, []))
         for difference in changed.review.questions:
             yield from filter(None, (difference.recorded, difference.written))
 
     def store(self, tx: Change, taken: ChosenChanges) -> None:
+        """Store the changed body, with any new title and recipients."""
         if taken.title:
             save_line(tx, self.draft, "title", taken.title)
         values = {"recipients": taken.recipients} if taken.recipients else {}

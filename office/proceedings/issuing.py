@@ -1,4 +1,10 @@
-"""An issued paper's conclusions become tasks, and its promises join the ledger."""
+"""An issued paper's conclusions become tasks, and its promises join the ledger.
+
+The ledger is the office's list of promises to follow up. A duty is a conclusion or promise as one
+submitted edition of a paper states it. Its subject, such as `meeting:SESSION:NOTE`, is the key that
+links it to its tasks. A passage is the text that a task was made from, and the lead is the body
+that must do the task.
+"""
 
 from collections.abc import Collection, Container, Iterator
 from datetime import date
@@ -69,6 +75,7 @@ class DutyInForce(Duty, frozen=True):
 
 
 def _find_duty(connection: Connection, subject: str) -> DutyInForce | None:
+    """Return the duty with this subject from the edition in force, or None."""
     return fetch_first(connection, DutyInForce, IN_FORCE.where(duties.c.subject == subject))
 
 

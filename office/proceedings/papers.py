@@ -1,4 +1,9 @@
-"""Lists the papers of a body's meeting, and loads their editions."""
+"""Lists the papers of a body's meeting, and loads their editions.
+
+A body is a group that holds meetings, such as the Standing Committee or a committee. An edition is
+one version of a paper that was submitted for signature. An appraisal is a committee's report on an
+item of the council's session, and a hearing is a meeting at which officials must explain a matter.
+"""
 
 from collections.abc import Sequence
 from datetime import date

@@ -1,4 +1,8 @@
-"""The section of a meeting's page for its plan and surveys, and the form of a survey."""
+"""The section of a meeting's page for its plan and surveys, and the form of a survey.
+
+A survey is a working group's visit before the meeting, and the plan is the paper that announces a
+hearing.
+"""
 
 from sqlalchemy import Connection
 from starlette.responses import Response
@@ -78,6 +82,7 @@ def edit_survey(request: PageRequest) -> Response:
         raise NotFound
 
     def build_form(connection: Connection) -> SurveyForm:
+        """Return the stored survey's form, or a new one that lists the body's members."""
         sent = request.form or None
         if "id" in request.path:
             return SurveyForm(

@@ -1,4 +1,9 @@
-"""Prepares a meeting's paper for comparison with its record, and applies requests to notes."""
+"""Prepares a meeting's paper for comparison with its record, and applies requests to notes.
+
+A note is a remark, conclusion or promise that is written into the meeting's journal (its log). A
+request asks that a note's words, assignee or deadline change to agree with the paper. A line is one
+keyed part of the paper.
+"""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -36,6 +41,7 @@ def record_lines(lines: Sequence[Line], notes: Iterable[Note]) -> list[RecordLin
     remarks = {note.id for note in notes if note.kind is NoteKind.NOTE}
 
     def rule_of(line: Line) -> Rule:
+        """Return how far a line may be changed: counts not at all, plain text freely."""
         if line.figures:
             return Rule.COUNT
         if line.note:

@@ -1,6 +1,9 @@
 """The clerks' edits of a meeting's papers, the submitted editions, and the surveys.
 
 Texts are not logged, so that they can be erased.
+
+An edition is one version of a paper that was submitted for signature. A survey is a working group's
+visit before a meeting. A subject is the key that links a conclusion or promise to its tasks.
 """
 
 from datetime import date

@@ -20,6 +20,7 @@ RECENT = timedelta(days=14)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield the user's to-dos for papers that are due before and after their meetings."""
     yield from _before_meetings(request)
     yield from _after_meetings(request)
 

@@ -1,4 +1,9 @@
-"""The pages on which a meeting's papers are read, changed and submitted."""
+"""The pages on which a meeting's papers are read, changed and submitted.
+
+A note is a remark, conclusion or promise that is written into the meeting's journal (its log). The
+record is that journal, from which a paper is worded line by line. An edition is one version of a
+paper that was submitted for signature. A manager is somebody who may run the meeting's paperwork.
+"""
 
 import dataclasses
 from collections.abc import Iterator
@@ -72,6 +77,7 @@ class DraftSource(NamedTuple):
     correct: bool
 
     def draft(self, connection: Connection) -> MeetingPaperDraft:
+        """Draft the paper with the edits that are stored now."""
         about = self.target.title if self.target else ""
         return load_draft(connection, self.paper, self.account, about, correct=self.correct)
 
@@ -117,7 +123,10 @@ def _get_source(
 def _submitted_drafts(
     request: PageRequest, connection: Connection, source: DraftSource
 ) -> Iterator[MeetingPaperDraft]:
-    """Yield the meeting's other papers that were submitted, which an edited note cannot change."""
+    """Yield the drafts of the meeting's other submitted papers.
+
+    Editing a note no longer changes those, so the page lists them.
+    """
     for paper, edition in papers.last_editions(connection, source.paper.session, STANDING).items():
         if paper != source.paper and edition.state in STANDING and not edition.withheld:
             target = appraisals.target_of(request.site, connection, paper)
@@ -282,6 +291,7 @@ def act(request: PageRequest) -> Response:
     step = or_404(STEPS.get(request.path["step"]))
     source = _get_source(request, context, paper)
     try:
+        # The step "word" takes an upload, unless the form asks to discard the last one.
         if step is _discard_upload and "discard" not in request.form:
             target = MeetingWordTarget(_read_draft(request, source), source.draft, request.now)
             return take_upload(request, target)

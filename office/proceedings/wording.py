@@ -1,4 +1,10 @@
-"""Words the four papers from a meeting's account, always in Vietnamese."""
+"""Words the four papers from a meeting's account, always in Vietnamese.
+
+They are the minutes, the notice of conclusions, the appraisal report and a hearing's conclusion. A
+body is a group that holds meetings, such as the Standing Committee or a committee. An account is
+its meeting's verified record. A note is a remark, conclusion or promise that is written into the
+meeting's journal (its log).
+"""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -60,9 +66,11 @@ class BodyWording(Wording, frozen=True):
     """
 
     def block(self, block: str, /, **values: object) -> str:
+        """Return a standard sentence of the minutes in a body's terms, ignoring any rewording."""
         return self.word(f"record.block_{block}", **values)
 
     def word(self, key: str, /, **values: object) -> str:
+        """Return a catalogue text with `TERMS` replaced and its values filled in."""
         template = text("vi", key, **{name: f"{{{name}}}" for name in values})
         for term, replacement in TERMS.items():
             if template.startswith(term):
@@ -434,9 +442,11 @@ class Writer:
         return Line(key, f"{place}. {upper_first(item.title)}", Style.HEADING, item.id)
 
     def _of_kind(self, kind: NoteKind, item: str) -> Iterable[Note]:
+        """Return an agenda item's notes of one kind. An empty `item` means the general ones."""
         return (note for note in self.account.notes if (note.kind, note.item) == (kind, item))
 
     def _notes(self, kind: NoteKind, item: str, label: str = "") -> list[Line]:
+        """Return the lines of an item's notes of one kind, each beginning with any `label`."""
         return [self._note(note, label) for note in self._of_kind(kind, item)]
 
     def _note(self, note: Note, label: str = "") -> Line:
