@@ -1,4 +1,8 @@
-"""The form in which a clerk writes an opinion form."""
+"""The form in which a clerk writes an opinion form.
+
+An opinion form is a question that the office sends to all delegates. `most` is how many options one
+person may choose, and `proposed` how many of the most chosen the result proposes.
+"""
 
 import re
 from datetime import date, datetime
@@ -21,6 +25,7 @@ class OptionsField(LongTextField):
     empty = ()
 
     def parse(self, raw_value: str) -> tuple[str, ...]:
+        """Return the distinct options, or refuse fewer than two or too many."""
         lines = (re.sub(r"^[-–•*+] ", "", line) for line in raw_value.splitlines())
         options = tuple(dict.fromkeys(filter(None, lines)))
         if not 2 <= len(options) <= MOST_OPTIONS:
@@ -28,10 +33,13 @@ class OptionsField(LongTextField):
         return options
 
     def format(self, value: Any) -> str:
+        """Return the options as the field shows them, one on each line."""
         return "\n".join(value or ())
 
 
 class HourField(Field):
+    """A time of day, which is stored as `HH:MM`."""
+
     def parse(self, raw_value: str) -> str:
         try:
             return to_iso_datetime("2000-01-01", raw_value)[-5:]
@@ -49,10 +57,12 @@ class InquiryForm(Form):
     hour = HourField("opinions.hour", default="17:00")
 
     def validate_most(self, field: Field) -> None:
+        """Refuse a limit below one or above the number of options."""
         if not 1 <= field.data <= max(len(self.options.data), 1) and not self.options.errors:
             raise Invalid(field, "opinions.among_options", count=max(len(self.options.data), 1))
 
     def validate_proposed(self, field: Field) -> None:
+        """Refuse to propose more options than there are."""
         if field.data > len(self.options.data) and not self.options.errors:
             raise Invalid(field, "opinions.among_options", count=max(len(self.options.data), 1))
 

@@ -1,4 +1,9 @@
-"""The letters of an opinion form: the request, reminders, the result and a withdrawal."""
+"""The letters of an opinion form: the request, reminders, the result and a withdrawal.
+
+A form is an opinion form (an `Inquiry`): a question that the office sends to all delegates, with a
+deadline. The letters are e-mails, and an occasion says which one is meant. A result is `SUBMITTED`
+to the council's leaders, or `SHARED` with all who were asked.
+"""
 
 from datetime import timedelta
 from functools import partial

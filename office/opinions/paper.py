@@ -1,4 +1,7 @@
-"""A form's result as a sheet. It leaves the office, so it does not name who gave no answer."""
+"""An opinion form's result as a printed paper.
+
+It leaves the office, so it does not name the delegates who gave no answer.
+"""
 
 from functools import partial
 
@@ -15,6 +18,7 @@ from office.session.paper.sheets import PrintRequest, blank
 def result_sheet(
     inquiry: Inquiry, result: Result, meeting: Meeting, language: str, now: int
 ) -> Printout:
+    """Return the unsigned paper with the counts and each delegate's answer."""
     t = partial(text, language)
     figures = t("opinions.answered", count=len(result.given), total=len(inquiry.roster))
     deadline = t("opinions.deadline", deadline=format_deadline(language, inquiry.deadline))

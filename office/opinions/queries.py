@@ -1,4 +1,8 @@
-"""Reads forms and answers."""
+"""Reads forms and answers.
+
+A form is an opinion form (an `Inquiry`): a question that the office sends to all delegates, with a
+deadline. Its roster lists the delegates who were asked.
+"""
 
 from collections import Counter
 from collections.abc import Sequence

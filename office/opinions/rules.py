@@ -1,4 +1,10 @@
-"""The life of a form, what makes an answer, and how answers add up."""
+"""The life of a form, what makes an answer, and how answers add up.
+
+A form is an opinion form (an `Inquiry`): a question that the office sends to all delegates, with a
+deadline. Its roster lists the delegates who were asked. The result proposes the most chosen
+options, as many as `proposed` says. It is passed on by submitting it to the council's leaders, or
+by sharing it with all who were asked.
+"""
 
 from collections import Counter
 from collections.abc import Iterable, Mapping
@@ -79,6 +85,8 @@ class Share(NamedTuple):
 
 
 class Result(Struct, frozen=True, kw_only=True):
+    """A form's counts by option, the answers given, and the delegates who gave none."""
+
     shares: list[Share]  # the most chosen first
     tied: bool  # a tie makes more options proposed than the form asked for
     given: list[tuple[Delegate, Answer]]

@@ -1,4 +1,7 @@
-"""Forms and their answers. Times are microseconds."""
+"""Forms and their answers. Times are microseconds.
+
+A form is an opinion form: a question that the office sends to all delegates.
+"""
 
 from sqlalchemy import JSON, BigInteger, Column, ForeignKey, Integer, Table, Text, UniqueConstraint
 
@@ -13,7 +16,7 @@ forms = Table(
     Column("about", Text, nullable=False),
     Column("options", JSON, nullable=False),  # none: it asks for words only
     Column("most", Integer, nullable=False),  # that one person may choose
-    Column("proposed", Integer, nullable=False),  # that stand above the result's line
+    Column("proposed", Integer, nullable=False),  # how many of the most chosen are proposed
     Column("deadline", BigInteger, nullable=False),
     Column("roster", JSON, nullable=False, default=[]),  # of `Delegate`: who was asked
     Column("sent_at", BigInteger),

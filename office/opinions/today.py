@@ -1,4 +1,8 @@
-"""Opinion forms on "Việc hôm nay": a delegate's to answer, the office's to pass on."""
+"""Opinion forms on the to-do page ("Việc hôm nay").
+
+A delegate has forms to answer. The office has results to pass on: to submit to the council's
+leaders, or to share with all who were asked.
+"""
 
 from collections.abc import Iterator
 from functools import partial

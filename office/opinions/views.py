@@ -1,4 +1,8 @@
-"""The office words a form, sends it, follows the answers and passes the result on."""
+"""The office words a form, sends it, follows the answers and passes the result on.
+
+A form is an opinion form (an `Inquiry`): a question that the office sends to all delegates, with a
+deadline. Its roster lists the delegates who were asked.
+"""
 
 from __future__ import annotations
 
@@ -163,6 +167,7 @@ def _remind(tx: Change, request: PageRequest, inquiry: Inquiry) -> None:
 def _send_mail(
     tx: Change, request: PageRequest, inquiry: Inquiry, occasion: str, to: Sequence[Delegate]
 ) -> None:
+    """Queue an e-mail about a form to these delegates. `occasion` says which one."""
     settings, today = request.site.auth.settings, localtime(request.now).date()
     mail.mailing(inquiry).send(tx.connection, settings, occasion, to, today)
 

@@ -1,4 +1,8 @@
-"""Who reads a written decision and who runs it: the same people as for the body's meetings."""
+"""Who reads a written decision and who runs it: the same people as for the body's meetings.
+
+A written decision is a vote that the Standing Committee or a committee takes without meeting. That
+committee is the body. An organizer is somebody who may run the vote.
+"""
 
 from functools import cached_property
 

@@ -1,4 +1,8 @@
-"""The form of a written decision, and the usual matters that it can start from."""
+"""The form of a written decision, and the usual matters that it can start from.
+
+A written decision is a vote that the Standing Committee or a committee takes without meeting. A
+usual matter is a recurring kind of question that has a prepared wording.
+"""
 
 import re
 from collections.abc import Mapping
@@ -46,6 +50,7 @@ class DecisionForm(Form):
         _refuse_blanks(field)
 
     def validate_wording(self, field: Field) -> None:
+        """Refuse unfilled blanks. Only the Standing Committee may word a resolution."""
         _refuse_blanks(field)
         body = self.bodies.get(self.body.data)
         if body and body.kind is not BodyKind.STANDING:

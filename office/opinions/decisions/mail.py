@@ -1,4 +1,8 @@
-"""The letters that ask a body's members for their ballots, or tell them that these are void."""
+"""The letters that ask a body's members for their ballots, or tell them that these are void.
+
+The letters are e-mails about a written decision: a vote that a committee (the body) takes without
+meeting. An occasion says which letter is meant: the request, a reminder, or `VOID`.
+"""
 
 from collections.abc import Iterable
 from functools import partial

@@ -1,6 +1,7 @@
-"""The steps of a written decision. Callers check rights.
+"""The steps of a written decision: a vote that a committee (the body) takes without meeting.
 
-None goes through `run_idempotent`, whose changes their author can undo.
+Callers check rights. No step goes through `run_idempotent`, because its author could then undo it.
+A paper ballot is one that a clerk enters for a member.
 """
 
 from collections.abc import Mapping

@@ -1,4 +1,8 @@
-"""Words the notice of a written decision's result, and the Standing Committee's resolution."""
+"""Words the notice of a written decision's result, and the Standing Committee's resolution.
+
+A written decision is a vote that the Standing Committee or a committee takes without meeting. A
+paper's facts are fixed by the vote, while its text may be edited.
+"""
 
 from msgspec.structs import asdict
 
@@ -130,7 +134,7 @@ def _remarks(decision: Decision, ballots: dict[str, Ballot]) -> str:
 
 
 def _subject_of(decision: Decision) -> str:
-    """Turn a decision's question into a paper's subject, which begins with "Về"."""
+    """Turn a decision's question into a paper's title, which begins with "Về"."""
     question = _plain(decision.question).rstrip(".?;: ")
     is_subject = question.lower().startswith("về ")
     return tidy_subject(question if is_subject else f"Về việc {lower_first(question)}")

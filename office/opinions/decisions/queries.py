@@ -1,4 +1,8 @@
-"""Reads written decisions, their ballots and files, and the bodies that may take them."""
+"""Reads written decisions, their ballots and files, and the bodies that may take them.
+
+A written decision is a vote that the Standing Committee or a committee takes without meeting. Those
+committees are the bodies.
+"""
 
 from datetime import date
 

@@ -1,4 +1,9 @@
-"""The stages of a written decision, which ballots count, and what they decide."""
+"""The stages of a written decision, which ballots count, and what they decide.
+
+A written decision is a vote that the Standing Committee or a committee takes without meeting. That
+committee is the body, and the roster lists the members who were asked. A silent member has not
+voted. A paper's subject is the key of what it is about, such as `written_result:12`.
+"""
 
 from collections import Counter
 from collections.abc import Iterable, Mapping
@@ -85,6 +90,7 @@ class Decision(Struct, frozen=True, kw_only=True):
     reason: str = ""
 
     def stage(self, now: int) -> Stage:
+        """Return its stage at the time `now`. Annulled before a result means withdrawn."""
         if self.annulled_at:
             return Stage.ANNULLED if self.result else Stage.WITHDRAWN
         if self.result:

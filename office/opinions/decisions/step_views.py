@@ -1,4 +1,9 @@
-"""Handles the forms on a written decision's page. Each step redirects only after its commit."""
+"""Handles the forms on a written decision's page. Each step redirects only after its commit.
+
+A written decision is a vote that the Standing Committee or a committee takes without meeting. An
+organizer is somebody who may run it. `seen` in a form identifies what its page showed, so that a
+stale page is refused.
+"""
 
 from collections.abc import Callable
 
@@ -127,11 +132,13 @@ def _declare(tx: Change, access: Access, decision: Decision) -> None:
 
 
 def _withdraw(tx: Change, access: Access, decision: Decision) -> None:
+    """Withdraw an open decision with the form's reason, and tell its members by mail."""
     operations.withdraw(tx, decision, read_reason(access.request))
     mail.announce_void(tx.connection, access.request.site.auth.settings, decision, tx.now)
 
 
 def _annul(tx: Change, access: Access, decision: Decision) -> None:
+    """Annul a declared result with the form's reason, and tell its members by mail."""
     operations.annul(tx, decision, read_reason(access.request))
     mail.announce_void(tx.connection, access.request.site.auth.settings, decision, tx.now)
 

@@ -1,4 +1,8 @@
-"""To-dos: a member's ballot, and an organizer's result to declare or paper to submit."""
+"""To-dos: a member's ballot, and an organizer's result to declare or paper to submit.
+
+They concern written decisions: votes that a committee takes without meeting. An organizer is
+somebody who may run such a vote.
+"""
 
 from collections.abc import Iterator
 from functools import partial
@@ -34,6 +38,7 @@ LACKS_PAPER = (
 
 
 def today(request: PageRequest) -> list[Todo]:
+    """Return the user's to-dos for decisions that lack their result or their paper."""
     with request.site.office.connect() as connection:
         access = Access(connection, request)
         unfinished = access.readable(queries.UNDECIDED | LACKS_PAPER)

@@ -1,4 +1,9 @@
-"""The list, the form and the page of a written decision, in the office and below `/my`."""
+"""The list, the form and the page of a written decision, in the office and below `/my`.
+
+A written decision is a vote that the Standing Committee or a committee takes without meeting. An
+opinion form (an `Inquiry`, or poll) asks all delegates for their views, and is listed here too. A
+matter is a usual kind of question with a prepared wording.
+"""
 
 from collections.abc import Iterator, Mapping
 from functools import partial
