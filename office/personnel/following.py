@@ -1,6 +1,10 @@
 """Keeps the roster's posts in line with the results of elections and reliefs from office.
 
 A result has "fallen" once it is annulled or replaced.
+
+The roster is the office's list of delegates and their posts. A decision is what one vote decided
+about one person, such as an election to a post. To enter it is to change the roster accordingly. A
+change is one logged, undoable transaction.
 """
 
 from collections.abc import Collection
@@ -122,7 +126,10 @@ def _take_back(
 def _subjects(
     connection: Connection, change: int, decisions: Collection[Decision]
 ) -> set[tuple[str, str]]:
-    """Return the people, and the posts with a single holder, that a change concerns."""
+    """Return the people, and the posts with a single holder, that a change concerns.
+
+    Each is ("person", id) or ("office", post). Changes that share one depend on each other.
+    """
     rows = (
         revision.after or revision.before
         for revision in revisions(connection, change)

@@ -1,4 +1,9 @@
-"""Words the confirming resolution and the request for ratification."""
+"""Words the confirming resolution and the request for ratification.
+
+A decision is what one vote decided about one person, such as an election to a post. The council
+confirms it in a resolution. A request for ratification asks a higher authority to approve it. To
+relieve somebody is to remove them from a post.
+"""
 
 from collections.abc import Collection, Sequence
 
@@ -86,6 +91,7 @@ def build_resolution(meeting: Meeting, decisions: Sequence[Decision], now: int) 
 
 
 def request_subject(request: RatificationRequest) -> str:
+    """Return a phrase for what a request asks to ratify: the actions and their posts."""
     return subject_of(request.decisions, say("personnel.verb_elect"))
 
 

@@ -1,4 +1,10 @@
-"""A session's personnel business by agenda item, with what the office has done about it."""
+"""A session's personnel business by agenda item, with what the office has done about it.
+
+A decision is what one vote decided about one person, such as an election to a post. It stands until
+its result is annulled or replaced, and has then fallen. Some must be ratified by a higher
+authority. The roster is the office's list of delegates and their posts. A personnel file is the
+papers that the law requires for such a vote, and the dossier is an item's stored documents.
+"""
 
 from __future__ import annotations
 
@@ -172,6 +178,7 @@ class PersonnelBusiness:
         return bool(votes) and all(vote and is_adopted(self.meeting, vote) for vote in votes)
 
     def _confirmations_of(self, matter: Matter) -> list[Confirmation]:
+        """Return the confirming resolutions, planned or voted, of a matter's elections."""
         elections = {decision.election for decision in matter.decisions}
         return [each for each in self._confirmations if each.election in elections]
 
@@ -254,6 +261,7 @@ class PersonnelBusiness:
         planned = {each.item for each in self._confirmations_of(matter)}
 
         def rank(item: Item) -> int:
+            """Sort first the items meant for this draft, then the matter's own, then others."""
             if item.id == matter.item:
                 return 1
             named = any(post in abbreviated(item.title) for post in posts)

@@ -1,4 +1,8 @@
-"""Reads a session's results as decisions about people, and says what the law asks after each."""
+"""Reads a session's results as decisions about people, and says what the law asks after each.
+
+A relief is a vote that removes somebody from a post. To ratify is for a higher authority to approve
+a decision. The desk is the chair's console in the hall.
+"""
 
 from __future__ import annotations
 

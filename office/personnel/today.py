@@ -1,4 +1,10 @@
-"""What is left to do after personnel votes: for the page, the session's checklist and Today."""
+"""What is left to do after personnel votes: for the page, the session's checklist and Today.
+
+Today is each user's page of to-dos. A matter is the personnel business of one agenda item. A
+decision is what one vote decided about one person, such as an election to a post. It must be
+entered in the roster (the list of delegates and posts), and may need ratification by a higher
+authority.
+"""
 
 from collections.abc import Iterator
 from functools import partial
@@ -129,6 +135,7 @@ def _recent_sessions(request: PageRequest) -> Iterator[tuple[int, Meeting]]:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield the user's next steps in each recent session that has decided on people."""
     for number, meeting in _recent_sessions(request):
         if read_decisions(meeting)[0]:
             with request.site.office.connect() as connection:

@@ -1,4 +1,10 @@
-"""The page of a session's personnel business, and the answer to a request for ratification."""
+"""The page of a session's personnel business, and the answer to a request for ratification.
+
+A matter is the personnel business of one agenda item. A decision is what one vote decided about one
+person, such as an election to a post. It has fallen once its result is annulled or replaced.
+Ratification is a higher authority's approval. The roster lists the delegates and their posts, and
+the desk is the chair's console.
+"""
 
 from collections.abc import Callable
 from datetime import date
@@ -53,6 +59,7 @@ class AnswerForm(Form):
     first = last = date.min
 
     def validate_day(self, field: Field) -> None:
+        """Refuse a day outside `first` to `last`, which the view sets: the vote's day and today."""
         if not self.first <= field.data <= self.last:
             raise Invalid(field, "personnel.answer_day_wrong", day=field.format(self.first))
 
@@ -65,6 +72,7 @@ def load(request: PageRequest) -> tuple[SessionContext, PersonnelBusiness]:
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show each matter with its decisions and papers, and what they change in the roster."""
     context, business = load(request)
     names = accounts.names(request.site.auth)
     displaced = {
