@@ -1,4 +1,9 @@
-"""Words the call for topics, their compilation, the request for reports and the programme."""
+"""Words the call for topics, their compilation, the request for reports and the programme.
+
+A topic is a group of issues on which delegates will question office holders (respondents) at a
+session. A paper's subject is the key of what it is about, such as `topics_call:4`. Each writer
+fills in `blank`, the draft with what all four papers share.
+"""
 
 from __future__ import annotations
 

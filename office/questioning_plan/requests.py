@@ -1,4 +1,10 @@
-"""The committees' opinions and the respondents' reports, as tasks that follow the session."""
+"""The committees' opinions and the respondents' reports, as tasks that follow the session.
+
+A topic is a group of issues on which delegates will question office holders (respondents) at a
+session. The committees comment on the topics, and the respondents report on them. A request is the
+task that asks one body (its lead) for that; the task's subject holds its `RequestKey`. A dossier is
+the set of documents for an agenda item.
+"""
 
 from __future__ import annotations
 

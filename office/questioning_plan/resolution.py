@@ -1,4 +1,9 @@
-"""Words the resolution on questioning from the promises, and files it under its agenda item."""
+"""Words the resolution on questioning from the promises, and files it under its agenda item.
+
+The promises are those that office holders made when delegates questioned them. The assessment is
+the clerk's own text for the first article. A dossier is the set of documents for an agenda item.
+The ledger is the office's list of promises to follow up.
+"""
 
 from __future__ import annotations
 
@@ -86,6 +91,7 @@ class QuestioningResolution:
 
     @property
     def blocks(self) -> tuple[Block, ...]:
+        """Its text: the legal grounds, then the articles."""
         articles = "\n".join(_articles(self.topics, self.assessment))
         return (*blocks_of(say("resolution_basis")), *parse_blocks(articles))
 
@@ -102,6 +108,7 @@ class QuestioningResolution:
 
     @property
     def filing(self) -> FilingState:
+        """Whether the dossier has these very words, and whether delegates can read them."""
         filed = next(
             (version.fingerprint for version in self.versions if version.fingerprint), None
         )

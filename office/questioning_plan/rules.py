@@ -1,4 +1,9 @@
-"""The steps around questioning, which of them is next, and what the delegates' choice means."""
+"""The steps around questioning, which of them is next, and what the delegates' choice means.
+
+Questioning is the part of a session in which delegates question office holders on chosen topics.
+The delegates choose those on an opinion form; a `Share` is one option's result there, and is
+`proposed` if it is among the most chosen.
+"""
 
 import re
 from collections.abc import Mapping, Sequence

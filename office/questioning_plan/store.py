@@ -1,4 +1,8 @@
-"""Reads and writes a session's plan, and lists the proposed topics."""
+"""Reads and writes a session's plan, and lists the proposed topics.
+
+The topics are those on which delegates will question office holders. The plan is one row that links
+a session to the opinion forms on which delegates propose and choose them.
+"""
 
 from __future__ import annotations
 

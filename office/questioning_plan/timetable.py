@@ -1,4 +1,10 @@
-"""Works out how far each step is, and what the office can do about it."""
+"""Works out how far each step is, and what the office can do about it.
+
+The steps prepare a session's questioning of office holders, from the call for topics to the
+resolution. A line is one step's row on the page. A request is the task that asks a committee for
+its opinion, or a respondent (an office holder) for a report. A form is an opinion form that is sent
+to the delegates.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""A session's topics and dates, as far as papers, forms and tasks may name them."""
+"""A session's topics and dates, as far as papers, forms and tasks may name them.
+
+A topic is a group of issues on which delegates will question office holders (respondents) at a
+session. The code calls it a group. A promise is a commitment that a respondent made in answering.
+"""
 
 from __future__ import annotations
 

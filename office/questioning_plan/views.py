@@ -1,4 +1,9 @@
-"""The timetable on a session's questioning page, its buttons, and the resolution's page."""
+"""The timetable on a session's questioning page, its buttons, and the resolution's page.
+
+Questioning is the part of a session in which delegates question office holders. The timetable lists
+the steps that prepare it. A proposal is a suggested topic, and a group is a topic that has been
+entered in the session.
+"""
 
 from __future__ import annotations
 
