@@ -1,6 +1,9 @@
 """Builds calendar entries for sessions, bodies' meetings and lines added by hand.
 
-It reads the sessions' outlines, and opens no journal.
+A body is a group that holds meetings, such as the Standing Committee or a committee. A line is an
+entry that the Office typed into the weekly schedule. An outline is the cached summary of a session
+or meeting; only those are read, so that no journal is replayed. The actor is the person whose
+calendar it is.
 """
 
 from collections.abc import Iterator

@@ -1,4 +1,7 @@
-"""A person's calendar as a file, and at a secret address for calendar apps."""
+"""A person's calendar as a file, and at a secret address for calendar apps.
+
+A person's own entries are the events that they attend.
+"""
 
 from datetime import timedelta
 from urllib.parse import urlsplit
@@ -47,7 +50,8 @@ def as_file(request: PageRequest) -> Response:
 def subscribed(request: PageRequest) -> Response:
     """Send the calendar of the account that a secret address belongs to.
 
-    A PIN is enough to make the address, so it grants neither posts nor the account's own roles.
+    A PIN is enough to make the address. So the calendar uses only the person's roles in each
+    session, and none of the rights of their posts or their account.
     """
     account = FEEDS.owner(request)
     schedule = request.site.sessions.schedule()

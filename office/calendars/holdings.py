@@ -1,6 +1,7 @@
 """Lists the coming meetings of somebody who leaves a post.
 
-The meetings' participants follow the posts and the roster, so no successor is chosen.
+A holding is a kind of thing that a leaver has, which the page for their departure lists. A
+meeting's participants follow from who holds which post, so no successor is chosen for these.
 """
 
 from collections.abc import Iterator

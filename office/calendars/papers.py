@@ -1,4 +1,7 @@
-"""The weekly work schedule (lịch công tác tuần) in official form."""
+"""The weekly work schedule (lịch công tác tuần) in official form.
+
+A body is a group that holds meetings, such as a committee.
+"""
 
 from datetime import date
 from functools import partial

@@ -63,8 +63,9 @@ def part_of_day(hours: str) -> str:
 
 
 def wording_of(entry: CalendarEntry) -> str:
-    """Return a fingerprint of an entry's title and attendees, to which sharing it is tied.
+    """Return a fingerprint of an entry's title and attendees.
 
-    Time, place and chair may change without ending a choice of audience.
+    A choice to share the entry more widely holds only while this stays the same. Time, place and
+    chair may change without ending it.
     """
     return fingerprint_of(f"{entry.title}\n{entry.attendees}")

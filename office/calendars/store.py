@@ -1,4 +1,8 @@
-"""Collects the slices' entries, filters them for a reader, and stores who may see them."""
+"""Collects calendar entries from all features, filters them for a reader, and stores who sees them.
+
+A slice is one feature of the office. An entry's audience says who may see it: only those involved,
+the council, or the public portal. The actor is the person whose calendar it is.
+"""
 
 from datetime import date
 

@@ -1,4 +1,8 @@
-"""Lines added by hand, the audiences chosen for entries, and subscriptions."""
+"""Lines added by hand, the audiences chosen for entries, and subscriptions.
+
+A line is an entry that the Office typed into the weekly schedule. An audience says how widely an
+entry is shared. A subscription is a person's secret address for calendar apps.
+"""
 
 from datetime import date
 

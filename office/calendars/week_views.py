@@ -1,4 +1,8 @@
-"""The weekly work schedule: who sees each line, lines added by hand, and the paper."""
+"""The weekly work schedule: who sees each line, lines added by hand, and the paper.
+
+A line is one entry of the schedule. Its audience says who sees it: only those involved, the
+council, or the public portal.
+"""
 
 from datetime import date, timedelta
 
@@ -46,10 +50,12 @@ class LineForm(Form):
     people = CheckboxesField("calendars.people")
 
     def validate_last_day(self, field: Field) -> None:
+        """Refuse a last day before the first, or more than `LONGEST` after it."""
         if self.day.data and not self.day.data <= field.data <= self.day.data + LONGEST:
             raise Invalid(field, "calendars.last_day_unlikely")
 
     def validate_ends(self, field: Field) -> None:
+        """Refuse an end without a start, or one that is not after the start on the same day."""
         same_day = self.last_day.data in (None, self.day.data)
         if not self.starts.data or (same_day and field.data <= self.starts.data):
             raise Invalid(field, "calendars.ends_early")
@@ -125,6 +131,8 @@ def line(request: PageRequest) -> Response:
 
 
 def remove_line(request: PageRequest) -> Response:
+    """Delete a line that was added by hand, with its chosen audience, and show its week."""
+
     def work(tx: Change) -> str:
         stored = get_or_404(tx.connection, ScheduleLine, parse_id(request.path["id"]))
         store.forget_choice(tx, line_key(stored.id))
