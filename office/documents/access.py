@@ -1,4 +1,11 @@
-"""Decides who may read which version. Lists, pages, search and exports all use these conditions."""
+"""Decides who may read which version. Lists, pages, search and exports all use these conditions.
+
+`SHELF` joins each version to its document and to its rendition, the pages made from its file. To
+issue a version is to release it to its readers. A body is a committee or another part of the
+council that holds its own meetings. To appraise a draft is to examine it in a committee before the
+council's session. A version is withheld if its agenda item is a state secret or is being heard
+behind closed doors.
+"""
 
 from __future__ import annotations
 
@@ -263,9 +270,9 @@ def version_for(
 
 
 def version_in_office(connection: Connection, raw_value: str, reader: Reader) -> VersionWithOutline:
-    """Return the version for a page of the office, or raise NotFound.
+    """Return the version with the id in `raw_value` for an office page, or raise NotFound.
 
-    A reader from whom it was withdrawn gets an error with the reason instead.
+    A reader from whom it was withdrawn gets a UserError with the reason instead.
     """
     lost = withdrawn_from(reader) & ~findable(reader) & (versions.c.id == parse_id(raw_value))
     if withdrawn := fetch_first(connection, VersionDetails, select_versions(lost)):

@@ -1,6 +1,10 @@
 """Lists a meeting's documents together with the council's dossiers that it appraises.
 
 Nothing is copied, so a new version or a withdrawal shows at once. `access` says who may read them.
+
+To appraise a draft is to examine it in a committee before the council's session. A dossier is the
+documents of one agenda item. In the queries that slices register, `plenary` is the council's
+session and `draft` is its agenda item.
 """
 
 from collections.abc import Iterable
@@ -35,7 +39,7 @@ def listed_in(session: int, appraised: Iterable[tuple[int, str]]) -> ColumnEleme
 
 
 def unreadable_items(connection: Connection, session: int, meeting: Meeting) -> AppraisedItems:
-    """Return the appraised items that have no papers, or one that a member cannot read."""
+    """Return the appraised items that have no papers, or a paper that some member cannot read."""
     if not (appraised := appraised_items(connection, session)):
         return {}
     members = {person.id for person in meeting.people.values() if MEMBERS & {*person.roles}}

@@ -1,4 +1,7 @@
-"""The types of a rendition's content. Positions are in 1/4096 of a page's width and height."""
+"""The types for what is read from a document's file: words, headings and hidden content.
+
+Positions are in 1/4096 of a page's width and height.
+"""
 
 from collections.abc import Collection
 from enum import StrEnum, auto
@@ -54,9 +57,9 @@ class Findings(Struct, frozen=True):
 
     kinds: list[Hidden]
     signed: bool
-    hiding: list[int]  # a field or a layer
+    hiding: list[int]  # pages that hide a form field or a layer
     with_fields: list[int]
-    undrawn: list[int]  # values that other readers would draw without their Vietnamese letters
+    undrawn: list[int]  # pages with field values that PDF viewers draw without Vietnamese letters
 
 
 class Heading(Struct, frozen=True):

@@ -1,4 +1,8 @@
-"""Files the papers that the office makes itself in a session's dossier."""
+"""Adds the papers that the office writes itself to a session's documents.
+
+A rendition is the PDF and the page pictures made from one uploaded file. To issue a version is to
+release it to its readers. A digest is the hash under which a file is stored.
+"""
 
 import io
 from collections.abc import Iterator
@@ -70,7 +74,11 @@ def file_version(
 def file_issued(
     tx: Change, paper: IssuedPaper, document: int | None = None, reason: str = "", **place: Any
 ) -> tuple[int, int]:
-    """File a signed PDF under its title, number and day. `place` holds its other `Facts`."""
+    """File a signed PDF under its title, number and day. Return the document and version ids.
+
+    `place` holds its other `Facts`, such as session and item. With `document`, it becomes a new
+    version of that one.
+    """
     assert paper.pdf is not None  # a paper that the office made is issued with its signed file
     facts = Facts(title=paper.title, number=paper.notation, day=paper.day, **place)
     name = f"{paper.notation.replace('/', '-')}.pdf"

@@ -1,4 +1,9 @@
-"""Adds documents and versions, changes a version's state, and marks secret items."""
+"""Adds documents and versions, changes a version's state, and marks secret items.
+
+A rendition is the PDF and the page pictures made from one uploaded file. To issue a version is to
+release it to its readers. A paper item is an agenda item whose documents are state secrets, and so
+exist on paper only.
+"""
 
 from __future__ import annotations
 

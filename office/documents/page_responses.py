@@ -22,7 +22,10 @@ def read_content(request: PageRequest, digest: str) -> bytes:
 def described_page(
     request: PageRequest, version: VersionWithOutline, page: RenditionPage
 ) -> Response:
-    """Respond with a presented page as JSON: its words, its headings, and where it has ink."""
+    """Respond with JSON about the page that is shown to the hall.
+
+    It has the page's words, its headings and the one before them, and the rows that are not blank.
+    """
     earlier = [entry for entry in version.outline if entry["page"] < page.number]
     headings = earlier[-1:] + [entry for entry in version.outline if entry["page"] == page.number]
     content = {name: getattr(page, name) for name in ("width", "height", "scanned", "paragraphs")}

@@ -1,4 +1,8 @@
-"""Stores and finds the tiles in which a large page is shown when it is enlarged."""
+"""Stores and finds the tiles in which a large page is shown when it is enlarged.
+
+A rendition is the PDF and the page pictures made from one uploaded file. A tile is one part of a
+sharper picture of a page, and is stored under its digest.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Loads documents, renditions and pages. The caller checks rights with `access`."""
+"""Loads documents, renditions and pages. The caller checks rights with `access`.
+
+A rendition is the PDF and the page pictures made from one uploaded file.
+"""
 
 from sqlalchemy import Connection, select
 

@@ -3,6 +3,9 @@
 A rendition is the set of pages made from one file. People's decisions are logged. Content is not,
 so that a state secret can simply be deleted. A session is stored as its number, and an item or a
 person as its id in the live record.
+
+A digest is the hash under which a file is stored. A version's `issued_at` is when it was released
+to its readers.
 """
 
 from datetime import date

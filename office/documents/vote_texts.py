@@ -1,4 +1,8 @@
-"""Finds the issued drafts and annexes that a vote is on."""
+"""Finds the issued drafts and annexes that a vote is on.
+
+To issue a version is to release it to its readers. An item's dossier is the documents filed under
+that agenda item.
+"""
 
 from __future__ import annotations
 
@@ -50,7 +54,11 @@ class _IssuedVersion(Record, frozen=True):
 def find_texts(
     connection: Connection, session: int, meeting: Meeting, vote: Vote
 ) -> tuple[VoteText, ...]:
-    """Return the texts that a vote is on, with their current status, for `RecordVoteTexts`."""
+    """Return the versions that a vote is on, and whether each is withdrawn or has a newer one.
+
+    Once the vote's texts are fixed, only their status is updated. The result is for the command
+    `RecordVoteTexts`.
+    """
     ever_issued = fetch_all(
         connection, _IssuedVersion, _EVER_ISSUED.where(documents.c.session == session)
     )
@@ -132,7 +140,10 @@ def _is_unopened(connection: Connection, meeting: Meeting, version: _IssuedVersi
 def _with_status(
     connection: Connection, meeting: Meeting, ever_issued: Sequence[_IssuedVersion], text: VoteText
 ) -> VoteText:
-    """Add to a vote's text whether it is withdrawn or has a newer version, and who may read it."""
+    """Return a vote's text with its current state: withdrawn, superseded, and who may read it.
+
+    Nobody may read one that has become a state secret.
+    """
     by_number = {
         version.number: version for version in ever_issued if version.document == text.document
     }

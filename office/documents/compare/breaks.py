@@ -53,6 +53,10 @@ def running_lines(pages: Sequence[list[str]]) -> list[str]:
 
 
 def _without_page_number(lines: list[str], number: int, on_top: bool) -> list[str]:
+    """Return a page's lines without the page number at its top or bottom.
+
+    `on_top` says that this document prints its page numbers at the top.
+    """
     for edge, rest in ((lines[:1], lines[1:]), (lines[-1:], lines[:-1])):
         printed = PAGE_NUMBER.fullmatch("".join(edge))
         if printed and int(printed[1]) <= number:  # a higher one is a figure of a table

@@ -1,4 +1,8 @@
-"""Cuts a document's pages into the units that a council amends: Điều, khoản and điểm."""
+"""Cuts a document's pages into the units that a council amends: Điều, khoản and điểm.
+
+These are articles, clauses and points. `Clause` stands for any of them, or for a paragraph outside
+the articles, and its `Place` holds its numbers.
+"""
 
 import re
 from collections.abc import Sequence

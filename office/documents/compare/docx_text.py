@@ -47,6 +47,8 @@ def read_docx_text(docx: bytes) -> DocxText | None:
 
 
 class _Reader:
+    """Collects the paragraphs of a DOCX's body, text boxes, notes, headers and footers."""
+
     def __init__(self, package: Package) -> None:
         self._package, self._main = package, package.main_part()
         self._body, self._paragraphs = open_docx(package)
@@ -117,9 +119,9 @@ def _is_decoration(line: str) -> bool:
 
 
 def _mark_unread(part: Element) -> None:
-    """Mark the content that cannot be read as text, such as pictures, with gaps.
+    """Insert a `gap` element where content, such as a picture, cannot be read as text.
 
-    Unlike a draft's text, a comparison reads notes and text boxes, so these get none.
+    Footnotes and text boxes get none, since the comparison reads them.
     """
     for run in part.iter("r"):  # a text box was marked with the part that holds it
         run[:] = [element for element in run if element.tag != "gap"]

@@ -1,4 +1,8 @@
-"""Finds each change on the pages of the new version, for the reader to mark."""
+"""Finds each change on the pages of the new version, for the reader to mark.
+
+A piece is a stretch of a clause's text, and is marked if the other version lacks it. A clause's
+fate is what became of it, such as changed or moved.
+"""
 
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
@@ -52,7 +56,10 @@ class _Finder:
 
 
 def locate_changes(lines: Sequence[ClauseDiff], old: Words, new: Words) -> Iterator[ChangeLocation]:
-    """Yield the location of each clause difference that counts as a change."""
+    """Yield the boxes to highlight for each changed clause, and the old words that are gone.
+
+    A pure removal gets a box without width, at the spot where the words stood.
+    """
     was, now = _Finder(old), _Finder(new)
     for line in lines:
         moved = line.fate is Fate.MOVED

@@ -1,4 +1,9 @@
-"""Undoes what a page break does to a table: its head is repeated, and a row is cut in two."""
+"""Undoes what a page break does to a table: its head is repeated, and a row is cut in two.
+
+A table's head is its row of column titles. "Letters" are text without spaces, and `other` is the
+letters of the version that this one is compared with. `tail` is the last words of a page, and `top`
+the first of the next.
+"""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -146,8 +151,10 @@ def _rest_of_cell(top: Words, later_cells: Words, other: str) -> int:
 
 
 def _unknown_seams(order: Words, rival: Words, other: str) -> int:
-    """Count the word pairs that `order` has and `rival` has not, and that the other
-    version lacks.
+    """Count the joints between words in `order` that the other version does not confirm.
+
+    Only joints that `rival`, another order of the same words, lacks are counted. The order with
+    fewer is the likelier one.
     """
     shared = set(pairwise(rival))
     seams = (at for at, pair in enumerate(pairwise(order), 1) if pair not in shared)

@@ -27,9 +27,9 @@ if TYPE_CHECKING:
 def place_both(
     old: DocxText, old_pages: Pages, new: DocxText, new_pages: Pages
 ) -> tuple[VersionText, VersionText]:
-    """Return the text of both versions.
+    """Return the clauses and words of two Word files, each word with its printed position.
 
-    The files give every word, and the pages only its position.
+    The text comes from the files. The pages only tell where a word stands.
     """
     was, now = ([_tokens(part) for part in text] for text in (old, new))
     break_alike(was[0], now[0])
@@ -65,7 +65,10 @@ def _printed(pages: Pages, body: Words) -> Words:
 
 
 def _locate(words: Words, printed: Words) -> Words:
-    """Give each word a position, and return the printed words that match none."""
+    """Set each of `words` to its printed position. Return the printed words that match none.
+
+    A word that is not found is placed after the one before it, with the index `UNPRINTED`.
+    """
     pairs = [(a, c) for a, _, c, _ in match_words(words, printed)]
     for (a, c), (b, d) in pairwise([(-1, -1), *pairs, (len(words), len(printed))]):
         # What is printed otherwise, such as an equation, takes the words between its neighbours.

@@ -1,4 +1,9 @@
-"""Finds the paragraphs that an act quotes from another, even if a closing mark is missing."""
+"""Finds the paragraphs that an act quotes from another, even if a closing mark is missing.
+
+An amending act quotes whole articles, which must not be taken for its own. An order or instruction
+is a sentence such as "Sửa đổi Điều 2 như sau:". The parameter `article` is the number of the act's
+own article in which the quotation begins.
+"""
 
 import re
 from collections import Counter
@@ -129,6 +134,8 @@ def _unmarked_end(
         ahead[label] -= 1
         named.discard(last)
         goes_on = not last or follows(label, last)
+        # The act's own next number may be a quoted article too, if the amendment names it or the
+        # number comes again below.
         if label == own_next:
             is_quoted = (label in named and (is_within or not last)) or (
                 (goes_on or label in named) and ahead[label] > 0

@@ -1,4 +1,8 @@
-"""Takes the layout out of two versions, so that the same words make the same paragraphs."""
+"""Takes the layout out of two versions, so that the same words make the same paragraphs.
+
+A narrow table cell may cut a word into pieces on several lines. An anchor is a run of words that
+occurs exactly once in each version, and so surely matches.
+"""
 
 import re
 from bisect import bisect_left
@@ -60,9 +64,10 @@ def _reflowed(words: Words, headers: list[Words], glued: set[Token]) -> VersionT
 
 
 def break_alike(old: Words, new: Words) -> set[Token]:
-    """Keep only the paragraph breaks that both versions have.
+    """Make both versions begin their paragraphs at the same words, by changing `starts`.
 
-    Return the later pieces of cut words.
+    A break that only one has is dropped, unless a numbered clause begins there. Return the second
+    and later pieces of cut words, which belong to the word before them.
     """
     glued: set[Token] = set()
     ends = 0, 0
@@ -76,7 +81,10 @@ def break_alike(old: Words, new: Words) -> set[Token]:
 
 
 def match_words(old: Words, new: Words) -> Iterator[tuple[int, int, int, int]]:
-    """Yield, word by word, the ranges of `old` and `new` that stand for each other."""
+    """Yield `(a, b, c, d)` wherever `old[a:b]` and `new[c:d]` stand for the same word.
+
+    A range is longer than one only if the word is cut into pieces.
+    """
     was, now = ([word.text for word in side] for side in (old, new))
     for (a, c), (b, d) in pairwise([(0, 0), *_anchors(was, now), (len(was), len(now))]):
         while a < b and c < d and (sizes := _same_word(old, new, range(a, b), range(c, d))):
@@ -98,8 +106,10 @@ def _in_step(old: Words, new: Words, was: range, now: range) -> Iterator[tuple[i
 
 
 def _replaced(old: Words, new: Words, was: range, now: range) -> tuple[int, int] | None:
-    """Return the next word's number of pieces in each version, if a few words replace as many
-    others.
+    """Pair the first words of two short ranges that differ but have equally many words.
+
+    Return the number of pieces of that word in each version, or None if the ranges are too long or
+    unequal.
     """
     if max(len(was), len(now)) > MOST_REPLACED:
         return None
@@ -116,7 +126,7 @@ def _sizes(words: Words, within: range) -> Iterator[int]:
 
 
 def _same_word(old: Words, new: Words, was: range, now: range) -> tuple[int, int] | None:
-    """Return in how many pieces each version has the next word, which a narrow cell may cut."""
+    """Return the number of pieces of the first word in each range, or None if the words differ."""
     if old[was[0]].text == new[now[0]].text:
         return 1, 1
     new_sizes = dict(_mended(new, now))
@@ -141,7 +151,10 @@ def _mended(words: Words, within: range) -> Iterator[tuple[str, int]]:
 
 
 def _anchors(old: list[str], new: list[str]) -> list[tuple[int, int]]:
-    """Return the longest rising run of places that surely match, as patience diff does."""
+    """Return the positions in `old` and `new` of the most anchors that keep the same order.
+
+    This is the method of patience diff.
+    """
     new_runs = _unique_runs(new)
     pairs = [(at, new_runs[run]) for run, at in _unique_runs(old).items() if run in new_runs]
     ends: list[int] = []

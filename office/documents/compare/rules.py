@@ -110,6 +110,11 @@ def _likeness(old_words: set[str], new_words: set[str], was: Clause, now: Clause
 def _diff_clause(
     old: Clause | None, new: Clause | None, moved: bool, seen: Counter[str]
 ) -> ClauseDiff:
+    """Compare one pair of clauses, either of which may be missing.
+
+    Its key is a hash of both texts. `seen` counts the hashes, so that equal pairs get distinct
+    keys.
+    """
     texts = old.text if old else "", new.text if new else ""
     digest = sha256("\n".join(texts).encode()).hexdigest()[:16]
     seen[digest] += 1
@@ -118,6 +123,7 @@ def _diff_clause(
 
 
 def _fate(old: Clause | None, new: Clause | None) -> Fate:
+    """Return what became of a clause that has not moved."""
     if old is None or new is None:
         return Fate.ADDED if new else Fate.REMOVED
     if old.text != new.text:

@@ -1,4 +1,8 @@
-"""Counts and locates what an issued version changed, for the tablets' "3 chỗ mới"."""
+"""Counts and locates what an issued version changed, for the tablets' "3 chỗ mới".
+
+To issue a version is to release it to its readers. A rendition is the PDF and the page pictures
+made from one uploaded file. A comparison's lines are its clauses, each with its old and new text.
+"""
 
 from __future__ import annotations
 
@@ -69,6 +73,7 @@ def stored_places(office: Engine, version: int) -> object:
 
 
 def load_source(office: Engine, settings: Settings, rendition: int) -> Source:
+    """Load the words on a rendition's pages, and its original file if that is a DOCX."""
     query = select(pages.c.paragraphs).filter_by(rendition=rendition).order_by(pages.c.number)
     with office.connect() as connection:
         printed = list(connection.scalars(query))
@@ -133,6 +138,7 @@ def _count(job: Job[CountArgs]) -> None:
 
 
 def _issued_before(connection: Connection, new: DocumentVersion) -> DocumentVersion | None:
+    """Return the document's latest earlier version that was ever issued, or None."""
     earlier = (
         select(versions).filter_by(document=new.document).where(versions.c.number < new.number)
     )

@@ -1,4 +1,8 @@
-"""The comparison as the table "dự thảo / tiếp thu / giải trình", for the page and as DOCX."""
+"""The comparison as the table "dự thảo / tiếp thu / giải trình", for the page and as DOCX.
+
+Its columns are the old draft, the new one, and the office's response to comments. A line is one
+clause in both versions, and its fate is what became of it, such as changed or added.
+"""
 
 from __future__ import annotations
 

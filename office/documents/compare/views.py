@@ -1,4 +1,8 @@
-"""Two versions side by side, with the office's response to each clause."""
+"""Two versions side by side, with the office's response to each clause.
+
+A response says how comments on a clause were handled. Its verdict is that they were taken up,
+partly taken up, or declined with an explanation.
+"""
 
 from __future__ import annotations
 
@@ -48,6 +52,7 @@ class VersionComparison(Struct, frozen=True):
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show the comparison, with a form for the response to each clause."""
     comparison, language = _load_comparison(request), request.user.language
     payload = {"label": partial(label, language), "describe_fate": partial(describe_fate, language)}
     form = {"verdicts": VERDICTS, "longest": LONGEST, "typed": request.form, "refusal": refusal}

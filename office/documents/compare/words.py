@@ -120,7 +120,10 @@ def _stands_alone(words: Words, page: list[Words]) -> bool:
 
 
 def _edges(page: list[Words]) -> list[Words]:
-    """Return what may be a header or footer. The head of a table has cells beside it."""
+    """Return the first and last paragraphs of a page that may be a header or footer.
+
+    One with text beside it is left out, as a table's cell, unless it lies in the margin.
+    """
     outer = page[:2] + page[2:][-2:]
     return [words for words in outer if _in_margin(words[0]) or _stands_alone(words, page)]
 

@@ -1,4 +1,8 @@
-"""Submits, approves and moves the chosen versions, all in one change."""
+"""Submits, approves and moves the chosen versions, all in one change.
+
+A version goes from draft to submitted, approved and issued, which releases it to its readers.
+Moving files its document under another agenda item.
+"""
 
 from __future__ import annotations
 
@@ -78,6 +82,7 @@ def chosen_ids(request: PageRequest) -> list[int]:
 def selected_versions(
     connection: Connection, request: PageRequest, context: SessionContext
 ) -> list[DossierVersion]:
+    """Return the chosen versions that belong to this session and that the user may see."""
     return versions_where(
         connection, in_session(request, context) & versions.c.id.in_(chosen_ids(request))
     )
@@ -96,9 +101,9 @@ def _advance(tx: Change, wanted: Act, chosen: list[DossierVersion]) -> int:
 
 
 def _notify_approvers(tx: Change, context: SessionContext, count: int) -> None:
-    """Notify the approvers of submitted versions.
+    """Send the session's approvers a notice that `count` versions were submitted.
 
-    The chair has no "Việc hôm nay" that shows them.
+    The chair needs it, having no Today page ("Việc hôm nay") that lists them.
     """
     link = f"{paths.list_path(context.number)}?view=submitted"
     for person in context.meeting.people:

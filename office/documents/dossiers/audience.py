@@ -1,4 +1,8 @@
-"""Finds whom a version was issued to, and which of them have opened it."""
+"""Finds whom a version was issued to, and which of them have opened it.
+
+To issue a version is to release it to its readers. A folder holds the documents of one agenda item,
+and a paper is one document with its versions.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Adds the state of the documents to a session's checklist."""
+"""Adds the state of the documents to a session's checklist.
+
+Issued documents have been released to their readers. A partial one has not reached all the
+delegates who need it.
+"""
 
 from collections.abc import Iterator
 from functools import partial

@@ -1,4 +1,9 @@
-"""Renders the dossiers' templates with the values that they all use."""
+"""Renders the dossiers' templates with the values that they all use.
+
+A dossier is the page of one agenda item's documents. A folder holds the documents of one agenda
+item, and a paper is one document with its versions. A remark is a message to the clerk about a
+file: a translation key with its values.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +32,7 @@ if TYPE_CHECKING:
 def render_page(
     request: PageRequest, name: str, roles: frozenset[Role], /, **values: Any
 ) -> Response:
-    """Answer with a template of this slice."""
+    """Render `dossiers/{name}.html` with `values`, the user's rights and the shared helpers."""
     language = request.user.language
     shared = {
         "paths": paths,

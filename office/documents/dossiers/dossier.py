@@ -1,4 +1,7 @@
-"""Shows the dossier of an item, also behind a dialog about one of its documents."""
+"""Shows an agenda item's dossier, the page that lists its documents and their history.
+
+Dialogs about one of the documents are drawn over the same page.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Edits the facts of a document, and the item that it is filed under."""
+"""Edits a document's title, kind, number, date and author, and its agenda item."""
 
 from __future__ import annotations
 
@@ -30,15 +30,17 @@ KINDS = {kind.value: f"documents.kind_{kind}" for kind in Kind}
 
 
 class ItemField(TextField):
-    """A choice among a session's folders, whose names are not catalogue keys."""
+    """A choice among a session's agenda items. Its labels are titles, not translation keys."""
 
     control = "select"
     choices: Mapping[str, str] = {}
 
     def format(self, value: Any) -> str:
+        """Return the label of an item's id, or the id itself if it is unknown."""
         return self.choices.get(value, str(value))
 
     def pre_validate(self, form: object) -> None:
+        """Refuse an item that is not among the choices."""
         if self.data not in self.choices:
             raise Invalid(self, "dossiers.item_unknown")
 
@@ -53,6 +55,7 @@ class FactsForm(Form):
 
 
 def index(request: PageRequest) -> Response:
+    """Show the form, with the errors of a submitted one."""
     context = get_session(request)
     with request.site.office.connect() as connection:
         version, form = _form(connection, request, context)
@@ -62,6 +65,10 @@ def index(request: PageRequest) -> Response:
 
 
 def save(request: PageRequest) -> Response:
+    """Save a valid form and return to the item's documents, or show the form again.
+
+    A form with `check` is only validated.
+    """
     context = get_session(request)
 
     def work(tx: Change) -> str | None:

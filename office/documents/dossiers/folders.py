@@ -1,4 +1,8 @@
-"""Loads a session's documents as the office files them, in one folder for each agenda item."""
+"""Loads a session's documents as the office files them, in one folder for each agenda item.
+
+A paper is one document with its versions. To issue a version is to release it to its readers.
+`SHELF` joins each version to its document and to its rendition, the pages made from its file.
+"""
 
 from __future__ import annotations
 
@@ -118,6 +122,7 @@ def version_status(version: DossierVersion) -> VersionStatus:
 
 @cached_sql
 def _select_dossier_versions(condition: ColumnElement[bool]) -> Select[Any]:
+    """Select the versions that meet a condition as `DossierVersion`, without their outlines."""
     query = select_versions(condition).order_by(versions.c.document, versions.c.number)
     kept = (column for column in query.selected_columns if column is not renditions.c.outline)
     return query.with_only_columns(*kept, RETURNED)
@@ -215,7 +220,10 @@ def folders_of(
 
 
 def _with_voters(meeting: Meeting, folder: Folder, named: dict[int, set[str]]) -> Folder:
-    """Mark the papers that every delegate needs, until their item is dealt with."""
+    """Return the folder with `for_voters` and `left_out` set on papers that all delegates need.
+
+    It is unchanged once its item has been voted on or heard, or the session has closed.
+    """
     if not folder.papers or folder.stray or meeting.session.stage is Stage.CLOSED:
         return folder
     item, voted_on = folder.item, is_voted_on(meeting, folder)
@@ -278,6 +286,7 @@ def is_decided(meeting: Meeting, folder: Folder) -> bool:
     """
     item = folder.id
     declared = declared_votes(meeting)
+    # A vote with a `sheet` is a ballot on persons.
     balloted = any(vote.sheet and vote.item == item for vote in declared)
     elects = any(election.item == item for election in meeting.elections.values())
     if not (_has_draft(folder) and (elects or balloted)):

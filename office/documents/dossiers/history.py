@@ -84,6 +84,7 @@ def _state_events(connection: Connection, version: DossierVersion) -> Iterator[D
 def _returns_and_reminders(
     connection: Connection, version: DossierVersion
 ) -> Iterator[DocumentEvent]:
+    """Yield each return of a version to its author, and each reminder to open it."""
     for table, verb in ((returns, "draft"), (reminders, "reminded")):
         for entry in (
             connection.execute(select(table).filter_by(version=version.id)).mappings().all()

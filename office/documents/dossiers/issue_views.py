@@ -1,6 +1,7 @@
-"""Issues versions, with their recipients and their rule for offline copies.
+"""The form that issues versions, which releases them to their readers.
 
-Both can be changed later.
+It also sets who receives them and how long tablets may keep offline copies. Both can be changed
+later. `named` holds the recipients of each document that is not for everybody.
 """
 
 from __future__ import annotations

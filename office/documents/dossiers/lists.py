@@ -1,4 +1,8 @@
-"""Lists a session's documents by agenda item, with views of what is missing or waiting."""
+"""Lists a session's documents by agenda item, with views of what is missing or waiting.
+
+A folder holds the documents of one agenda item, and a paper is one document with its versions. A
+view is one tab of the list. A stray folder is one whose item has left the agenda.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The addresses of the dossiers."""
+"""The URLs of the pages about a session's documents. A dossier is one agenda item's page."""
 
 from collections.abc import Iterable
 from urllib.parse import quote, urlencode

@@ -1,4 +1,8 @@
-"""The actions that need a confirmation: returning, withdrawing and deleting a version."""
+"""The actions that need a confirmation: returning, withdrawing and deleting a version.
+
+Returning sends a submitted or approved version back to its author. Withdrawing takes an issued one
+away from its readers. A dossier is the page of an agenda item's documents.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Who takes which step, which step comes next, and which paper an item lacks."""
+"""Who takes which step, which step comes next, and which paper an item lacks.
+
+A version goes from draft to submitted, approved and issued, which releases it to its readers. An
+item is an entry of the session's agenda.
+"""
 
 from collections.abc import Collection, Mapping
 from enum import StrEnum, auto
@@ -50,6 +54,10 @@ _FOR_ALL = (*FILE_KINDS, Kind.VERIFICATION)
 
 
 def compute_status(state: str, rendition: str, *, returned: bool) -> VersionStatus:
+    """Return a version's status from its state and that of its pages, which is `rendition`.
+
+    `returned` says that it has been sent back to its author.
+    """
     if state in (State.ISSUED, State.WITHDRAWN):
         return VersionStatus(state)
     if rendition != "ready":

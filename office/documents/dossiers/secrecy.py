@@ -1,5 +1,8 @@
 """Handles state secrets that are noticed late: erases a document, or marks an item as
 paper only.
+
+The documents of a marked agenda item are hidden from everybody, but stay stored until they are
+erased. A rendition is the PDF and the page pictures made from one uploaded file.
 """
 
 from __future__ import annotations
@@ -95,6 +98,7 @@ def change_item(request: PageRequest) -> Response:
 
 
 def _item(request: PageRequest) -> str:
+    """Return the agenda item in the address. Raise NotFound for the session as a whole."""
     return truthy_or_404(paths.item_in(request.path["item"]))
 
 

@@ -1,4 +1,4 @@
-"""Registers the dossiers."""
+"""Registers the office's pages for a session's documents, and the jobs for its ZIP."""
 
 from hub.web.access import InAnySession
 from office.documents.access import APPROVERS, KEEPERS

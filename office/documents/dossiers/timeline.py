@@ -1,4 +1,7 @@
-"""Builds an item's timeline from the steps that its documents and the journal show."""
+"""Builds an agenda item's timeline, from its first documents to its hearing and its vote.
+
+A folder holds the documents of one agenda item, and a paper is one document with its versions.
+"""
 
 from __future__ import annotations
 

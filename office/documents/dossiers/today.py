@@ -1,5 +1,7 @@
-"""Adds documents to "Việc hôm nay": those that wait for a step, and those unopened
-before a vote.
+"""Adds documents to the Today page ("Việc hôm nay"): those that wait, and those not yet read.
+
+A view is a tab of the session's document list, such as "submitted". A stray document's item has
+left the agenda. A partial one was released, but not to all the delegates who need it.
 """
 
 from __future__ import annotations
@@ -106,6 +108,7 @@ def _counts(
 
 
 def _count_partial(folders: list[Folder]) -> dict[str, int]:
+    """Return `{"partial": count}` if any released document leaves delegates out, else `{}`."""
     partial = partly_sent(papers_in(folders))
     return {"partial": len(partial)} if partial else {}
 

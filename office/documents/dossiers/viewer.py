@@ -1,4 +1,7 @@
-"""Shows a version in the office, one page at a time, with boxes around the searched words."""
+"""Shows a version in the office, one page at a time, with boxes around the searched words.
+
+A rendition is the PDF and the page pictures made from one uploaded file.
+"""
 
 from __future__ import annotations
 
@@ -98,9 +101,10 @@ def _get_version(connection: Connection, request: PageRequest) -> VersionWithOut
 def _get_paper(
     connection: Connection, request: PageRequest, version: VersionDetails
 ) -> FiledDocument:
-    """Return a version's document.
+    """Return a version's document, with all its versions that the user may see.
 
-    The whole session is loaded only if the document may have left delegates out.
+    For an organizer of a session that has not closed, a restricted document also says how many
+    delegates it leaves out. That loads the whole session.
     """
     schedule = request.site.sessions.schedule()
     is_ahead = schedule.timing.get(version.session, Timing.CLOSED) is not Timing.CLOSED

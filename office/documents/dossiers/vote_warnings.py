@@ -1,4 +1,7 @@
-"""Warns whoever issues a draft that the council is voting on, or has voted on."""
+"""Warns whoever issues a draft that the council is voting on, or has voted on.
+
+To issue a version is to release it to its readers.
+"""
 
 from __future__ import annotations
 
@@ -41,6 +44,7 @@ def vote_warnings(meeting: Meeting, versions: Iterable[DossierVersion]) -> list[
 def _warning(meeting: Meeting, version: DossierVersion) -> VoteWarning | None:
     """Return a warning about the latest vote that concerns a version, if there is one."""
     for vote in reversed(meeting.votes.values()):
+        # Only votes that still stand count.
         if vote.stage is VoteStage.ANNULLED or put_by(meeting, vote):
             continue
         # After a vote on an amendment, a new version is just what is expected.

@@ -1,4 +1,8 @@
-"""The filters and hits of a search in documents. Its pages are in `office.library.search`."""
+"""The filters and hits of a search in documents. Its pages are in `office.library.search`.
+
+A place is a matching page. It is close if it fits the search well. A scope is the current session,
+the council's term of office, or all sessions.
+"""
 
 from __future__ import annotations
 

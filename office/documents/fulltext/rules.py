@@ -1,4 +1,7 @@
-"""Computes the search terms of a page, and the terms to look up for a query."""
+"""Computes the search terms of a page, and the terms to look up for a query.
+
+A term is an indexed word, or a pair of adjacent words.
+"""
 
 import re
 import string

@@ -1,4 +1,9 @@
-"""Searches documents for the office, the tablets and the command line, on both databases."""
+"""Searches documents for the office, the tablets and the command line, on both databases.
+
+A document's facts are its title, number and author. A place is a matching page, and terms are the
+words under which a page is indexed. `SHELF` joins each version to its document and to its
+rendition, the pages made from its file. `span` limits the search to a range of page ids.
+"""
 
 from __future__ import annotations
 
@@ -334,4 +339,5 @@ def _page_match(match: _Match, page: int, text: str) -> PageMatch:
 
 
 def _facts_text(document: Document | _Match) -> str:
+    """Return the text that is indexed and shown beside a document's title: number and author."""
     return joined(document.number, document.body)

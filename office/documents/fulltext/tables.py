@@ -1,4 +1,4 @@
-"""The terms of every page. Each database adds its own index, see the migration."""
+"""The search terms of every page. The migration adds each database's own full-text index."""
 
 from sqlalchemy import Column, Integer, Table, Text
 

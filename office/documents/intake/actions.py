@@ -1,6 +1,7 @@
-"""Carries out the clerk's decision about one file.
+"""Carries out the clerk's decision about one uploaded file, such as filing or erasing it.
 
-A form that is sent twice has no second effect.
+A form that is sent twice has no second effect. An arrival is a file that was handed in for a
+session. Its stage says how far it has got.
 """
 
 from __future__ import annotations
@@ -99,6 +100,7 @@ def _accept(request: PageRequest, context: SessionContext, file: Arrival) -> Non
 
 
 def _accept_version(request: PageRequest, context: SessionContext, file: Arrival) -> None:
+    """File it as a new version of the proposed document, with the typed or a default reason."""
     reason = within(tidy(request.form.get("reason", "")), LONGEST_REASON)
     with request.site.office.connect() as connection:
         proposal = propose(connection, file, points_of(context.meeting))
@@ -129,10 +131,12 @@ def _set_aside(request: PageRequest, _: SessionContext, file: Arrival) -> None:
 
 
 def _restore(request: PageRequest, _: SessionContext, file: Arrival) -> None:
+    """Bring a file that was set aside back to review."""
     _move(request, file, Stage.REVIEW)
 
 
 def _close(request: PageRequest, _: SessionContext, file: Arrival) -> None:
+    """Dismiss a failed, refused or erased file from the list, and forget a refused file's name."""
     _move(request, file, Stage.CLOSED, name="")
 
 
@@ -150,6 +154,7 @@ def _retry(request: PageRequest, _: SessionContext, file: Arrival) -> None:
 
 
 def _erase(request: PageRequest, _: SessionContext, file: Arrival) -> None:
+    """Erase the file and its pages as a state secret."""
     erase(request.site.office, request.site.auth.settings, file.rendition_id, request.acting_user)
 
 

@@ -1,4 +1,8 @@
-"""A session's agenda as the guesses need it, in the hub and in the worker."""
+"""A session's agenda in the form needed to guess which item an uploaded file belongs to.
+
+A point is an agenda item with its number and title. The web process stores the points, because the
+background worker has no live session.
+"""
 
 from __future__ import annotations
 

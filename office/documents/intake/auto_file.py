@@ -1,4 +1,9 @@
-"""Files a document by itself if all guesses are sure, and leaves the others to the clerk."""
+"""Files an uploaded document by itself if all guesses about it are sure.
+
+Other files go to the clerk's review. This decision is called sorting. It waits for the file's
+rendition, the pages made from it. A twin is another file of the session with the same text, or with
+another draft of it.
+"""
 
 from __future__ import annotations
 
@@ -90,6 +95,7 @@ def _sort(office: Engine, file: Arrival) -> None:
 
 
 def _count_sorted(connection: Connection, session: int) -> int:
+    """Count a session's files that have been filed or sent to review."""
     done = arrivals.c.stage.in_([Stage.REVIEW, Stage.FILED])
     return connection.execute(select(func.count()).where(of_session(session), done)).scalar_one()
 

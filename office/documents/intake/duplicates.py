@@ -1,4 +1,8 @@
-"""Looks among a session's files for the same text, or an earlier draft of it."""
+"""Looks among a session's files for the same text, or an earlier draft of it.
+
+Such a file is called a twin. A rendition is the PDF and the page pictures made from one uploaded
+file.
+"""
 
 from __future__ import annotations
 
@@ -135,6 +139,7 @@ def _may_revise(first: Heading, other: Heading) -> bool:
 
 
 def _text(connection: Connection, rendition: int) -> str:
+    """Return the text of a rendition's first `COMPARED_PAGES` pages."""
     query = select(pages.c.text).filter_by(rendition=rendition).order_by(pages.c.number)
     return "\n".join(filter(None, connection.scalars(query.limit(COMPARED_PAGES))))
 

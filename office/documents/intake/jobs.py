@@ -47,6 +47,8 @@ def receive_upload(keep: Callable[[Job, UploadRow, Piece], None], job: Job[Uploa
 
 
 def _take(job: Job, upload: UploadRow, whole: Piece) -> None:
+    """Unpack a finished upload, and add each of its files to the session's intake."""
+
     def progress(done: int) -> None:
         job.progress(done, MOST_FILES)
 

@@ -1,4 +1,9 @@
-"""Takes in a file, or each file of a ZIP or e-mail, exactly once. The container is never kept."""
+"""Takes in a file, or each file of a ZIP or e-mail, exactly once. The container is never kept.
+
+A piece is one file, by itself or out of an archive, with its content or the error that refuses it.
+To admit it is to record it as a row of `arrivals`. A rendition is the PDF and the page pictures
+made from one uploaded file.
+"""
 
 from __future__ import annotations
 
@@ -43,8 +48,8 @@ class Delivery(Struct, frozen=True, kw_only=True):
     owner: str = HUB_ACTOR
     item: str = ""
     document: int | None = None
-    placed: str = ""
-    send: bool = False
+    placed: str = ""  # the agenda item that the file's path names
+    send: bool = False  # issue it without approval, as for an invitation's files
 
 
 def take(
@@ -92,6 +97,7 @@ def admit(connection: Connection, delivery: Delivery, piece: Piece, digest: str 
 
 
 def _is_taken(connection: Connection, piece: Piece) -> bool:
+    """Return whether this file of this upload has already been recorded."""
     return bool(connection.scalar(select(arrivals.c.id).filter_by(origin=piece.place)))
 
 

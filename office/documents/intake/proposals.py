@@ -1,4 +1,9 @@
-"""Proposes what to do with a file that has been read, and files it."""
+"""Proposes what to do with an uploaded file that has been read, and files it.
+
+Its heading is the kind, number, date, title and author guessed from its first page. An offer is an
+agenda item that it may belong to. A twin is another file of the session with the same text, or with
+another draft of it. A doubt is a reason why a clerk must look at it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Loads the files that were handed in for a session, by their stage."""
+"""Loads the files that were handed in for a session, by their stage.
+
+Such a file is called an arrival, and its stage says how far it has got, from being read to being
+filed. A rendition is the PDF and the page pictures made from one uploaded file.
+"""
 
 from __future__ import annotations
 

@@ -1,5 +1,9 @@
 """Builds the page on which a clerk reviews one file: its first page, the guesses and
 the choices.
+
+An offer is an agenda item that the file may belong to. A way is what becomes of it: a new document,
+a new version, or set aside. A twin is another file of the session with the same text, or with
+another draft of it.
 """
 
 from __future__ import annotations

@@ -1,6 +1,8 @@
-"""Imports files from this machine's disk without asking.
+"""Imports a session's documents from this machine's disk, for the command line.
 
-The guesses stand unless they are risky.
+Nobody is asked: the guessed title, kind and agenda item are used, unless the file may be a state
+secret. A rendition is the PDF and the page pictures made from one uploaded file. To issue a version
+is to release it to its readers.
 """
 
 from __future__ import annotations
@@ -85,6 +87,7 @@ def files_under(paths: Iterable[Path]) -> list[tuple[Path, str]]:
 
 
 def _format_path(path: Path) -> str:
+    """Return a path for display, decoding names in old Vietnamese encodings."""
     return "/".join(decode_name(os.fsencode(part)) for part in path.parts)
 
 
@@ -201,6 +204,7 @@ class UnattendedImport:
 
 
 def _unfiled_result(file: Arrival, language: str) -> Result:
+    """Return the result for a file that was not filed, with the reason."""
     reason = why_of(file)
     message = text(language, reason.key, **reason.values)
     if file.stage in (Stage.REVIEW, Stage.ASIDE):
@@ -213,6 +217,7 @@ def _unfiled_result(file: Arrival, language: str) -> Result:
 def _filed_result(
     file: Arrival, version: VersionDetails, number: int | None, language: str
 ) -> Result:
+    """Return the result for a filed file: its kind, agenda item `number`, state and warnings."""
     doubt = text(language, why_of(file).key)
     parts = [
         text(language, f"documents.kind_{version.kind}"),

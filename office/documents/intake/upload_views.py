@@ -1,4 +1,7 @@
-"""Begins an upload, once its sender has declared that it holds no state secret."""
+"""Begins an upload, once its sender has declared that it holds no state secret.
+
+A delivery says who sends the files, and for which session, agenda item or document.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The intake's page with its views, and what it shows of a file that is not filed yet."""
+"""The intake page, which lists the files that were uploaded for a session.
+
+An arrival is a file that was handed in for a session. Its stage says how far it has got. A view is
+a tab of the page, which lists the files in some stages.
+"""
 
 from __future__ import annotations
 
@@ -74,7 +78,7 @@ def render_view(
     error: UserError | None = None,
     status: int = 200,
 ) -> Response:
-    """Answer with the view that a query names."""
+    """Render the page with the tab and the file that `query` names, and any `error`."""
     with request.site.office.connect() as connection:
         values = _shared_values(connection, request, context, query)
         view = values["view"]

@@ -1,4 +1,7 @@
-"""Exports a person's own notes as a Word file, for one document or for all sessions."""
+"""Exports a person's own notes as a Word file, for one document or for all sessions.
+
+Notes are stored sealed, that is encrypted. Ink is what the person drew on a page.
+"""
 
 from __future__ import annotations
 
@@ -56,6 +59,7 @@ class _SealedNote(Record, frozen=True):
 
 @json_errors
 def export(request: PageRequest) -> Response:
+    """Download the user's notes as a DOCX: all of them, or those on `?document=`."""
     notebook = Notebook(request.site.auth.key, reader_of(request))
     facts = documents.c.title, *versions.c["number", "state"]
     query = notebook.shown(notes.c.version, notes.c.sealed, *facts)
@@ -104,6 +108,7 @@ def _chapter(
 
 
 def _heading(language: str, note: _SealedNote) -> str:
+    """Return the heading for the notes on one version, or for the speeches."""
     if note.version is None:
         return text(language, "notes.speeches")
     key = "notes.of_withdrawn" if note.state == State.WITHDRAWN else "notes.of_version"

@@ -1,5 +1,8 @@
-"""Reads and writes one person's notes, sealed with a key derived for them from the
-installation's.
+"""Reads and writes one person's private notes on documents.
+
+Notes are sealed, that is encrypted, with a key derived for that person from the installation's. A
+revision is a number that rises with each save, by which a tablet finds what it lacks. A speech is a
+note that belongs to no document.
 """
 
 from __future__ import annotations
@@ -81,7 +84,11 @@ class Notebook:
                 connection.execute(notes.insert().values(**row, **content))
 
     def lock(self, connection: Connection, mark: str) -> None:
-        """Put all notes out of everybody's reach, until `unlock` is called with the same mark."""
+        """Hide all of this person's notes, until `unlock` is called with the same `mark`.
+
+        The mark is a prefix that is put before each row's id and owner, so that no query finds
+        them.
+        """
         marked = {"id": mark + notes.c.id, "owner": mark + notes.c.owner}
         connection.execute(notes.update().where(self._own).values(marked))
 
@@ -94,9 +101,9 @@ class Notebook:
         self._adopt(connection, other, other._own)
 
     def _adopt(self, connection: Connection, writer: Notebook, which: ColumnElement[bool]) -> None:
-        """Seal `writer`'s notes again as this person's.
+        """Re-encrypt the rows `which`, from the notebook `writer`, as this person's notes.
 
-        One that is damaged, or whose id is taken, stays.
+        A note that is damaged, or whose id this person already uses, is left as it is.
         """
         revision = self.next_revision(connection)
         for row in connection.execute(select(notes).where(which)).all():

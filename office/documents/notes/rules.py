@@ -1,6 +1,9 @@
 """Decides what an edit does to a saved note.
 
 It may come twice, late, or from two devices at once.
+
+An edit's writer is one load of a tablet's page, and its step counts that writer's edits. The two
+form its stamp. Its base is the stamp of the note that the writer last saw.
 """
 
 from hashlib import sha256

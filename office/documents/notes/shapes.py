@@ -1,4 +1,7 @@
-"""What a tablet sends and gets; `delegate_ui/src/documents/notes/note.ts` is its twin."""
+"""The notes that a tablet sends and gets. `delegate_ui/src/documents/notes/note.ts` matches it.
+
+A `Part` is a position on a page, in 1/4096 of its width or height.
+"""
 
 from typing import Annotated, Literal
 

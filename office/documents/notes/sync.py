@@ -1,4 +1,7 @@
-"""Synchronizes notes with a tablet: it sends its edits, and gets the notes that it lacks."""
+"""Synchronizes notes with a tablet: it sends its edits, and gets the notes that it lacks.
+
+A revision is a number that rises with each save. Notes are stored sealed, that is encrypted.
+"""
 
 from __future__ import annotations
 
@@ -72,9 +75,10 @@ def _save(connection: Connection, notebook: Notebook, edit: Raw, revision: int) 
 def _version_updates(
     connection: Connection, notebook: Notebook, sent: Exchange
 ) -> list[dict[str, object]]:
-    """List each version that has notes, with those that the tablet lacks.
+    """List each version that has notes, with the notes that the tablet lacks.
 
-    If its `sum` of revisions differs, it has missed a deletion.
+    `sum` adds up the version's revisions. If the tablet's own sum differs, it has missed a
+    deletion.
     """
     asked = (documents.c.session == sent.session) | (documents.c.id == sent.document)
     groups = notes.c.version, documents.c.id

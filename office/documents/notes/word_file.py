@@ -64,6 +64,7 @@ def _new_document(title: str) -> Document:
 
 
 def _add_note(document: Document, note: Note, words: dict[str, str], picture: bytes | None) -> None:
+    """Append one note: its page and clause, the words that it quotes, its drawing and its text."""
     from docx.shared import Mm
 
     from office.kit.fonts import clean_for_print

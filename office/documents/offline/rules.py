@@ -1,4 +1,7 @@
-"""How long a tablet may keep a document, and how fast a hall full of tablets may fetch."""
+"""How long a tablet may keep a document, and how fast a hall full of tablets may fetch.
+
+Tablets download pages in packs of a few. The issuer's rule is a document's `Offline` setting.
+"""
 
 from datetime import date, datetime, time, timedelta
 
@@ -23,7 +26,11 @@ def may_keep(rule: str, meeting: Meeting) -> bool:
 
 
 def session_seconds(meeting: Meeting, now: int) -> int:
-    """Return how long a tablet that hears nothing more may assume that the session goes on."""
+    """Return for how many more seconds an offline tablet may assume that the session goes on.
+
+    That is until the end of its last planned day, but at least `OVERTIME`. It is 0 once the session
+    has closed.
+    """
     if meeting.session.stage is Stage.CLOSED:
         return 0
     planned = (meeting.session.ends, *(sitting.ends for sitting in meeting.sittings.values()))

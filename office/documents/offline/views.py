@@ -1,4 +1,8 @@
-"""The routes from which a tablet gets its lease on offline copies, and packs of pages to keep."""
+"""The routes from which a tablet gets its lease on offline copies, and packs of pages to keep.
+
+A lease is the key to a tablet's encrypted copies, and the time for which it may keep them. A pack
+is a few pages in one response.
+"""
 
 from __future__ import annotations
 
@@ -85,7 +89,8 @@ _TURNS = Turns()
 def _offline_key(request: PageRequest) -> Key:
     """Return the key for offline copies.
 
-    It changes when an account is parted, so that nobody can open older copies.
+    It changes when two people who were mistaken for one are separated (a parting), so that nobody
+    can open older copies.
     """
     key = request.site.auth.key
     with request.site.office.connect() as connection:

@@ -1,4 +1,4 @@
-"""A table of contents from the headings of Vietnamese legal and official writing."""
+"""Builds a table of contents from headings such as "Chương I" and "Điều 3"."""
 
 from __future__ import annotations
 

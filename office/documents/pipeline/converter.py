@@ -1,4 +1,9 @@
-"""Makes a PDF of a file, by the type of its content."""
+"""Makes a PDF of a file, by the type of its content.
+
+A secrecy stamp, such as "MẬT", marks a state secret. A remark is a message to the clerk about a
+file: a translation key with its values. A survey is a PDF's page count, bookmarks and old font
+encodings.
+"""
 
 from __future__ import annotations
 

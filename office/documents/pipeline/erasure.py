@@ -1,4 +1,8 @@
-"""Erases a state secret: its files, pages, search terms and name. Only the fact is recorded."""
+"""Erases a state secret: its files, pages, search terms and name. Only the fact is recorded.
+
+A rendition is the PDF and the page pictures made from one uploaded file. A public copy is its PDF
+with passages blacked out.
+"""
 
 from __future__ import annotations
 
@@ -44,7 +48,11 @@ HUB = ActingUser("hub", "")
 
 
 class ErasedFiles(Struct, frozen=True):
-    """The digests of the files that an erasure has left to delete."""
+    """The digests of the files that an erasure has yet to delete.
+
+    `whole` are the original and its PDFs. `pictures` are those of its pages, which stay if another
+    document uses them.
+    """
 
     whole: tuple[str, ...]  # deleted whoever else uses them
     pictures: tuple[str, ...] = ()
@@ -141,6 +149,7 @@ def _finish(office: Engine, settings: Settings, job: int, left: ErasedFiles) -> 
 
 
 def _finish_later(job: Job[ErasedFiles]) -> None:
+    """Finish an erasure that was interrupted, as a background job."""
     _finish(job.office, job.settings, job.id, job.args)
 
 

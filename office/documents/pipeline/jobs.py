@@ -1,4 +1,10 @@
-"""The job that makes a rendition. Each page is its own transaction, so a retry continues there."""
+"""The job that makes a rendition: the PDF and the page pictures of one uploaded file.
+
+Each page is stored in its own transaction, so a retry continues there. A secrecy stamp, such as
+"MẬT", marks a state secret. The bench is a `Workspace`: two temporary files and the child process
+that parses them. A job's lease is its worker's right to run it, which is lost if the job is
+cancelled.
+"""
 
 from __future__ import annotations
 
@@ -49,7 +55,7 @@ class _Work(RenditionWork, frozen=True):
 
 
 def make(job: Job[RenditionArgs]) -> None:
-    """Make a rendition's pages. It ends as ready, failed or erased."""
+    """Make a rendition's pages, leaving it ready, failed or erased."""
     rendition = job.args.rendition
     with write(job.office) as connection:
         job.require_lease(connection)
@@ -199,6 +205,7 @@ class RenditionBuilder:
         return workspace.fetch(self._job.office, self._job.settings, self._bench, digest)
 
     def _save(self, content: IO[bytes]) -> str:
+        """Put content into the file store, and return its digest."""
         return workspace.store(self._job.office, self._job.settings, content, self._job.now)
 
     @contextmanager

@@ -29,7 +29,11 @@ def render_pages(
     *,
     one_core: bool = False,
 ) -> Generator[RenderedPage, None, None]:
-    """Yield pages of the open PDF. Closing the generator ends the work on later ones."""
+    """Yield the pages with these numbers from the PDF that the workspace `bench` has open.
+
+    `is_source` says that the PDF is the uploaded file itself. After the first page that needs OCR,
+    the rest are rendered in parallel. Closing the generator ends the work on later pages.
+    """
     processes = 1 if one_core else min(len(os.sched_getaffinity(0)), MAX_PROCESSES)
     for index, number in enumerate(numbers):
         page = bench.child.ask(RenderedPage, "page", number, with_ocr)

@@ -1,4 +1,7 @@
-"""The programs from Debian that the pipeline uses, and which of them this machine lacks."""
+"""The Debian programs needed to convert documents, and which of them this machine lacks.
+
+Each is called a part. The jail is the bubblewrap sandbox in which LibreOffice runs.
+"""
 
 from __future__ import annotations
 
@@ -57,6 +60,7 @@ def missing_parts() -> list[Part]:
 
 @lru_cache(maxsize=1)
 def _missing(_minute: float) -> list[Part]:
+    """Return all missing parts. `_minute` only serves as the cache's key."""
     return lacking(WRITER, CALC, IMPRESS, MATH, FONTS, JAIL, NAMESPACES, OCR)
 
 
@@ -70,6 +74,7 @@ def lacking(*parts: Part) -> list[Part]:
 
 
 def _apparmor_restricts() -> bool:
+    """Return whether AppArmor forbids unprivileged user namespaces, as it may on Ubuntu."""
     try:
         return APPARMOR_RESTRICTION.read_bytes().strip() == b"1"
     except OSError as failure:
@@ -82,6 +87,7 @@ def command_for(parts: list[Part]) -> str:
 
 
 def _is_installed(part: Part) -> bool:
+    """Return whether a part is present. `NAMESPACES` is if the jail starts or bwrap is missing."""
     if part in _MODULES:
         module = LIBRE_OFFICE / "share/.registry" / _MODULES[part]
         return bool(shutil.which("soffice")) and module.exists()

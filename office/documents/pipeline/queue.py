@@ -1,4 +1,4 @@
-"""Puts a file in the queue, for the first time or again."""
+"""Queues the job that makes a file's rendition, its PDF and page pictures, or queues it again."""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Stores the results of a rendition: its PDF, each page, and finally that it is ready."""
+"""Stores what is made from an uploaded file: its PDF, each page, and finally that it is ready.
+
+Together they are its rendition. A remark is a message to the clerk about a file: a translation key
+with its values.
+"""
 
 from __future__ import annotations
 
@@ -114,6 +118,7 @@ def finish(
 
 
 def _scan_remarks(read: int, unread: int, blurred: list[int]) -> Iterator[Remark]:
+    """Yield remarks on the scanned pages: how many OCR has read or not, and which are blurred."""
     if unread:
         yield Remark("pipeline.unread", {"count": unread})
     if blurred:

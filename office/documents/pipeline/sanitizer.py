@@ -1,4 +1,8 @@
-"""Takes hidden content out of the PDF that the child has open."""
+"""Removes hidden content from the PDF that the parsing child process has open.
+
+A page that hides something is replaced by its picture, taken from the file's rendition, its stored
+pages. A remark is a message to the clerk about a file: a translation key with its values.
+"""
 
 from __future__ import annotations
 
@@ -31,6 +35,7 @@ def clean(
     findings = child.ask(Findings, "strip")
     hiding = {*hiding, *findings.hiding}
     removed = remarks.describe("removed", findings.kinds, hiding)
+    # Any change would break a digital signature.
     if findings.signed and not removed:  # the signature is worth more than the author's name
         return False, [remarks.SIGNED_AUTHOR] * (Hidden.AUTHOR in findings.kinds)
     replaced = {*hiding, *trimming, *findings.undrawn}

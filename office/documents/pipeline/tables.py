@@ -1,4 +1,7 @@
-"""What a rendition needs until it is ready, and the record of those that were erased."""
+"""What a rendition needs until it is ready, and the record of those that were erased.
+
+A rendition is the PDF and the page pictures made from one uploaded file.
+"""
 
 from typing import Any
 

@@ -1,4 +1,7 @@
-"""Gives a stored file to a child process, and stores what the child makes of it."""
+"""Gives a stored file to a child process, and stores what the child makes of it.
+
+The bench is a `Workspace`: two temporary files and the child process that parses them.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Decides what may be presented: only what is issued to everybody in a session."""
+"""Decides what may be shown on the hall's screens: only what everybody in the session may read."""
 
 from __future__ import annotations
 

@@ -40,7 +40,10 @@ def presentable(request: PageRequest) -> Response:
 
 @json_errors
 def present(request: PageRequest) -> Response:
-    """Check that everybody may read a version, then have the hub present it for the user."""
+    """Show a version on a room's screens, if everybody in the session may read it.
+
+    The hub, which runs the live session, gets the command with the user as the presenter.
+    """
     session, room = screen_session(request), request.form.get("room", HALL)
     meeting = request.site.sessions.meeting(session)
     if room not in meeting.rooms:

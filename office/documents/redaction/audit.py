@@ -1,4 +1,9 @@
-"""Checks the documents that were stored before files were cleaned. It changes none of them."""
+"""Checks the documents that were stored before files were cleaned. It changes none of them.
+
+Cleaning removes hidden content, such as comments or covered text. A rendition is the PDF and the
+page pictures made from one uploaded file. A remark is a message to the clerk about a file: a
+translation key with its values.
+"""
 
 from __future__ import annotations
 
@@ -47,6 +52,7 @@ def audit(job: Job, rendition: int) -> None:
             return
         noted = renditions.update().filter_by(id=rendition)
         connection.execute(noted.values(remarks=[*unchecked.remarks, *to_builtins(found)]))
+        # Have a public copy made, which will lack the author's name.
         if names_author:
             set_copy(connection, rendition, file=None)
         is_affected = any(remark != remarks.SIGNED_AUTHOR for remark in found)

@@ -1,4 +1,8 @@
-"""The black bars of a public copy, and where a phrase stands on a page."""
+"""The black bars of a public copy, and where a phrase stands on a page.
+
+A public copy is the PDF that the public gets, with black bars over what it must not read. Positions
+are on a grid of 4096 by 4096 over the page.
+"""
 
 from collections.abc import Iterator, Sequence
 from itertools import groupby

@@ -1,4 +1,8 @@
-"""Stores what a clerk has decided for the public copy, and makes that copy."""
+"""Stores what a clerk has decided for the public copy, and makes that copy.
+
+A public copy is the PDF that the public gets, with black bars over what it must not read. A
+rendition is the PDF and the page pictures made from one uploaded file.
+"""
 
 from __future__ import annotations
 

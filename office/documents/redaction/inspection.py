@@ -1,4 +1,9 @@
-"""Looks for hidden content in a stored file, without making pages of it."""
+"""Looks for hidden content in a stored file, without making pages of it.
+
+Hidden content is what a file holds but its pages do not show, such as comments or covered text. A
+remark is a message to the clerk about a file: a translation key with its values. The bench is a
+`Workspace`: two temporary files and the child process that parses them.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +30,11 @@ ATTACHMENT_SECONDS = 45  # a clerk waits for the page
 
 
 def inspect_rendition(job: Job, source: str, pdf: str) -> tuple[list[Remark], bool]:
-    """Return the remarks on a rendition's PDF, and whether it is unsigned and names its author."""
+    """Check a stored PDF, and `source`, the file that it was made from, for hidden content.
+
+    Return the remarks, and whether the PDF is unsigned and names its author. A PDF that cannot be
+    read gets the remark `UNCHECKED`.
+    """
     try:
         with workspace.open_bench(job.settings) as bench:
             workspace.fetch(job.office, job.settings, bench, pdf)

@@ -1,4 +1,8 @@
-"""The remarks that tell a clerk of hidden content."""
+"""The remarks that tell a clerk of hidden content.
+
+A remark is a translation key with its values, stored with a rendition, the PDF and pages made from
+an uploaded file. Hidden content is what the file holds but its pages do not show.
+"""
 
 import re
 from collections.abc import Collection, Iterable, Mapping

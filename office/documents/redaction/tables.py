@@ -1,4 +1,8 @@
-"""The tables of public copies. They are not logged, so that a state secret can be deleted."""
+"""The tables of public copies. They are not logged, so that a state secret can be deleted.
+
+A public copy is the PDF that the public gets, with black bars over what it must not read. A
+rendition is the PDF and the page pictures made from one uploaded file.
+"""
 
 from typing import Any
 

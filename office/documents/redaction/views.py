@@ -1,4 +1,8 @@
-"""The page on which a clerk blacks out passages, and decides about a signed file."""
+"""The page on which a clerk blacks out passages, and decides about a signed file.
+
+The result is the public copy, the PDF that the public gets. Blacking out breaks a digital
+signature, so the clerk may publish a signed original instead.
+"""
 
 from __future__ import annotations
 
@@ -105,9 +109,10 @@ def download(request: PageRequest) -> Response:
 
 
 def clean_again(request: PageRequest) -> Response:
-    """Add a cleaned draft made from the same original.
+    """Add a new draft version, made from the same original with its hidden content removed.
 
-    The issued pages are part of the record, so they stay as they are.
+    Do nothing unless the version still hides content and has no later one. The issued pages are
+    part of the record, so they stay as they are.
     """
     with change(request.site.office, request.acting_user, request.now) as tx:
         version = _get_issued_version(tx.connection, request)

@@ -1,4 +1,8 @@
-"""Turns a page's annotations and form fields into text and ink, as a PDF reader shows them."""
+"""Turns a page's annotations and form fields into text and ink, as a PDF reader shows them.
+
+An appearance is the content stream that draws an annotation. A widget is the annotation of a form
+field. A secrecy stamp, such as "MẬT", marks a state secret.
+"""
 
 from __future__ import annotations
 
@@ -145,6 +149,7 @@ def _value(form: Any, widget: Any, kind: int) -> str:
 
 
 def _style(form: Any, widget: Any) -> Style:
+    """Return the font size, colour, alignment and wrapping that a form field asks for."""
     size, quadding = ctypes.c_float(), ctypes.c_float()
     red, green, blue = ctypes.c_uint(), ctypes.c_uint(), ctypes.c_uint()
     raw.FPDFAnnot_GetFontSize(form, widget, size)

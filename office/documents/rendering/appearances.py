@@ -1,4 +1,7 @@
-"""Writes text into an annotation's rectangle, in a font that has the Vietnamese letters."""
+"""Writes text into an annotation's rectangle, in a font that has the Vietnamese letters.
+
+An appearance is the content stream that draws an annotation in a PDF.
+"""
 
 from __future__ import annotations
 
@@ -93,6 +96,7 @@ class Appearances:
         return text
 
     def _font(self, family: str) -> Any:
+        """Return pdfium's handle for a font family, embedding the font on first use."""
         from office.kit.fonts import font_path
 
         if family not in self._fonts:

@@ -1,4 +1,8 @@
-"""Converts a flat OpenDocument from TCVN3 and VNI to Unicode, and keeps its formatting."""
+"""Converts a flat OpenDocument from TCVN3 and VNI to Unicode, and keeps its formatting.
+
+A flat OpenDocument is a single XML file. TCVN3 and VNI are old Vietnamese encodings, which are
+recognised by the names of their fonts.
+"""
 
 from __future__ import annotations
 
@@ -68,6 +72,7 @@ class Fonts:
         self._columns: dict[Element, list[str]] = {}
 
     def of(self, element: Element) -> str:
+        """Return the name of the font in which an element's text is set, or the default font."""
         for holder in (element, *element.iterancestors()):
             names = [name for key in _NAMING if (name := holder.get(key))]
             if not names and holder.tag == f"{TABLE}table-cell":
@@ -77,6 +82,7 @@ class Fonts:
         return self._default
 
     def _of_style(self, name: str) -> str:
+        """Return the font that a style sets or inherits, or ""."""
         for _ in range(50):  # styles may inherit in a circle
             if (style := self._styles.get(name)) is None:
                 break
@@ -104,6 +110,7 @@ def _repeats(element: Element) -> int:
 
 
 def _font_in(style: Element) -> str:
+    """Return the font that a style itself sets, or ""."""
     for properties in style.iterchildren(f"{STYLE}text-properties"):
         name: str = properties.get(FAMILIES[0]) or properties.get(f"{STYLE}font-name", "")
         return re.sub(r"\d+$", "", name.strip("'"))  # a second face of one font is numbered
@@ -155,6 +162,7 @@ def _write(pieces: list[Piece], text: str) -> None:
 
 
 def _replace_fonts(tree: Element) -> None:
+    """Replace each old Vietnamese font in the styles by a similar Unicode font."""
     for element in tree.iter(f"{STYLE}font-face", f"{STYLE}text-properties"):
         for key in FAMILIES:
             if encoding_of(name := element.get(key, "").strip("'")):

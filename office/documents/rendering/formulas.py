@@ -1,4 +1,8 @@
-"""Writes a page's stacked fractions in a line, and marks the pictures that may be equations."""
+"""Writes a page's stacked fractions in a line, and marks the pictures that may be equations.
+
+A line is a list of words with their boxes. A bar is a horizontal stroke, which may be that of a
+fraction. A gap marker is text that stands in for content that could not be read.
+"""
 
 import re
 from itertools import takewhile

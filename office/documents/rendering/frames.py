@@ -1,4 +1,8 @@
-"""Finds what may be a rubber stamp on a picture. OCR of a whole page takes it for a drawing."""
+"""Finds what may be a rubber stamp on a picture. OCR of a whole page takes it for a drawing.
+
+The stamp sought is a secrecy stamp, such as "MẬT". A mask is a picture that is white where there is
+ink, and a rule is a straight line of a stamp's frame.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +37,10 @@ def has_inked_stamp(picture: Image.Image) -> bool:
 
 
 def _shapes(mask: Image.Image, reach: int) -> list[Area]:
-    """Return the areas in which ink hangs together, from the top."""
+    """Return the bounds of each connected shape of ink, from the top.
+
+    A `reach` above 1 blurs the mask sideways, so that neighbouring letters join.
+    """
     if not mask.getbbox():
         return []
     small = mask.reduce(COARSE).filter(ImageFilter.BoxBlur((reach - 1, 0)))
@@ -91,7 +98,10 @@ def _lettering(ink: Image.Image, mask: Image.Image) -> Image.Image | None:
 
 
 def _rule(mask: Image.Image, depth: float, share: float) -> int:
-    """Return where a rule along the top of a mask ends; 0 if there is none."""
+    """Return the row below a straight line along the top of a mask, or 0 if there is none.
+
+    The line must lie in the top `depth` of the height, and cover `share` of the width.
+    """
     thick = mask.filter(ImageFilter.MaxFilter(3))
     rows = thick.resize((1, mask.height), Image.Resampling.BOX).tobytes()
     ruled = [y for y in range(int(mask.height * depth)) if rows[y] > 255 * share]

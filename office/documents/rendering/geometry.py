@@ -1,4 +1,7 @@
-"""The objects of a PDF page, and their bounds in the file's own coordinates."""
+"""The objects of a PDF page, and their bounds in the file's own coordinates.
+
+A form here is a form XObject, a nested group of objects, not a form that is filled in.
+"""
 
 import ctypes
 from collections.abc import Iterator
@@ -29,6 +32,7 @@ def annotation_areas(page: pdfium.PdfPage, subtype: int) -> Iterator[Rect]:
 
 
 def draw_bar(page: pdfium.PdfPage, rect: Rect) -> None:
+    """Draw a black rectangle on the page."""
     left, bottom, right, top = rect
     bar = raw.FPDFPageObj_CreateNewRect(left, bottom, right - left, top - bottom)
     raw.FPDFPageObj_SetFillColor(bar, 0, 0, 0, 255)

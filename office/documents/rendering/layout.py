@@ -80,6 +80,7 @@ def _in_order(row: Line) -> Line:
 
 
 def _split_at_gaps(row: Line) -> Iterator[Line]:
+    """Split a row at wide gaps. A list's number may stand further from its text."""
     line = row[:1]
     for word in row[1:]:
         is_number = len(line) == 1 and re.fullmatch(_NUMBER, line[0].text)
@@ -118,6 +119,7 @@ def beside_labels(lines: list[Line], fields: list[Box]) -> list[Line]:
 
 
 def _precedes(first: Box, other: Box) -> bool:
+    """Return whether a box is read before another: it is above it, or to its left on one line."""
     return first.left <= other.left if first.is_level_with(other) else first.middle < other.middle
 
 
@@ -147,6 +149,11 @@ def _heads_row(caption: Line, first: Line, second: Line) -> bool:
 
 
 def _continues_paragraph(paragraph: list[Line], line: Line, page: Box) -> bool:
+    """Return whether a line belongs to the paragraph above it. `page` bounds the page's text.
+
+    It does if it begins in lower case. Otherwise the last line must be full, and either end no
+    sentence or belong to a paragraph whose first line is indented. A numbered line never does.
+    """
     first, last, this = join_boxes(paragraph[0]), join_boxes(paragraph[-1]), join_boxes(line)
     if not last.is_just_above(this) or _BEGINNING.match(this.text):
         return False

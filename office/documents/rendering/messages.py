@@ -40,11 +40,14 @@ class RenderedPage(Struct, frozen=True, kw_only=True):
 
 
 class Answer(Struct, frozen=True):
+    """The child's reply to a task: its encoded result, or the reason why it failed."""
+
     value: Raw
     refusal: Remark | None = None
 
 
 def send(stream: IO[bytes], message: object) -> None:
+    """Write a message as MessagePack, after four bytes that give its length."""
     content = msgpack.encode(message)
     stream.write(len(content).to_bytes(4) + content)
     stream.flush()

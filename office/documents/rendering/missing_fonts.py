@@ -1,4 +1,7 @@
-"""Draws the words of a PDF whose old fonts are not in the file: no machine has them any more."""
+"""Redraws the words of a PDF that uses old Vietnamese fonts without embedding them.
+
+No machine has those fonts any more.
+"""
 
 from __future__ import annotations
 

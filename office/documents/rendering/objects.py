@@ -1,4 +1,8 @@
-"""Sorts the objects of a PDF page into images, printed text and a scan's text layer."""
+"""Sorts the objects of a PDF page into images, printed text and a scan's text layer.
+
+A text layer is the invisible text that a scanner's OCR lays over its picture. An outline is a path
+that may be a letter drawn as a shape.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Reads a scan with tesseract, which gets pixels only and inherits this process's limits."""
+"""Reads a scan with tesseract, which gets pixels only and inherits this process's limits.
+
+A row is one word in tesseract's TSV output. Its columns 2 to 4 number the block, paragraph and
+line, 6 to 9 are left, top, width and height, 10 is the confidence and 11 the text.
+"""
 
 from __future__ import annotations
 
@@ -46,7 +50,10 @@ class Reading(NamedTuple):
 
 
 def read_page(picture: Image.Image, dpi: int) -> Reading:
-    """Level a grey page and read it as one column. Tables and signatures are lost in a slant."""
+    """Straighten a grey page and read it as one column. Positions refer to the given picture.
+
+    On a slanted page, tesseract would lose tables and signatures.
+    """
     degrees = _slant(picture)
     level = picture.rotate(degrees, Image.Resampling.BICUBIC, fillcolor=paper_of(picture))
     reading = read(level, dpi, COLUMN)
@@ -86,7 +93,10 @@ def read(picture: Image.Image, dpi: int, mode: int) -> Reading:
 
 
 def read_rows(cuts: list[Image.Image]) -> list[str]:
-    """Read pictures of a line each on one sheet: tesseract takes longer to start than to read."""
+    """Return the text of each picture, which shows one line.
+
+    They are pasted onto one image, since tesseract takes longer to start than to read.
+    """
     if not cuts:
         return []
     sizes = [(max(cut.width * ROW // cut.height, 1), ROW) for cut in cuts]

@@ -54,6 +54,7 @@ def prepare(file: IO[bytes], type: str) -> PreparedPackage:
 
 
 def _may_hide_text(file: IO[bytes], type: str) -> bool:
+    """Return whether the bytes of an ODT, DOC or RTF suggest hidden text. False for other types."""
     file.seek(0)
     if type == "odt":
         with ZipFile(file) as package:
@@ -78,6 +79,7 @@ def _clean(file: IO[bytes], type: str) -> set[str]:
 
 
 def _clean_package(file: IO[bytes], type: str) -> set[str]:
+    """Clean a zipped office file in place, and return the kinds of content removed."""
     with ZipFile(file) as package:
         archive = Archive(package)
         removed = _OPEN_XML[type](archive) if type in _OPEN_XML else clean_odf(archive, type)
@@ -106,6 +108,7 @@ def _check_package(file: IO[bytes]) -> bool:
 
 
 def _is_encrypted_binary(file: IO[bytes], type: str) -> bool:
+    """Return whether a DOC has its encryption flag set, or an XLS has a FILEPASS record."""
     from olefile import OleFileIO
 
     with OleFileIO(file) as container:

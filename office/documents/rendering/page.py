@@ -1,4 +1,9 @@
-"""Makes one page: from its own text where it has one, else by OCR."""
+"""Renders one PDF page, and reads its words from its own text or else by OCR.
+
+A secrecy stamp, such as "MẬT", marks a state secret. A turn is a clockwise rotation in degrees.
+`typed` is the page's own text, and `sample` is text from the whole file, which helps to recognise
+old Vietnamese font encodings.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Reads a PDF page by page: its pictures, its words, and any secrecy stamp."""
+"""Reads a PDF page by page: its pictures, its words, and any secrecy stamp.
+
+A secrecy stamp, such as "MẬT", marks a state secret. A passage is a line of text with its fonts,
+from which old Vietnamese encodings are recognised.
+"""
 
 from __future__ import annotations
 
@@ -118,10 +122,12 @@ class Pdf:
             return bool(Visibility(document[number - 1]).recognised_text())
 
     def long_side(self, number: int) -> float:
+        """Return the length of a page's longer side, in points."""
         with open_pdf(self._file) as document:
             return float(max(document.get_page_size(number - 1)))
 
     def _bookmarks(self, document: pdfium.PdfDocument) -> list[Heading]:
+        """Return the PDF's bookmarks as headings in Unicode, without those that lead nowhere."""
         marks = [mark for mark in islice(document.get_toc(4), MOST_BOOKMARKS) if mark.get_dest()]
         titles = [Passage((Run(_title(mark)),)) for mark in marks]
         read = to_unicode([*self._sample, *titles])
@@ -150,6 +156,7 @@ def _foreign_lines(document: pdfium.PdfDocument) -> Iterator[Passage]:
 
 
 def _title(mark: pdfium.PdfBookmark) -> str:
+    """Return a bookmark's title, tidied and shortened, or "" if it cannot be decoded."""
     try:
         return " ".join(mark.get_title().replace("\0", "").split())[:200]
     except UnicodeError:

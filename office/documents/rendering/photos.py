@@ -1,4 +1,7 @@
-"""Converts a photograph, or the sheets of a TIFF, to a PDF."""
+"""Converts a photograph, or the sheets of a TIFF, to a PDF.
+
+A sheet is one image in the file. A map is a sheet that is larger than A3, and keeps more pixels.
+"""
 
 from __future__ import annotations
 
@@ -78,6 +81,7 @@ def _on_paper(sheet: Image.Image, pixels: int) -> Image.Image:
 
 
 def _add_page(bound: pdfium.PdfDocument, sheet: Image.Image, points: float) -> None:
+    """Append a sheet to the PDF as a JPEG, on a page whose long side has this many points."""
     width, height = (side * points / max(sheet.size) for side in sheet.size)
     sheet.save(content := BytesIO(), "JPEG", quality=88)
     content.seek(0)

@@ -62,6 +62,7 @@ def copy_mark() -> bytes:
 
 
 def _join_tiles(tiles: list[list[bytes]]) -> Image.Image:
+    """Paste rows of equally large pictures together into one."""
     width, height = Image.open(BytesIO(tiles[0][0])).size
     picture = Image.new("RGB", (width * len(tiles[0]), height * len(tiles)))
     for y, row in enumerate(tiles):

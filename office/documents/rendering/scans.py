@@ -1,4 +1,8 @@
-"""Decides whether a page needs OCR, and joins what OCR reads with the page's own text."""
+"""Decides whether a page needs OCR, and joins what OCR reads with the page's own text.
+
+A text layer is the invisible text that a scanner's OCR lays over its picture. Print is ink in
+shapes of the size of letters or words.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Finds the connected shapes of ink on a mask."""
+"""Finds the connected shapes of ink on a mask.
+
+A mask is a grey picture whose pixels are zero where there is no ink.
+"""
 
 from __future__ import annotations
 

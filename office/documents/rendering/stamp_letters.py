@@ -1,4 +1,8 @@
-"""Finds a secrecy stamp on a picture by the shape of its letters, in any ink and frame or none."""
+"""Finds a secrecy stamp on a picture by the shape of its letters, in any ink and frame or none.
+
+The stamp ends in "MẬT" (secret). A shape is a connected patch of ink, and a cut is the cropped
+picture of one line.
+"""
 
 from __future__ import annotations
 
@@ -73,6 +77,7 @@ def _follows(last: Box, shape: Box) -> bool:
 
 
 def _is_neighbour(line: Box, stamp: Box) -> bool:
+    """Return whether another line stands beside, just above or just below a suspected stamp."""
     if line == stamp._replace(text=""):
         return False
     return line.is_level_with(stamp) or line.is_just_above(stamp) or stamp.is_just_above(line)

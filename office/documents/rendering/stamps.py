@@ -1,4 +1,7 @@
-"""Tells a secrecy stamp from words about secrets: it is in capitals and stands by itself."""
+"""Tells a secrecy stamp from words about secrets: it is in capitals and stands by itself.
+
+A stamp gives one of three levels of state secret: "MẬT", "TỐI MẬT" or "TUYỆT MẬT".
+"""
 
 from __future__ import annotations
 
@@ -65,11 +68,13 @@ def is_framed_stamp(text: str) -> bool:
 
 
 def _cells(lines: list[str]) -> list[str]:
+    """Split lines of plain text into table cells, at tabs, bars and wide spaces."""
     parts = (part.strip() for line in lines for part in _CELL_GAP.split(line))
     return [unicodedata.normalize("NFC", part) for part in parts if part]
 
 
 def _has_stamp_in_column(lines: list[str]) -> bool:
+    """Return whether these lines, set one below the other, contain a stamp."""
     return has_stamp([[Box(line, 0, top, 1, top + 1)] for top, line in enumerate(lines)])
 
 

@@ -60,13 +60,17 @@ class Tasks:
         return self._pdf.survey(every_page=not is_source)
 
     def page(self, number: int, with_ocr: bool) -> RenderedPage:
+        """Render one page of the open PDF, counted from 1, and read its words."""
         return self._pdf.page(number, with_ocr)
 
     def hides_content(self, number: int) -> bool:
         return self._pdf.hides_content(number)
 
     def strip(self) -> Findings:
-        """Begin a cleaned copy of the open PDF, which becomes the source."""
+        """Begin a cleaned copy of the open PDF, and return the hidden content that was found.
+
+        If that PDF was converted from another file, it first overwrites the source.
+        """
         from office.documents.rendering.cleaning.pdf import Cleaner
 
         if not self._is_source:

@@ -1,4 +1,9 @@
-"""Extracts the words that a PDF's page holds as text, in the order in which they were written."""
+"""Extracts the words that a PDF's page holds as text, in the order in which they were written.
+
+An index is a superscript or subscript, except in the parameter `index`, which numbers a letter of
+the page. `hidden` has the numbers of the letters to leave out. TCVN3 is an old Vietnamese font
+encoding.
+"""
 
 from __future__ import annotations
 
@@ -126,6 +131,7 @@ def _words(text: object, upright: pdfium.PdfMatrix, hidden: frozenset[int]) -> I
 
 
 def _setting(text: object, index: int, upright: pdfium.PdfMatrix) -> _Setting:
+    """Return the font, size and baseline of the letter with this number."""
     x, y = ctypes.c_double(), ctypes.c_double()
     raw.FPDFText_GetCharOrigin(text, index, x, y)
     baseline = upright.on_point(x.value, y.value)[1]
@@ -193,5 +199,6 @@ def _touches(first: Box, other: Box) -> bool:
 
 
 def _distance(first: Box, other: Box) -> float:
+    """Return the larger of the horizontal and the vertical gap between two boxes."""
     across = max(other.left - first.right, first.left - other.right)
     return max(across, other.top - first.bottom, first.top - other.bottom)

@@ -2,6 +2,9 @@
 
 There are many ways to hide a letter: a bar, its colour, a clip, a layer. All have one effect, so
 that is what is tested: the page looks the same whether the letter is drawn or not.
+
+A part is one object of the page, such as a text, a picture or a shape, and is known by its number
+in drawing order.
 """
 
 from __future__ import annotations
@@ -173,7 +176,10 @@ class Visibility:
                 yield letter
 
     def _over_nothing(self, text: pdfium.PdfTextPage, letters: list[Letter]) -> list[Letter]:
-        """Return the recognised words at whose place the page shows no print."""
+        """Return the letters of OCR words that lie over a black bar or an erased passage.
+
+        Words over blank paper count only if they form a few runs, or the page has no picture.
+        """
         on_bars, on_paper = list[Letter](), list[Letter]()
         for _, group in groupby(letters, lambda letter: letter.word):
             word = list(group)
@@ -235,7 +241,7 @@ class Visibility:
 
     @cached_property
     def _shades_on_images(self) -> list[int]:
-        """The shade of each small square that the covers change as a whole."""
+        """The grey value of each small square of the page that `_covers` change in every pixel."""
         if not self._covers:
             return []
         shown, beneath = (
@@ -286,9 +292,11 @@ class Visibility:
         return [number for number, part in enumerate(self._parts) if part.object.type == type]
 
     def _in_stamp(self, rect: Rect) -> bool:
+        """Return whether a good share of a rectangle lies in the area of a digital signature."""
         return any(share_within(rect, stamp) > 0.3 for stamp in self._stamps)
 
     def _in_pixels(self, rect: Rect) -> tuple[int, int, int, int]:
+        """Convert a rectangle in the file's coordinates to left, top, right and bottom pixels."""
         a, b, c, d, e, f = self._matrix
         left, bottom, right, top = rect
         x, x_end = a * left + c * top + e, a * right + c * bottom + e
@@ -340,6 +348,7 @@ def _lie_on_each_other(first: Rect, other: Rect) -> bool:
 
 
 def _is_thick(rect: Rect) -> bool:
+    """Return whether a rectangle is more than a thin line in both directions."""
     return min(rect[2] - rect[0], rect[3] - rect[1]) > RULE
 
 

@@ -1,6 +1,10 @@
 """Finds the secrecy stamps that are not in a text document's plain text.
 
 A watermark is printed as pale, slanted outlines, which a check of the pages misses too.
+
+A secrecy stamp, such as "MẬT", marks a state secret. A story is Word's name for one flow of text:
+the body, a header, a footer or a text box. A `Run` is text with its font's name, by which old
+Vietnamese encodings are decoded.
 """
 
 from __future__ import annotations
@@ -38,7 +42,10 @@ _RTF_LETTER = re.compile(r"\\u(-?\d{1,5}) ?(?:\\'\w\w|\?)?|\\'([\da-fA-F]{2})|\\
 
 
 def has_secret_watermark(file: IO[bytes], type: str) -> bool:
-    """Return whether a watermark or WordArt is a stamp. An unreadable file is left to its pages."""
+    """Return whether a watermark or WordArt in a text document is a secrecy stamp.
+
+    Return False for a file that cannot be read; its pages are checked later.
+    """
     file.seek(0)
     passages: list[Passage] = []
     with suppress(Unreadable, *DAMAGED):
@@ -75,6 +82,7 @@ def _docx_watermarks(file: IO[bytes]) -> Iterator[Run]:
 
 
 def _is_warped(shape: Element) -> bool:
+    """Return whether a shape bends its text, as WordArt does."""
     return child(shape, "bodyPr/prstTxWarp").get("prst", "textNoShape") != "textNoShape"
 
 
@@ -83,6 +91,7 @@ def _shape_text(shape: Element) -> Run:
 
 
 def _word_art(part: Element) -> Iterator[Run]:
+    """Yield the text and font of each VML WordArt shape in a part."""
     for path in find_nearest(part, "textpath"):
         font = _FONT.search(path.get("style", ""))
         yield Run(path.get("string", ""), font[1] if font else "")
@@ -126,7 +135,11 @@ def _doc_watermarks(file: IO[bytes]) -> Iterator[Run]:
 
 
 def _shape_texts(record: bytes, count: int) -> dict[int, str]:
-    """Return the long values of a shape's properties, which follow their list in its order."""
+    """Return the text properties of a shape in a DOC, by property number.
+
+    The record begins with `count` entries of six bytes: a key and a size. The values of those with
+    the flag `_HAS_DATA` follow, in the same order.
+    """
     texts, start = {}, 6 * count
     for key, size in struct.iter_unpack("<HI", record[:start] if start <= len(record) else b""):
         if key & _HAS_DATA:
@@ -136,6 +149,7 @@ def _shape_texts(record: bytes, count: int) -> dict[int, str]:
 
 
 def _rtf_watermarks(file: IO[bytes]) -> Iterator[Run]:
+    """Yield the texts of an RTF's WordArt."""
     for text in _RTF_ART.findall(file.read()):
         yield Run(_RTF_LETTER.sub(_rtf_letter, re.sub("[\r\n]", "", text.decode("latin-1"))))
 
@@ -148,6 +162,7 @@ def _rtf_letter(escape: re.Match[str]) -> str:
 
 
 def _odt_watermarks(file: IO[bytes]) -> Iterator[Run]:
+    """Yield the texts of the shapes in an ODT's page styles, where its watermarks are."""
     return map(_shape_text, Package(ZipFile(file)).tree("styles.xml").iter("custom-shape"))
 
 

@@ -1,4 +1,8 @@
-"""A session's documents as a screen lists them; `hub/client/documents/shelf.ts` is its twin."""
+"""Lists a session's documents as JSON for tablets and desks. This list is called the shelf.
+
+`hub/client/documents/shelf.ts` has the matching types. A committee's meeting also lists the
+council's drafts that it appraises, that is, examines before the session.
+"""
 
 from __future__ import annotations
 

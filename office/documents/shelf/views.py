@@ -1,4 +1,7 @@
-"""The routes under /shelf. Each checks again that the user may read the version."""
+"""The routes under /shelf, from which tablets and desks get documents page by page.
+
+Each checks again that the user may read the version.
+"""
 
 from __future__ import annotations
 
@@ -104,6 +107,7 @@ def words(request: PageRequest) -> Response:
 
 @json_errors
 def pdf(request: PageRequest) -> Response:
+    """Send the PDF of the version in the address."""
     with request.site.office.connect() as connection:
         row = get_version(connection, request)
     if not row.pdf:

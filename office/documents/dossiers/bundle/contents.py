@@ -1,6 +1,9 @@
 """Chooses the files of a session's ZIP and names them.
 
 A name depends only on its own document and item, so no other change renames or reorders it.
+
+An order is the request for a ZIP, and a member is one file in it. `restricted` includes the
+documents that are only for named people, and `unissued` those not yet released to readers.
 """
 
 from __future__ import annotations

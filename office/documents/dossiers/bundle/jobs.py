@@ -1,4 +1,7 @@
-"""The job that writes a session's ZIP, a chunk at a time."""
+"""The job that writes a session's ZIP, a chunk at a time.
+
+An order is the request for a ZIP, and a member is one file in it.
+"""
 
 from __future__ import annotations
 
@@ -72,12 +75,14 @@ def _copy(settings: Settings, member: Member, archive: ZipFile) -> None:
 
 
 def _entry(path: str, at: int) -> ZipInfo:
+    """Return the ZIP header of a file with this path and time, readable by everybody."""
     entry = ZipInfo(path, localtime(at).timetuple()[:6])
     entry.external_attr = 0o644 << 16
     return entry
 
 
 def _list_of_contents(order: Order, members: list[Member]) -> bytes:
+    """Return an Excel sheet with one row for each file in the ZIP."""
     from office.kit.export import Export, as_xlsx  # a hub need not load it
 
     headings = [

@@ -28,6 +28,7 @@ if TYPE_CHECKING:
 
 
 def index(request: PageRequest) -> Response:
+    """Show the options and size of the ZIP, and whether it is ready or being made."""
     context = get_session(request)
     with request.site.office.connect() as connection:
         order = _order(connection, request, context)

@@ -1,4 +1,9 @@
-"""Reads kind, number, date, title and author off the head of a first page."""
+"""Reads kind, number, date, title and author off the head of a first page.
+
+The anchor is the line that names the kind of paper, such as "TỜ TRÌNH", or a letter's "V/v" line.
+The letterhead stands above it and the title below. `GRID` is the page's width and height. Patterns
+match text in lower case without diacritics.
+"""
 
 from __future__ import annotations
 
@@ -163,11 +168,15 @@ def _kind_replaces_heading(kind: Kind, rest: TextLine) -> bool:
 
 
 def _after_report(rest: TextLine) -> TextLine:
-    """Drop the "THẨM TRA" of "BÁO CÁO THẨM TRA" and the like, which the kind already says."""
+    """Return the words after a heading's kind, or none if they only qualify that kind.
+
+    An example is the "THẨM TRA" of "BÁO CÁO THẨM TRA".
+    """
     return TextLine([]) if rest.starts(r"tham (?:tra|dinh)$|du thao$") else rest
 
 
 def _join_title(lines: Sequence[TextLine], *, sure: bool) -> Guess[str]:
+    """Join lines into a guessed title. One of fewer than three words is never sure."""
     texts = [line.text for line in lines if line.words]
     if len(texts) > 1 and texts[0].isupper() and not texts[1].isupper():
         texts[0] = texts[0].capitalize()
@@ -198,6 +207,7 @@ def _kind_in_number(number: str) -> Kind | None:
 
 
 def _kind_in_name(name: str) -> Kind:
+    """Return the kind of paper that a file's name mentions first, or OTHER."""
     words = normalize_text(re.sub(r"(\d+)", r" \1 ", PurePath(name).stem.replace("_", " ")))
     results = [
         (re.search(rf"\b(?:{key})\b", words), kind) for key, kind in vocabulary.NAMES.items()
@@ -256,7 +266,7 @@ def _body(head: Sequence[TextLine], anchor: TextLine | None) -> Guess[str]:
 
 
 def _attached(head: Sequence[TextLine]) -> str:
-    """Return the words "kèm theo …", to the bracket that closes them."""
+    """Return the words "kèm theo …" by which an annex names its paper, or "" if there are none."""
     for at, line in enumerate(head):
         if line.starts(_ATTACHED):
             return " ".join(text_line.text for text_line in head[at : at + 3]).partition(")")[0]

@@ -1,4 +1,8 @@
-"""Finds the items of an agenda that a paper may belong to, by the rare words they share."""
+"""Finds the items of an agenda that a paper may belong to, by the rare words they share.
+
+A point is an agenda item with its number and title. An offer proposes one of them, and is sure if
+no clerk needs to confirm it.
+"""
 
 from __future__ import annotations
 
@@ -142,6 +146,7 @@ def _is_clear(ranked: Sequence[tuple[float, Point]]) -> bool:
 
 
 def _offer(point: Point, title: str, sure: bool) -> Offer:
+    """Propose an item. The reason is the words that it shares with `title`, or else the file name."""
     count = len(set(normalize_text(title).split()) & set(normalize_text(point.title).split()))
     reason = "intake.why_words" if count else "intake.why_name"
     return Offer(point.id, reason, {"count": count}, sure)

@@ -38,6 +38,7 @@ def documents_among(attachments: list[Attachment]) -> list[Attachment]:
 
 
 def _is_document(attachment: Attachment) -> bool:
+    """Return False for a contact card, a signature, the message's own text or a logo."""
     name, content, inline, media_type = attachment
     if _NO_DOCUMENT.search(name) or _BODY_TEXT.match(name) or _TECHNICAL.search(media_type):
         return False

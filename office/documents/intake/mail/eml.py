@@ -34,6 +34,7 @@ class _RawHeaders(Compat32):
     """Gives one character for each byte: the default policy loses names that break the standard."""
 
     def header_fetch_parse(self, name: str, value: str) -> str:
+        """Return a header's value on one line and undecoded, with one character for each byte."""
         raw = value[:MAX_HEADER].encode("ascii", "surrogateescape")
         return re.sub(r"[\r\n]", "", raw.decode("latin-1")).strip(" \t")
 
@@ -124,6 +125,7 @@ def _is_inline(part: Message, shown: set[str]) -> bool:
 
 
 def _name_of(part: Message) -> str:
+    """Return the decoded file name of a part, or "" if it has none."""
     name = part.get_param("filename", "", "Content-Disposition") or part.get_param("name", "")
     if isinstance(name, tuple):  # RFC 2231
         return _decoded(name[2].encode("latin-1"), name[0])

@@ -55,6 +55,7 @@ def read_msg(content: IO[bytes], size: int) -> list[Attachment]:
 
 
 def _attachment(message: OleFileIO[str], folder: str) -> Attachment:
+    """Read the attachment in one storage. One without data of its own carries an error."""
     name = next(filter(None, (_text(message, folder, tag) for tag in _NAMES)), "")
     if not message.exists(f"{folder}/{_DATA}"):  # a link, or an OLE object
         return Attachment(name, UserError("intake.wrapped_mail"))

@@ -65,6 +65,7 @@ class Archive:
         return etree.fromstring(self._read(name), parser)
 
     def _copy(self, name: str, target: ZipFile) -> None:
+        """Copy a part unchanged. It is compressed again only if that saves much space."""
         old, new = self._package.getinfo(name), ZipInfo(name)
         if old.file_size > 2 * old.compress_size + (1 << 20):  # else not worth the time
             new.compress_type = old.compress_type
@@ -103,6 +104,7 @@ def remove(*elements: Element) -> None:
 
 
 def replace(element: Element, *replacements: Element) -> None:
+    """Put other elements in an element's place."""
     for replacement in replacements:
         element.addprevious(replacement)
     remove(element)

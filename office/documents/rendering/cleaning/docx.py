@@ -111,6 +111,7 @@ def _next_block(element: Element) -> Element:
 
 
 def _has_content(element: Element) -> bool:
+    """Return whether an element has text, or an object such as a picture or a footnote's mark."""
     has_text = any((text.text or "").strip() for text in element.iter("{*}t"))
     return has_text or bool(descendants(element, *_OBJECTS))
 

@@ -1,4 +1,8 @@
-"""Replaces formulas such as TODAY() in Excel's workbooks by the values that were saved."""
+"""Replaces formulas such as TODAY() in Excel's workbooks by the values that were saved.
+
+Such a formula is volatile: it would give another value when the file is converted. To freeze it is
+to keep only its saved value.
+"""
 
 from __future__ import annotations
 

@@ -116,6 +116,7 @@ class Cleaner:
             return _count_streams(copy) != self._streams
 
     def _first_page(self, content: bytes) -> pikepdf.Page:
+        """Open a PDF from bytes and return its first page. The PDF stays open for `save`."""
         self._sources.append(pikepdf.open(BytesIO(content)))
         return self._sources[-1].pages[0]
 
@@ -191,6 +192,7 @@ def _open(file: IO[bytes]) -> pikepdf.Pdf:
 
 
 def _count_streams(pdf: pikepdf.Pdf) -> int:
+    """Count a PDF's streams, without those that only pack its objects or cross-references."""
     streams = (entry for entry in pdf.objects if isinstance(entry, Stream))
     return sum(stream.get("/Type") not in (Name.ObjStm, Name.XRef) for stream in streams)
 
@@ -207,6 +209,7 @@ def _is_field(annotation: Any) -> bool:
 
 
 def _typed_value(field: Any) -> str:
+    """Return the text in a form field, which may be stored in its parent, or ""."""
     value = field.get("/V", field.get("/Parent", {}).get("/V"))
     return str(value) if isinstance(value, pikepdf.String) else ""
 
@@ -218,6 +221,7 @@ def _has_undrawn_value(page: Any, redrawn: bool) -> bool:
 
 
 def _layers_switched_off(pdf: Any) -> set[tuple[int, int]]:
+    """Return the object ids of the layers that are hidden when the PDF is opened."""
     return {
         entry.objgen
         for entry in pdf.Root.get("/OCProperties", {}).get("/D", {}).get("/OFF", ())

@@ -27,6 +27,10 @@ def clean_pptx(archive: Archive) -> set[str]:
 
 
 def _needs_freezing(field: Element, part: str) -> bool:
+    """Return whether a field is an automatic date, file name or author with a saved value.
+
+    A placeholder in a layout or master does not count.
+    """
     value = field.findtext("{*}t", "")
     if not field.get("type", "").startswith(_AUTOMATIC) or not value or value.startswith("<"):
         return False  # LibreOffice saves "<date>" in place of a value

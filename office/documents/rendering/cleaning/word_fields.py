@@ -1,4 +1,8 @@
-"""Makes Word's automatic fields and form fields show the values that were saved with them."""
+"""Makes Word's automatic fields and form fields show the values that were saved with them.
+
+This is called freezing. Otherwise LibreOffice would fill them in anew, for example with today's
+date.
+"""
 
 from __future__ import annotations
 
@@ -182,6 +186,7 @@ def freeze_doc_fields(file: IO[bytes]) -> None:
 
 
 def _rename_doc_fields(table: bytearray, start: int, size: int) -> None:
+    """Set the type of each automatic field to `_UNKNOWN_FIELD`, in one list of a DOC's fields."""
     count = (size - 4) // 6  # count + 1 positions of four bytes, then count marks of two
     for at in range(start + 4 * (count + 1), min(start + size, len(table) - 1), 2):
         if table[at] & 0x1F == _FIELD_BEGIN and table[at + 1] in FROZEN.values():
