@@ -1,4 +1,9 @@
-"""Takes drafts from a session's agenda, and puts others on it."""
+"""Puts a session's agenda items on the board of drafts, and the board's drafts on an agenda.
+
+The board tracks each draft resolution or report on its way to a session. A matter describes an
+agenda item that is wanted. The imported programme is an agenda that was read from a file, which may
+name each item's drafting body and committee.
+"""
 
 from __future__ import annotations
 
@@ -105,6 +110,7 @@ def _is_resolution(item: Item) -> bool:
 
 
 def _load_imported(connection: Connection, session: int) -> dict[str, _ImportedItem]:
+    """Return what the imported programme says about each item, by the item's id."""
     rows = fetch_all(connection, _ImportedItem, select(appraisers).filter_by(session=session))
     return {row.item: row for row in rows}
 
@@ -142,7 +148,10 @@ def take_items(
 
 
 def _matter(draft: BoardDraft, free: list[Item]) -> Matter:
-    """Describe a draft's item. One of the `free` items serves if it names the draft."""
+    """Describe the agenda item that a draft needs.
+
+    One of the `free` items, which are not on the board, is reused if its title names the draft.
+    """
     is_report, as_item = draft.row.kind == Kind.REPORT, Item(id="", title=draft.name)
 
     def names_draft(item: Item) -> bool:

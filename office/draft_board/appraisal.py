@@ -1,5 +1,8 @@
-"""Gives a draft's papers to its committee, and the appraisal to the drafting body, on
-their tasks.
+"""Shows a draft's papers to its committee, and the committee's appraisal to the drafting body.
+
+Each gets them on the page of its task. The appraisal is the committee's report on the draft, a
+document of the kind VERIFICATION. A task's subject, which says what it is about, ends in the
+draft's id and the duty: handing in the file, or appraising it.
 """
 
 from __future__ import annotations

@@ -1,4 +1,9 @@
-"""The forms of a draft: registering, correcting, deciding, postponing and withdrawing."""
+"""The forms of a draft: registering, correcting, deciding, postponing and withdrawing.
+
+The board tracks each draft resolution or report on its way to a session. A draft's place is its
+session and agenda item, written `session:item`. A proposal is a planned resolution's entry in the
+library of acts, which has no number yet.
+"""
 
 from __future__ import annotations
 
@@ -118,6 +123,7 @@ def edit(request: PageRequest) -> Response:
 
 
 def _form_values(draft: BoardDraft) -> dict[str, Any]:
+    """Return a stored draft's values for its form."""
     row = draft.row
     place = f"{row.session}:{row.item}" if row.session else ""
     return row.as_dict() | {"title": draft.title, "place": place}
@@ -165,7 +171,10 @@ def _place_choices(request: PageRequest, id: int) -> dict[str, str]:
 
 
 def _try_put_on_agenda(request: PageRequest, id: int, session: int | None = None) -> None:
-    """Give a saved draft its item. If that fails, its page names this as the next step."""
+    """Put a saved, open draft on the agenda of `session`, or else of its own session.
+
+    A refusal is ignored; the draft's page then names this as the next step.
+    """
     with request.site.office.connect() as connection:
         row = get_draft(connection, id).row
     if row.state == DraftState.OPEN and (session := session or row.session):
@@ -182,6 +191,7 @@ def _get_draft(connection: Connection, id: int, action: str) -> BoardDraft:
 
 
 def _state_fingerprint(draft: BoardDraft) -> str:
+    """Return a hash of a draft's state and place, to notice a change while a form was open."""
     return fingerprint_of((draft.row.state, draft.row.session, draft.row.item))
 
 
@@ -226,6 +236,7 @@ def act(request: PageRequest) -> Response:
 
 
 def _perform(tx: Change, draft: BoardDraft, action: str, typed: dict[str, Any]) -> None:
+    """Carry out one of the actions in `FORMS`, with the form's values. "remove" deletes the draft."""
     if action == "decide":
         approved = typed["decision"] == "approved"
         operations.decide(tx, draft, approved=approved, day=typed["day"], paper=typed["paper"])

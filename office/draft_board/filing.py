@@ -1,4 +1,9 @@
-"""Puts a draft's accepted files into its dossier, and copies those of its former session."""
+"""Files the papers that bodies hand in for a draft, and copies them when it changes session.
+
+A dossier is the documents filed under one agenda item. A duty is what a body owes for a draft:
+advice on its registration, its file of papers, or the committee's appraisal. A report here is a
+body's answer to such a task, with the papers attached. It counts once the office has accepted it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Keeps each draft's tasks and dossier in step with its session. Every step is safe to repeat."""
+"""Keeps each draft's tasks and dossier in step with its session. Every step is safe to repeat.
+
+A duty is what a body owes for a draft: advice on its registration, its file of papers, or the
+committee's appraisal. Each is given as a task, whose lead is the body in charge. A dossier is the
+documents filed under one agenda item. An outline is a session's dates and stage.
+"""
 
 from __future__ import annotations
 
@@ -53,9 +58,9 @@ def follow_session(tx: Change, session: int, outline: Outline) -> None:
 
 
 def _end(tx: Change, draft: BoardDraft) -> None:
-    """End a draft whose session has closed.
+    """Mark a draft as ended and withdraw its tasks, because its session has closed.
 
-    One that never reached the agenda waits for the next.
+    One that never reached the agenda is only taken out of the session, to wait for the next.
     """
     reason = say("draft_board.why_closed")
     if draft.row.item:

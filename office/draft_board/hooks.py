@@ -1,4 +1,9 @@
-"""What the board does when other parts of the office change, and what it adds to their pages."""
+"""What the board does when other parts of the office change, and what it adds to their pages.
+
+The board tracks each draft resolution or report on its way to a session. A proposal is a planned
+resolution's entry in the library of acts, which has no number yet. A notice is the Standing
+Committee's paper that assigns a committee to each draft.
+"""
 
 from __future__ import annotations
 
@@ -85,11 +90,15 @@ def _replace_proposal(tx: Change, paper: OutgoingPaper) -> None:
 
 
 def annulled(tx: Change, row: Row[Any]) -> None:
+    """Unassign the drafts of a notice that has been annulled. Other papers change nothing."""
     notice.note_annulment(tx, OutgoingPaper.from_row(row))
 
 
 def merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
-    """Hand a merged unit's open drafts to its heir, and return their count."""
+    """Hand a merged body's open drafts to its successor.
+
+    Return their count under the translation key of its label, or `{}` if there were none.
+    """
     old, heir = Unit.from_row(old_row), Unit.from_row(heir_row)
     count = sum(
         reassign_rows(tx, drafts, {name: heir.name}, IS_OPEN, drafts.c[name] == old.name)

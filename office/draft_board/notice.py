@@ -1,4 +1,9 @@
-"""The Standing Committee's notice that assigns committees. Later drafts get a further one."""
+"""The Standing Committee's notice that assigns a committee to appraise each draft.
+
+Drafts that come later get a further notice. A notice's subject is its key in the register of
+outgoing papers, such as `appraisers:12-3` for the third of session 12. An edition is one submitted
+or issued text of it.
+"""
 
 from __future__ import annotations
 
@@ -139,6 +144,7 @@ def _line(draft: BoardDraft) -> str:
 
 
 def _cell(words: str) -> str:
+    """Return text that is safe in a table's cell: on one line, and without bars."""
     return " ".join(words.replace("|", "/").split())
 
 

@@ -1,4 +1,10 @@
-"""Registers, decides, assigns, moves and withdraws a draft. The caller checks the rights."""
+"""Registers, decides, assigns, moves and withdraws a draft. The caller checks the rights.
+
+Registering announces a planned draft; a normative one then needs the legal committee's advice and
+the Standing Committee's decision. Assigning names the committee that appraises it. A duty is what a
+body owes for a draft: advice on its registration, its file of papers, or the committee's appraisal.
+A proposal is a planned resolution's entry in the library of acts, which has no number yet.
+"""
 
 from __future__ import annotations
 
@@ -162,6 +168,7 @@ def postpone(tx: Change, draft: BoardDraft, day: date, reason: str) -> None:
 
 
 def withdraw(tx: Change, draft: BoardDraft, reason: str) -> None:
+    """Withdraw a draft and its tasks. Raise UserError if the council has adopted it."""
     _refuse_adopted(tx.connection, draft)
     withdraw_requests(tx, [draft.key(duty) for duty in Duty], reason)
     tx.update(drafts, draft.row.id, state=DraftState.WITHDRAWN, reason=reason, **UNASSIGNED)

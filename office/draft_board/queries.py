@@ -1,4 +1,10 @@
-"""Loads drafts with their tasks and dossiers, and says what each needs next."""
+"""Loads drafts with their tasks and dossiers, and says what each needs next.
+
+The board tracks each draft resolution or report on its way to a session. A duty is what a body owes
+for a draft: advice on its registration, its file of papers, or the committee's appraisal. A request
+is the task that asks for it. A dossier is the documents filed under one agenda item. A proposal is
+a planned resolution's entry in the library of acts, which has no number yet.
+"""
 
 from __future__ import annotations
 
@@ -142,6 +148,7 @@ class BoardDraft:
 
     @property
     def subject(self) -> str:
+        """The key by which agenda items and tasks refer to this draft, such as `draft:12`."""
         return f"{KEY}{self.row.id}"
 
     def key(self, duty: Duty) -> str:
@@ -150,7 +157,7 @@ class BoardDraft:
 
     @property
     def skipped_advice(self) -> bool:
-        """Whether it was on an agenda already, so that nobody advised or decided on its
+        """Whether a normative draft got on an agenda with no advice or decision on its
         registration.
         """
         row = self.row
@@ -221,6 +228,7 @@ def get_draft(connection: Connection, id: int) -> BoardDraft:
 
 
 def opening_of(outline: Outline | None) -> date | None:
+    """Return a session's first day, or None if there is no session or it has no date."""
     day = first_day(outline) if outline else ""
     return date.fromisoformat(day) if day else None
 
@@ -258,5 +266,8 @@ def list_committees(connection: Connection, today: date) -> list[str]:
 
 
 def body_named(connection: Connection, name: str) -> Body:
-    """Return the body with this name. If it is no unit, it gets its task by a link."""
+    """Return the body with this name, with its id if it is one of the office's known units.
+
+    Any other body gets its task through a link.
+    """
     return Body(name, connection.scalar(select(func.max(unit.c.id)).filter_by(name=name)))

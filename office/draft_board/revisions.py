@@ -1,4 +1,8 @@
-"""Finds the drafts whose text has changed since their committee appraised them."""
+"""Finds the drafts whose text has changed since their committee appraised them.
+
+To appraise a draft is to examine it and report to the council. A rendition is the PDF and the page
+pictures made from one uploaded file.
+"""
 
 from __future__ import annotations
 
@@ -74,7 +78,10 @@ _TEXTS = (
 def load_revisions(
     site: Site, connection: Connection, drafts: Iterable[BoardDraft]
 ) -> dict[int, Revision]:
-    """Return, by draft, the text that its latest appraisal read, where that is not the newest."""
+    """Return the drafts that have changed since their latest appraisal, by id.
+
+    Each comes with the version that the committee read and the current one.
+    """
     appraised = {
         draft.row.id: (file, report)
         for draft in drafts
@@ -94,9 +101,11 @@ def load_revisions(
 
 
 def text_read_for(site: Site, connection: Connection, report: int, version: int) -> int | None:
-    """Return the rendition of a draft that was read for the report with this rendition.
+    """Return the rendition of the draft text on which an appraisal report was based.
 
-    That is the version's own if it is the same file, and None if the two belong to other sessions.
+    `report` is the report's rendition, and `version` the id of the draft's current version. That
+    version's own rendition is returned if its file is the one that was read. Return None if it is
+    in no session that holds the report.
     """
     texts = _load_texts(connection, [report])
     current = next((text for text in texts if text.id == version), None)
@@ -133,9 +142,9 @@ def _text_read(
 
 
 def _preceded(text: TextVersion, report: TextVersion, meeting: Outline | None) -> bool:
-    """Return whether a text existed when a report was decided.
+    """Return whether a text had been uploaded when the committee agreed on its report.
 
-    That is at its meeting, days before it is filed.
+    That happens at the committee's `meeting`, which may be days before the report is filed.
     """
     ends = [sitting.closed_at for sitting in meeting.timetable] if meeting else []
     if text.id > report.id or any(end and text.added_at > end for end in ends):

@@ -1,4 +1,9 @@
-"""The kinds of draft, what each owes, and how its files are named in a dossier."""
+"""The kinds of draft, what each owes, and how its files are named in a dossier.
+
+A normative draft is a resolution that makes law. A draft's file is the set of papers that its
+drafting body hands in, and its appraisal is a committee's report on it. A dossier is the documents
+filed under one agenda item.
+"""
 
 import re
 from collections.abc import Sequence
@@ -69,10 +74,10 @@ def main_kind(kind: str, duty: Duty) -> FileKind:
 
 
 def file_kinds(guessed: Sequence[FileKind], main: FileKind) -> list[FileKind]:
-    """Return the kinds of files that came together, with at most one as the main text.
+    """Return the kind of each file that was handed in together, given the kinds `guessed`.
 
-    That is the one named so, or else the likeliest. A resolution's text is read from the dossier's
-    draft, so a second file must not pass for it.
+    At most one gets the kind `main`: the one named so, or else the likeliest. A resolution's text
+    is read from the dossier's draft, so a second file must not pass for it.
     """
     kinds = [FileKind.DRAFT_RESOLUTION if kind is FileKind.RESOLUTION else kind for kind in guessed]
     places = [place for place, kind in enumerate(kinds) if kind not in _COMPANIONS]

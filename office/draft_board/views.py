@@ -1,4 +1,9 @@
-"""The board of a session or of all open drafts, and the page of one draft."""
+"""The board of a session or of all open drafts, and the page of one draft.
+
+The board tracks each draft resolution or report on its way to a session. A draft's step is what it
+needs next. To assign a draft is to name the committee that appraises it, which the Standing
+Committee does in a notice.
+"""
 
 from __future__ import annotations
 
