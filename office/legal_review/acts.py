@@ -1,4 +1,8 @@
-"""The acts that this council reviews, and the count of each one's warnings."""
+"""Selects the acts of other bodies that this council reviews, and counts their warnings.
+
+`entered` holds the acts that were typed or imported into the library. A warning comes from the
+automatic check of an act's text, for example that it cites a repealed act.
+"""
 
 from __future__ import annotations
 
@@ -89,6 +93,7 @@ def _library_version(connection: Connection) -> int:
 
 
 def _count_warnings(connection: Connection, act: Act) -> int | None:
+    """Check an act and return its number of warnings, or None without a text or on an error."""
     try:
         report = check_act(connection, act, LANGUAGES[0])
     except (ValueError, LookupError):  # one odd text must not hold up a thousand others

@@ -1,4 +1,10 @@
-"""Takes an unresolved finding to the Standing Committee's meeting and to the council's session."""
+"""Takes an unresolved finding to the Standing Committee's meeting and to the council's session.
+
+A finding is a reviewing body's verdict on whether another body's act is lawful. It is escalated if
+the issuer's answer is overdue or unsatisfactory. A matter describes an agenda item that is wanted,
+and a placement is where it stands on an agenda. A subject is the key that links the two, such as
+`legal-finding:12`. The submission is the paper that puts the finding before the council.
+"""
 
 from __future__ import annotations
 
@@ -55,6 +61,7 @@ class NextMeeting(NamedTuple):
 
 
 def _matter(finding: Finding, *, is_council: bool) -> Matter:
+    """Describe a finding's agenda item, for the council or else for the Standing Committee."""
     subject = finding.council_subject if is_council else finding.subject
     kind = ItemKind.SUBMISSION if is_council else ItemKind.OTHER
     return Matter(subject, say("agenda_item", act=cite(finding.act)), kind, minutes=MINUTES)
@@ -149,7 +156,10 @@ def take_off_agenda(request: PageRequest, session: int, finding: Finding) -> Non
 
 
 def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[Matter]:
-    """Return the unresolved findings that no next meeting has, the council's included."""
+    """Return the items to propose for a new meeting, if `bodies` include the Standing Committee.
+
+    They are the escalated findings that are on neither its next agenda nor the council's.
+    """
     if not any(key.startswith(f"{BodyKind.STANDING}:") for key in bodies):
         return []
     with request.site.office.connect() as connection:

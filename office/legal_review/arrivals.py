@@ -1,4 +1,9 @@
-"""Adds an incoming document's file to the library, and erases the act if that proves secret."""
+"""Adds an incoming document's file to the library, and erases the act if that proves secret.
+
+An incoming document is a paper that the office has received and registered. A subject is the key of
+a row, such as `document:12`. A finding is a reviewing body's verdict on whether another body's act
+is lawful.
+"""
 
 from __future__ import annotations
 
@@ -45,6 +50,7 @@ if TYPE_CHECKING:
 
 
 def _files_of(paper: int) -> Select[Any]:
+    """Select the attachments of the incoming document with this id, except removed ones."""
     attached = {"table_name": incoming.name, "row_id": str(paper), "removed_at": None}
     return select(attachments).filter_by(**attached).order_by(attachments.c.id)
 

@@ -1,4 +1,4 @@
-"""The form of a finding."""
+"""The form for a finding, a reviewing body's verdict on whether another body's act is lawful."""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Records and ends a finding, and gives the issuer its task when the paper is issued."""
+"""Records and ends a finding, and gives the issuer its task when the paper is issued.
+
+A finding is a reviewing body's verdict on whether another body's act is lawful. The issuer is the
+body that made the act, and must answer a finding of unlawfulness. A unit is a body in the office's
+list.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Loads findings with their act, paper and the issuer's answer."""
+"""Loads findings with their act, paper and the issuer's answer.
+
+A finding is a reviewing body's verdict on whether another body's act is lawful. The issuer is the
+body that made the act. A subject is the key by which papers, tasks and agenda items refer to a
+finding, such as `legal-finding:12`. An edition is one submitted or issued text of a paper. The
+submission puts the finding before the council.
+"""
 
 from __future__ import annotations
 
@@ -71,7 +77,7 @@ class Finding:
 
     @property
     def council_subject(self) -> str:
-        """The subject of its item in a session. The Standing Committee's has its own `subject`."""
+        """The subject of its agenda item with the council. The Standing Committee's uses `subject`."""
         return f"{SUBMISSION}:{self.row.id}"
 
     @property
@@ -85,6 +91,7 @@ class Finding:
 
     @property
     def is_editable(self) -> bool:
+        """Whether it can still be corrected: it is not closed, and its paper is not submitted."""
         is_submitted = self.edition and self.edition.state in outgoing_papers.STANDING
         return not (self.row.closed or is_submitted)
 

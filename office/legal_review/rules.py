@@ -1,4 +1,8 @@
-"""Decides whose acts a council reviews, and what state a finding is in."""
+"""Decides whose acts a council reviews, and what state a finding is in.
+
+A finding is a reviewing body's verdict on whether another body's act is lawful. The issuer is the
+body that made the act. It gets a task to answer, and its answer is a report on that task.
+"""
 
 import re
 from datetime import timedelta

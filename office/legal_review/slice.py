@@ -25,7 +25,11 @@ FINDING_PAGE = f"{PATH}/findings/{{id}}"
 
 
 def list_work(connection: Connection, first: date, last: date) -> Iterator[SupervisionWork]:
-    """Yield the findings whose papers were issued between two days, unless they are withheld."""
+    """Yield the reviews to report as supervision work for the days from `first` to `last`.
+
+    They are the findings, or verdicts on an act, whose papers were issued then and are not
+    withheld.
+    """
     query = (
         select(*outgoing.c["day", "notation", "title"], *findings.c["reviewer", "unit"])
         .join(findings, outgoing.c.subject == f"{FINDING}:" + cast(findings.c.id, Text))

@@ -1,4 +1,8 @@
-"""The findings, and how many warnings each act has."""
+"""The findings, and how many warnings each act has.
+
+A finding is a reviewing body's verdict on whether another body's act is lawful. A warning comes
+from the automatic check of an act's text.
+"""
 
 from datetime import date
 

@@ -1,4 +1,7 @@
-"""One to-do each for the findings to submit, to put on an agenda and to take off one."""
+"""One to-do each for the findings to submit, to put on an agenda and to take off one.
+
+A finding is a reviewing body's verdict on whether another body's act is lawful.
+"""
 
 from collections.abc import Iterator
 

@@ -1,4 +1,8 @@
-"""The list of acts to review, the section on an act's page, and its forms."""
+"""The list of acts to review, the section on an act's page, and its forms.
+
+A finding is a reviewing body's verdict on whether another body's act is lawful. A warning comes
+from the automatic check of an act's text. A view is a tab of the list.
+"""
 
 from __future__ import annotations
 
@@ -143,6 +147,8 @@ def add(request: PageRequest) -> Response:
 
 
 def edit(request: PageRequest) -> Response:
+    """Show or save the form of a finding, unless it is closed or its paper is submitted."""
+
     def build_form(connection: Connection) -> FindingForm:
         finding = _get_writable(connection, request)
         if not finding.is_editable:
