@@ -1,4 +1,9 @@
-"""Lays out the briefs of a whole meeting for printing."""
+"""Lays out the briefs of a whole meeting for printing.
+
+A brief is a one-page digest of an agenda item, made of quotations from its papers and of linked
+records. A line is one quotation or record. Its lead is the headings above it, and its aside is the
+drafter's answer or the record's state.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Puts together an item's brief for one reader. Rights are checked on every request."""
+"""Puts together an item's brief for one reader. Rights are checked on every request.
+
+A brief is a one-page digest of an agenda item, made of quotations from its papers and of linked
+records. It has parts, which have lines. A place is a session with an agenda item. A line's lead is
+the headings above its quotation.
+"""
 
 from __future__ import annotations
 
@@ -59,7 +64,11 @@ def load_brief(request: PageRequest, item: str, language: str, *, preview: bool 
 
 
 def open_places(connection: Connection, reader: Reader, item: str) -> list[Place]:
-    """Return the item, then the council's items that it appraises, unless they are withheld."""
+    """Return the places whose papers go into an item's brief, the item's own first.
+
+    In a committee's meeting, the council's items that it appraises follow. Secret items and those
+    in a closed sitting are left out; if the item itself is one, the list is empty.
+    """
     session = reader.session
     if session is None or session in reader.deleted or not item:
         return []

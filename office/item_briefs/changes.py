@@ -1,4 +1,8 @@
-"""Quotes the clauses in which two versions of a paper differ."""
+"""Quotes the clauses in which two versions of a paper differ.
+
+The result is an extract: the chosen quotations, and the number of all changes. A lead-in is the
+sentence that introduces a list.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Selects the clauses of a draft that set an amount, a rate, a date or a duty."""
+"""Selects the clauses of a draft that set an amount, a rate, a date or a duty.
+
+The result is an extract: a few quotations, and the number of all clauses. A clause's weight is the
+index in `KINDS` of what it sets, so 0 is the most important; -1 is an opening clause that only says
+what the draft is for. A lead-in is the sentence that introduces a list.
+"""
 
 from __future__ import annotations
 
@@ -113,7 +118,10 @@ def _largest_amount(text: str) -> float:
 
 
 def _first_table(paragraphs: Sequence[Paragraph]) -> Quotation | None:
-    """Quote what stands above the first table of the articles or annexes, to lead there."""
+    """Quote the paragraph above the first table of the articles or annexes, or return None.
+
+    The quotation lets a reader jump to that table.
+    """
     for cell in paragraphs:
         above = cell.parent
         if cell.in_table and above and (above.attached or article_of(above)):
@@ -139,9 +147,10 @@ def _candidates(
 
 
 def _clauses(paragraphs: Sequence[Paragraph]) -> Iterator[list[Paragraph]]:
-    """Yield the clauses of the articles.
+    """Yield each clause of the articles as a list of paragraphs.
 
-    A heading is skipped, and a lead-in too long to quote gives way to its items.
+    A heading is skipped unless it has a figure of its own. If a lead-in with its list is too long
+    to quote, the items are yielded one by one.
     """
     parents = {paragraph.parent for paragraph in paragraphs if not paragraph.in_table}
     start = next(

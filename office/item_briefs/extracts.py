@@ -1,4 +1,9 @@
-"""Has the worker choose each version's quotations, and loads them."""
+"""Chooses the quotations for agenda items' briefs in a background job, and loads them.
+
+A brief is a one-page digest of an item. An extract is the quotations chosen from one version of a
+paper, or from its changes `against` an earlier version. A rendition is the PDF and the page
+pictures made from one uploaded file.
+"""
 
 from __future__ import annotations
 
@@ -106,6 +111,7 @@ def prepare_issued(tx: Change) -> None:
 
 
 def _enqueue(connection: Connection, wanted: Iterable[int]) -> None:
+    """Queue the job for each of these versions that is not queued yet."""
     queued = {args.version for args in active_args(connection, PREPARE)}
     for version in sorted(set(wanted) - queued):
         enqueue(connection, PREPARE, PrepareArgs(version))

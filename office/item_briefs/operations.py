@@ -1,5 +1,8 @@
-"""Hides lines, saves answers and links records for a clerk, and deletes what becomes a state
-secret.
+"""A clerk's edits to the brief of an agenda item, and their deletion when it becomes secret.
+
+A brief is a one-page digest, and a line is one quotation or record in it. A point is a line in
+which a committee asks something of the drafter. A clerk may also link voters' petitions and
+officials' promises. A rendition is the PDF and the page pictures made from one uploaded file.
 """
 
 from __future__ import annotations
@@ -61,7 +64,10 @@ def save_answer(tx: Change, line: Line, answer: str, seen: str) -> None:
 
 
 def link_petition(tx: Change, session: int, item: str, code: str) -> int:
-    """Link the petition with this code or number, and return the id that stands for it."""
+    """Link the petition with this code or number to an item, or raise UserError.
+
+    Return its id, or that of the petition into which it was merged.
+    """
     number = parse_id(code.upper().removeprefix("KN").strip("- ").lstrip("0"))
     named = petitions.c.code.in_((code.upper(), f"KN-{number:04}"))
     petition = tx.connection.scalar(select(HEAD).where(named, OWN))
@@ -83,6 +89,7 @@ def unlink(tx: Change, session: int, item: str, link: int) -> None:
 
 
 def _link(tx: Change, **values: object) -> None:
+    """Insert a link with these values, unless it exists."""
     if not tx.connection.scalar(select(links.c.id).filter_by(**values)):
         tx.insert(links, **values)
 

@@ -1,4 +1,10 @@
-"""Makes the parts of a brief that quote an item's papers."""
+"""Makes the parts of a brief that quote an item's papers.
+
+A brief is a one-page digest of an agenda item. Each part has lines, mostly quotations. An extract
+is the stored choice of quotations from one version. An appraisal is a committee's report on a draft
+(kind VERIFICATION), and a point in it asks something of the drafter. A rendition is the PDF and the
+page pictures made from one uploaded file.
+"""
 
 from __future__ import annotations
 

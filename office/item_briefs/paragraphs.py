@@ -1,4 +1,8 @@
-"""Reads a paper's pages as whole paragraphs, each with the headings and lead-ins above it."""
+"""Reads a paper's pages as whole paragraphs, each with the headings and lead-ins above it.
+
+A lead-in is the sentence that introduces a list. A piece is what one page prints as a paragraph; a
+break may have cut a real paragraph into several.
+"""
 
 from __future__ import annotations
 
@@ -189,7 +193,11 @@ def _set_parents(paragraphs: Sequence[Paragraph]) -> None:
 
 
 def _rank(paragraph: Paragraph, following: Paragraph | None) -> float:
-    """Return how deep a paragraph stands. One without a number stands just above its list."""
+    """Return a paragraph's depth in the outline; a smaller number is a higher heading.
+
+    One without a number ranks just above the list that it opens, or else above bullets. Quoted
+    amending text ranks below all of the paper's own.
+    """
     rank: float = paragraph.level
     if rank == UNNUMBERED:
         listed = following.level if following and paragraph.opens_list else BULLET

@@ -1,4 +1,8 @@
-"""Cuts whole clauses out of a paper, with everything that limits them."""
+"""Cuts whole clauses out of a paper, with everything that limits them.
+
+A clause here is a paragraph with its list and with any conditions or exceptions that follow it. A
+lead-in introduces a list. A quotation's `lead` is the headings and lead-ins above it.
+"""
 
 from __future__ import annotations
 
@@ -41,7 +45,7 @@ class Quotation(Struct, frozen=True, kw_only=True):
     y: int
     scanned: bool = False
     has_table: bool = False  # its figures follow in a table
-    is_point: bool = False
+    is_point: bool = False  # the committee asks something of the drafter
     fate: str = ""  # of a changed clause, whose place is in the old version if it was removed
 
     @property
@@ -83,7 +87,10 @@ def _follows_item(paragraph: Paragraph) -> bool:
 
 
 def _list_with_condition(paragraphs: Sequence[Paragraph], position: int) -> list[Paragraph]:
-    """Return an item's whole list if a paragraph follows only the last item: it may limit all."""
+    """Return the whole list of the item at `position`, if a condition may apply to all of it.
+
+    That is so when plain text follows the last item and no other. Otherwise return an empty list.
+    """
     item = paragraphs[position]
     if not item.is_item or item.parent is None:
         return []

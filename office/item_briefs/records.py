@@ -1,4 +1,8 @@
-"""Makes the parts of a brief that hold the promises and petitions linked to its item."""
+"""Makes the parts of a brief that hold the promises and petitions linked to its item.
+
+A brief is a one-page digest of an agenda item. Petitions come from voters, and promises from the
+bodies that answer to the council. The ledger is the record that follows up those promises.
+"""
 
 from __future__ import annotations
 

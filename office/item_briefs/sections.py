@@ -1,4 +1,8 @@
-"""Finds an appraisal's conclusion and recommendations, and a report's section on shortcomings."""
+"""Finds an appraisal's conclusion and recommendations, and a report's section on shortcomings.
+
+An appraisal is a committee's report on a draft. The result is an extract: the chosen quotations,
+and the number of all clauses found. A lead-in is the sentence that introduces a list.
+"""
 
 from __future__ import annotations
 
@@ -91,6 +95,7 @@ def select_shortcomings(paragraphs: Sequence[Paragraph]) -> Extract:
 
 
 def _is_heading(paragraph: Paragraph) -> bool:
+    """Return whether a paragraph is short, no sentence or list item, and numbered or in capitals."""
     is_short = len(paragraph.text) <= LONGEST_HEADING and not paragraph.in_table
     is_sentence = paragraph.text.endswith((".", ";")) and len(paragraph.words.split()) > 7
     return (
@@ -115,9 +120,9 @@ def _under(paragraphs: Sequence[Paragraph], heading: Paragraph) -> set[Paragraph
 def _clauses(
     paragraphs: Sequence[Paragraph], is_wanted: Callable[[Paragraph], bool]
 ) -> Iterator[list[Paragraph]]:
-    """Yield the wanted clauses.
+    """Yield the wanted clauses, each as a list of paragraphs.
 
-    A wanted heading or lead-in gives way to the paragraphs under it.
+    For a wanted heading or lead-in, the paragraphs under it are yielded instead.
     """
     parents = {paragraph.parent for paragraph in paragraphs if not paragraph.in_table}
     taken: set[Paragraph] = set()

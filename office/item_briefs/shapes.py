@@ -1,4 +1,8 @@
-"""A brief as its readers get it. `hub/client/documents/brief.ts` is its twin."""
+"""The types of a brief, as readers get it. `hub/client/documents/brief.ts` matches them.
+
+A brief is a one-page digest of an agenda item, made of quotations from its papers and of linked
+records.
+"""
 
 from enum import StrEnum, auto
 

@@ -1,4 +1,4 @@
-"""Registers the items' briefs."""
+"""Registers the briefs, the one-page digests of agenda items."""
 
 from msgspec.structs import replace
 

@@ -1,4 +1,8 @@
-"""What the worker has chosen from the papers, and what a clerk has added or hidden."""
+"""The tables behind briefs, the one-page digests of agenda items.
+
+An extract is the quotations that a job has chosen from a paper. A line is one entry of a brief. A
+point is what a committee's appraisal of a draft asks of the drafter.
+"""
 
 from sqlalchemy import JSON, Column, ForeignKey, Integer, Table, Text, UniqueConstraint
 

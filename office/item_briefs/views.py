@@ -1,4 +1,8 @@
-"""A brief for the tablet, for My work and for the clerk, and the booklet of all."""
+"""Shows an agenda item's brief on tablets, in a delegate's "My work" pages and to the clerk.
+
+A brief is a one-page digest of an agenda item, made of quotations from its papers and of linked
+records. A line is one entry in it. The booklet is a PDF of all of a meeting's briefs.
+"""
 
 from __future__ import annotations
 
