@@ -63,7 +63,11 @@ def recipient_lines(official: Official) -> list[str]:
 
 
 def expand_recipients(returned: ReturnedBody, sent: Official) -> tuple[str, ...]:
-    """Return the recipients of a file that was made from `sent`, with names for `Như trên`."""
+    """Return the recipients in an edited Word file, with `Như trên` replaced by names.
+
+    `Như trên` ("as above") stands for the addressees. `sent` is the paper from which the file was
+    made.
+    """
     above = text(sent.language, "official.as_above")
     addressed = _addressed(returned.blocks)
     if addressed == _addressed(sent.blocks):

@@ -81,7 +81,10 @@ Block = Paragraph | Table | Picture
 
 
 class Origin(Struct, frozen=True):
-    """What a DOCX remembers of the paper that it was made from. It holds checksums, no words."""
+    """What a DOCX stores about the paper that it was made from, so that edits can be detected.
+
+    It holds the paper's name and checksums of its parts, but no words.
+    """
 
     paper: str
     texts: tuple[str, ...]  # for each block of the body
@@ -90,7 +93,10 @@ class Origin(Struct, frozen=True):
 
 
 class ReturnedBody(Struct, frozen=True, omit_defaults=True):
-    """The body of a file that comes back, and the kinds of things in it that can't be kept."""
+    """What was read from a Word file that we made and somebody has edited.
+
+    `lost` names the kinds of content in it that a paper cannot hold, such as footnotes.
+    """
 
     blocks: list[Block]
     lost: list[str]

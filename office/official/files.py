@@ -1,4 +1,9 @@
-"""An official paper as a file, and back. Each function loads its own library: see `make_file`."""
+"""Writes an official paper as PDF or DOCX, and reads Word files back.
+
+Each function imports its library only when called, since `make_file` runs it in a child process. A
+block is a paragraph, a table or a picture. A key is a paragraph's id, by which it is found again in
+an edited Word file.
+"""
 
 from __future__ import annotations
 
@@ -65,6 +70,7 @@ def read_returned(docx: bytes) -> ReturnedBody:
 
 
 def _returned(docx: bytes) -> ReturnedBody:
+    """Do the work of `read_returned`, in the child process."""
     from office.official.word.round_trip import returned_in
 
     return returned_in(docx)

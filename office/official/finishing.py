@@ -1,4 +1,8 @@
-"""Tidies the text of a draft for signing."""
+"""Tidies the text of a draft for signing.
+
+A block is a paragraph, a table or a picture. A part is a section headed by a Roman numeral. A
+subject is the line that says what a paper is about.
+"""
 
 from __future__ import annotations
 
@@ -53,10 +57,9 @@ def without_type(title: str, type: str) -> str:
 
 
 def _without_empty_parts(blocks: Sequence[Block]) -> Iterator[Block]:
-    """Yield the blocks without headings such as `III.
+    """Yield the blocks without headings such as `III. KIẾN NGHỊ` that have nothing below them.
 
-    KIẾN NGHỊ` that have nothing below. The later parts are renumbered, unless the text refers to
-    one of them.
+    The later parts are renumbered, unless the text refers to one of them.
     """
     numerals = [_numeral(block) for block in blocks]
     cited = {numeral for block in blocks for numeral in _REFERENCE.findall(_text(block))}
@@ -91,6 +94,7 @@ def _with_ending(block: Block, sign: str) -> Block:
 
 
 def _text(block: Block) -> str:
+    """Return a paragraph's text, or "" for a table or a picture."""
     return block.text if isinstance(block, Paragraph) else ""
 
 

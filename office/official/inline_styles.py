@@ -1,4 +1,8 @@
-"""Bold, italic and underlined words and merged cells, the same in PDF, DOCX and on the pages."""
+"""Bold, italic and underlined words and merged cells, the same in PDF, DOCX and on the pages.
+
+A run is some text with its look, a string of the letters "b", "i" and "u". A paragraph's inset is a
+table or picture that is drawn in its place.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Checksums of a paper's parts that stay the same on the way through Word or LibreOffice."""
+"""Checksums of a paper's parts that stay the same on the way through Word or LibreOffice.
+
+A checksum is called a mark here. Comparing them shows which parts were edited. A block is a
+paragraph, a table or a picture.
+"""
 
 from __future__ import annotations
 

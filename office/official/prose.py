@@ -1,4 +1,8 @@
-"""A paper is kept as plain text, a paragraph a line. Its shape is read from the lines."""
+"""Converts between a paper's plain text, with a paragraph on each line, and its blocks.
+
+A block is a paragraph, a table or a picture. Headings and other styles are inferred from the
+wording.
+"""
 
 import re
 from collections.abc import Iterable

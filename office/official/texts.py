@@ -1,4 +1,8 @@
-"""The words of the form, the same in PDF and DOCX."""
+"""The fixed wording of an official paper, such as its letterhead and date, for PDF and DOCX.
+
+The decree is Decree 30/2020, which prescribes the form of such papers. A rule is a short horizontal
+line.
+"""
 
 from __future__ import annotations
 

@@ -1,1 +1,1 @@
-"""The PDF: words become strips, strips fill pages, and the file is made fit for an archive."""
+"""Makes the PDF: lays text out in horizontal strips, fills pages with them, and writes PDF/A."""

@@ -76,6 +76,7 @@ class _Producer(OutputProducer):
     _appearances: list[Any]
 
     def _add_annotation_appearance_streams(self) -> None:
+        """Let fpdf2 write the fields' appearances, and remember them for `_add_fonts`."""
         first = len(self.pdf_objs)
         super()._add_annotation_appearance_streams()
         self._appearances = self.pdf_objs[first:]
@@ -89,7 +90,10 @@ class _Producer(OutputProducer):
         return fonts
 
     def _insert_resources(self, page_objs: Any) -> None:
-        """Write fonts as PDF/A wants them; left on, the switch would drop the Info dictionary."""
+        """Write the fonts as PDF/A requires, by switching on fpdf2's compliance mode meanwhile.
+
+        If the mode stayed on, fpdf2 would drop the Info dictionary.
+        """
         self.fpdf._compliance = DocumentCompliance.PDFA_1B
         super()._insert_resources(page_objs)
         self.fpdf._compliance = None

@@ -1,4 +1,8 @@
-"""Lay out a ballot, and choose how many copies share a page. Measures are in millimetres."""
+"""Lay out a ballot, and choose how many copies share a page. Measures are in millimetres.
+
+A strip is a horizontal band of a page that no page break cuts, such as a line or a table's row. A
+face is a font's size and style, and a frame is a column of text.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Paragraphs, tables and pictures as strips."""
+"""Lays out a paper's blocks, which are paragraphs, tables and pictures, for the PDF.
+
+A strip is a horizontal band of a page that no page break cuts, such as a line or a table's row. A
+face is a font's size and style, a frame is a column of text, and a rule is a drawn line.
+"""
 
 from __future__ import annotations
 
@@ -104,6 +108,7 @@ def _salutation(typesetter: Typesetter, words: str, names: list[str], face: Face
 
 
 def _picture(picture: Picture) -> Strip:
+    """Return a strip with the picture centred, scaled to fit the page."""
     width, height = fit_size(picture.png, min(picture.width or WIDTH, WIDTH))
     return Strip(height, picture=(picture, Box((WIDTH - width) / 2, 0, width, height)))
 

@@ -1,4 +1,9 @@
-"""What the decree puts around the text: letterhead, title, signatures and recipients."""
+"""Lays out what Decree 30/2020 puts around a text: letterhead, title, signatures, recipients.
+
+A strip is a horizontal band of a page that no page break cuts, such as a line or a table's row. A
+face is a font's size and style, a frame is a column of text, and a rule is a drawn line. A signer's
+capacity is the office in which they sign.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Breaks text into lines. fpdf2 measures a line anew for each letter, too slowly for minutes."""
+"""Breaks text into lines for the PDF.
+
+fpdf2's own way measures a line anew for each letter, which is too slow for a session's minutes.
+Each line becomes a `Strip`, a horizontal band of the page. A face is a font's size and style.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Draws the strips of an official paper on its pages."""
+"""Draws the strips of an official paper on its pages.
+
+A strip is a horizontal band of a page that no page break cuts, such as a line or a table's row. A
+face is a font's size and style, and a rule is a drawn line.
+"""
 
 from __future__ import annotations
 
@@ -34,8 +38,8 @@ JPEG = b"\xff\xd8"
 def as_pdf(official: Official, shorter: Iterable[Official] = ()) -> bytes:
     """Return the paper as a PDF.
 
-    If it overflows one page, the first of the `shorter` editions that fits is used instead, or else
-    the last.
+    `shorter` are abridged variants of it. If it overflows one page, the first of them that fits is
+    used instead, or else the last.
     """
     paper = _Pages(official.language, official.title, official.made_at)
     paper.set_auto_page_break(auto=False)
@@ -151,6 +155,7 @@ class _Pages(A4PdfWriter):
                 self.line(left + run_words[0].x, y, left + end, y)
 
     def _write(self, x: float, baseline: float, text: str) -> None:
+        """Print text with its baseline at a position, shaping it if it has unusual letters."""
         if _plain_letters().issuperset(text):
             self.text(x, baseline, text)
             return

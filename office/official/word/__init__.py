@@ -1,1 +1,1 @@
-"""The DOCX, out and back in."""
+"""Writes official papers as DOCX, and reads Word files back."""

@@ -1,4 +1,8 @@
-"""Tells a paper's body from its letterhead, title, signatures and recipients."""
+"""Tells a paper's body from its letterhead, title, signatures and recipients.
+
+A block is a paragraph, a table or a picture. A file that this program made is recognised by its
+style names. In any other, the parts are told by their wording.
+"""
 
 from __future__ import annotations
 

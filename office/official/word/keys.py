@@ -1,7 +1,8 @@
-"""Finds a paragraph's key again after the file was edited.
+"""Finds a paragraph's key, its id in the paper, again after the Word file was edited.
 
-A hidden bookmark spans each keyed paragraph. Bookmarks are too short for keys, so the file also
-lists the keys in order, each with a checksum of its text. The list also holds the file's `Origin`.
+A hidden bookmark spans each keyed paragraph. Bookmark names are too short for keys, so the file
+also lists the keys in order, each with a checksum of its text. The list also holds the file's
+`Origin`, which names the paper that it was made from.
 """
 
 from __future__ import annotations
@@ -112,7 +113,11 @@ def _walk_undeleted(parent: Element, gone: bool = False) -> Iterator[Element]:
 def keys_of(
     texts: Sequence[str], marks: Sequence[Counter[int]], keys: Sequence[KeyEntry]
 ) -> list[str]:
-    """Return each paragraph's key. After a split or a merge the first part decides."""
+    """Return each paragraph's key, or "" if it has none.
+
+    `marks` has the bookmarks that touch each paragraph. After a split or a merge, the first part
+    decides.
+    """
     numbers: dict[int, int] = {}  # by the paragraph's place
     taken: set[str] = set()
     for place, number in _claims([checksum(text) for text in texts], marks, keys, numbers):
@@ -125,7 +130,11 @@ def keys_of(
 def _claims(
     sums: list[str], marks: Sequence[Counter[int]], keys: Sequence[KeyEntry], given: dict[int, int]
 ) -> Iterator[tuple[int, int]]:
-    """Yield places with the number of a key that may be theirs, the surest first."""
+    """Yield pairs of a paragraph's position and the number of a key that may be its own.
+
+    The surest come first. `sums` are the paragraphs' checksums. The caller fills `given` with the
+    pairs that it accepts, and later guesses rely on those.
+    """
     touched = [
         (at, value) for at, found in enumerate(marks) for value in found if value < len(keys)
     ]

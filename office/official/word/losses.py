@@ -56,7 +56,10 @@ def has_tracked_changes(document: bytes) -> bool:
 
 
 def mark_gaps(body: Element) -> None:
-    """Add a note to each run whose content a draft's text cannot hold."""
+    """Add a `gap` element to each run with content that plain text cannot hold.
+
+    Its text is a note that says what is missing, such as a footnote or an equation.
+    """
     in_cells = set(body.iterfind(".//tc//r"))
     for run in list(body.iter("r")):
         if note := _gap(run, run in in_cells):

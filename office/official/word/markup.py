@@ -1,4 +1,8 @@
-"""Word's XML as text. python-docx's objects take seconds for the tables of a long session."""
+"""Builds Word's XML as strings, since python-docx takes seconds for a long session's tables.
+
+Lengths are in millimetres. A `look` is a paragraph style, and `settings` is further XML for an
+element's properties.
+"""
 
 from __future__ import annotations
 
@@ -77,6 +81,7 @@ def rule(room: float, length: float) -> str:
 
 
 def cell(content: str, width: float, settings: str = "") -> str:
+    """Return a table's cell of this width around the XML `content`."""
     size = f'<w:tcW w:w="{twips(width)}" w:type="dxa"/>'
     return f"<w:tc><w:tcPr>{size}{settings}</w:tcPr>{content}</w:tc>"
 
@@ -92,6 +97,7 @@ def row(contents: Iterable[str], widths: Sequence[float]) -> str:
 
 
 def table(rows: Iterable[str], widths: Sequence[float], *, ruled: bool = False) -> str:
+    """Return a table as wide as the text from the XML of its rows, with borders if `ruled`."""
     grid = "".join(f'<w:gridCol w:w="{twips(width)}"/>' for width in widths)
     look, margin = ('<w:tblStyle w:val="TableGrid"/>', twips(1.2)) if ruled else ("", 0)
     margins = "".join(f'<w:{side} w:w="{margin}" w:type="dxa"/>' for side in ("left", "right"))

@@ -1,4 +1,8 @@
-"""Notes in a DOCX which paper it holds, and how that read when the file was made."""
+"""Records in a DOCX which paper it was made from, with checksums that reveal later edits.
+
+This record is the file's origin, and a checksum is called a mark. A key is a paragraph's id, by
+which it is found again in an edited Word file.
+"""
 
 from __future__ import annotations
 

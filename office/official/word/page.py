@@ -1,4 +1,7 @@
-"""An empty Word file with the page of Decree 30/2020. Slow to load: for jobs and children."""
+"""Creates an empty Word file with the page layout of Decree 30/2020.
+
+This module is slow to import, so only jobs and child processes should use it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Reads the body of a Word file, ours or another's, with the kit's bounded readers."""
+"""Reads the body of a Word file, whether this program made it ("ours") or not.
+
+A block is a paragraph, a table or a picture. A span is some text with its font. Old fonts have
+Vietnamese encodings from before Unicode, and are decoded. A key is a paragraph's id, by which it is
+found again in an edited Word file. The size of what is read is limited throughout.
+"""
 
 from __future__ import annotations
 
@@ -106,7 +111,10 @@ class Reader:
         return [self._to_block(part) for part in parts]
 
     def body_and_whole(self) -> tuple[list[Block], list[Block]]:
-        """Return the body with its annexes, and all blocks. Notes mark what text cannot hold."""
+        """Return the body with its annexes, and all blocks including letterhead and signatures.
+
+        A note stands in the text for each footnote, equation or other object that it cannot hold.
+        """
         mark_gaps(self._body)
         parsed = self._read()
         body = body_of(parsed, own_annexes=True)
@@ -149,6 +157,7 @@ class Reader:
             yield from self._pictures_in(element)
 
     def _pictures_in(self, element: Element) -> Iterator[Picture | Paragraph]:
+        """Yield the pictures in a paragraph or table, with a note for each that cannot be kept."""
         paragraphs = [element] if element.tag == "p" else find_nearest(element, "p")
         runs = (run for paragraph in paragraphs for run in self._paragraphs.shown_runs(paragraph))
         return filter(
@@ -266,6 +275,7 @@ def _unstruck(spans: list[Span]) -> list[Span]:
 
 
 def _passage(spans: list[Span]) -> Passage:
+    """Turn spans into the form in which `to_unicode` takes them."""
     return Passage(tuple(Run(letters, font.name) for letters, font in spans))
 
 

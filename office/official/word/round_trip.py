@@ -1,4 +1,8 @@
-"""Reads an edited file of ours, with its formatting and merged cells, and lists what is lost."""
+"""Reads a Word file that this program made and somebody has edited.
+
+It keeps formatting and merged cells, and lists the kinds of content that a paper cannot hold. A
+block is a paragraph, a table or a picture. A span is some text with its font.
+"""
 
 from __future__ import annotations
 
@@ -97,6 +101,7 @@ class _ReturnedFileReader(Reader):
         return listed[1:]
 
     def _style(self, paragraph: Element) -> str:
+        """Return a paragraph's style name. All under `Nơi nhận:` count as recipients."""
         return RECIPIENT.name.lower() if paragraph in self._listed else super()._style(paragraph)
 
     def _lines_in(self, *looks: WordStyle) -> Iterator[str]:
@@ -122,6 +127,7 @@ class _ReturnedFileReader(Reader):
         return Picture(content, words, width if 0 < width < LINE else 0)
 
     def _to_block(self, part: Text | Grid | Picture | Paragraph) -> ParsedBlock:
+        """Decode a part as `Reader` does, but keep its formatting and merged cells."""
         parsed_block = super()._to_block(part)
         block: Block = parsed_block.block
         if isinstance(part, Grid):

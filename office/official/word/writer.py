@@ -1,4 +1,9 @@
-"""An official paper as a Word file, with styles that an office can go on working in."""
+"""An official paper as a Word file, with styles that an office can go on working in.
+
+A block is a paragraph, a table or a picture. A key is a paragraph's id, by which it is found again
+in an edited Word file. The mark is a label for every page, such as that of a draft. A rule is a
+short horizontal line.
+"""
 
 from __future__ import annotations
 
