@@ -24,6 +24,7 @@ class _Chunks(RawIOBase):
         self._chunks: list[bytes] = []
 
     def write(self, content: Any) -> int:
+        """Keep the bytes for `take`, and return their number."""
         self._chunks.append(bytes(content))
         return len(content)
 
@@ -89,6 +90,7 @@ def _model_members(archive: ZipFile, name: str) -> dict[str, ZipInfo]:
 def _extract(
     archive: ZipFile, members: dict[str, ZipInfo], folder: Path, progress: Progress
 ) -> None:
+    """Write the members into `folder` under their standard names, reporting the bytes done."""
     done, total = 0, sum(info.file_size for info in members.values())
     for name, info in members.items():
         with archive.open(info) as source, (folder / name).open("wb") as target:

@@ -1,4 +1,7 @@
-"""The short list of models that an administrator chooses from."""
+"""The short list of models that an administrator chooses from.
+
+A purpose is what a model is used for: "speech" or "similarity".
+"""
 
 from functools import cache
 from pathlib import Path

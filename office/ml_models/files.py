@@ -1,4 +1,8 @@
-"""Which files a model consists of, as published or as converted, and how to check them."""
+"""Which files a model consists of, as published or as converted, and how to check them.
+
+A purpose is what a model is used for: "speech" or "similarity". Published files are as on Hugging
+Face; converted ones are in CTranslate2's format.
+"""
 
 from __future__ import annotations
 

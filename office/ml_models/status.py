@@ -1,4 +1,7 @@
-"""What is installed for a purpose, for the administrator's page, the health check and the CLI."""
+"""What is installed for a purpose, for the administrator's page, the health check and the CLI.
+
+A purpose is what a model is used for: "speech" or "similarity".
+"""
 
 from __future__ import annotations
 
@@ -33,6 +36,7 @@ class ModelStatus(Struct, frozen=True, kw_only=True):
     missing: list[str]  # what the uploaded files still need
 
     def title(self, language: str) -> str:
+        """Return the model's title, or the translated word for a custom model or for none."""
         if choice := choices_for(self.purpose).get(self.name):
             return choice.title
         return text(language, "ml_models.custom" if self.name else "ml_models.none")

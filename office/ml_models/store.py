@@ -2,6 +2,8 @@
 
 The file `models/PURPOSE/current` holds the name, so that one rename switches to a new model.
 Readers need no lock. Whoever writes holds `locked`.
+
+A purpose is what a model is used for: "speech" or "similarity".
 """
 
 from __future__ import annotations
@@ -68,6 +70,7 @@ def installed_folder(settings: Settings, purpose: str) -> Path | None:
 
 
 def read_manifest(folder: Path) -> Manifest | None:
+    """Return a model's manifest, or None if it is missing or damaged."""
     try:
         return json.decode((folder / MANIFEST).read_bytes(), type=Manifest)
     except (OSError, DecodeError, UnicodeError):

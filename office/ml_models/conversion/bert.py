@@ -17,6 +17,7 @@ ACTIVATIONS = {"gelu": specs.Activation.GELU, "relu": specs.Activation.RELU}
 
 
 def convert(source: Path, weights: Weights, target: Path) -> None:
+    """Write the model into `target` in CTranslate2's format, with the tokenizer from `source`."""
     config = json.loads((source / "config.json").read_bytes())
     spec = specs.TransformerEncoderModelSpec(_encoder(config, weights))
     spec.config.layer_norm_epsilon = config["layer_norm_eps"]

@@ -1,4 +1,7 @@
-"""Converts a folder of model files, and tries the result out."""
+"""Converts a folder of model files, and tries the result out.
+
+A purpose is what a model is used for: "speech" or "similarity".
+"""
 
 from __future__ import annotations
 

@@ -48,6 +48,10 @@ class _TensorUnpickler(pickle.Unpickler):
         self._folder = folder
 
     def find_class(self, module: str, name: str) -> Any:
+        """Resolve a name in the pickle, or raise `ForbiddenObject` unless tensors need it.
+
+        A storage class resolves to the name of its number type, such as "F32".
+        """
         match module, name:
             case "collections", "OrderedDict":
                 return OrderedDict
@@ -58,6 +62,7 @@ class _TensorUnpickler(pickle.Unpickler):
         raise ForbiddenObject(f"{module}.{name}")
 
     def persistent_load(self, id: Any) -> Any:
+        """Return the numbers of the storage that the pickle refers to, read from the archive."""
         _, type, key, *_ = id
         return to_array(self._archive.read(f"{self._folder}/{key}"), type)
 

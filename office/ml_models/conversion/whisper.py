@@ -18,6 +18,7 @@ LANGUAGE_TOKEN = re.compile(r"<\|[a-z]{2,3}\|>")
 
 
 def convert(source: Path, weights: Weights, target: Path) -> None:
+    """Write the model into `target` in CTranslate2's format, with its settings from `source`."""
     config, generation, tokenizer = (
         json.loads((source / f"{name}.json").read_bytes())
         for name in ("config", "generation_config", "tokenizer")
