@@ -1,4 +1,9 @@
-"""Closes and reopens a supervision, reminds those who lead it, and undoes a change."""
+"""Closes and reopens a supervision, reminds those who lead it, and undoes a change.
+
+A supervision's delegation is the team that carries it out. The notice is the paper that announces a
+supervision to the supervised bodies. Its annex, the outline, says what they must report on. It is
+locked while it is being signed and once it is issued.
+"""
 
 from __future__ import annotations
 

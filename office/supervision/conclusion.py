@@ -1,4 +1,10 @@
-"""An issued conclusion and notice as sources of tasks."""
+"""Offers a supervision's issued conclusion and notice as the texts from which tasks are given.
+
+The conclusion is its final paper, with demands on the supervised bodies. The notice is the paper
+that announces a supervision to the supervised bodies. Its annex, the outline, says what they must
+report on. `key` is the supervision's id. A subject is the key of a paper or of a task's source,
+such as `conclusion:3`.
+"""
 
 from __future__ import annotations
 
@@ -100,9 +106,10 @@ def _planned_visits(request: PageRequest, id: int) -> Iterator[Dependent]:
 
 
 def _reports(request: PageRequest, subject: str, warning_key: str) -> Iterator[Dependent]:
-    """Yield the open tasks of reporting.
+    """Yield the bodies' open tasks of reporting, for confirming an annulment or a closing.
 
-    One that is not handed in ends in any case, so it gets a warning in place of a choice.
+    A report that is not handed in will be cancelled in any case, so it gets the warning
+    `warning_key` and the user gets no choice about it.
     """
     query = select(tasks.c.id).filter_by(subject=subject).where(~store.HANDED_IN)
     with request.site.office.connect() as connection:

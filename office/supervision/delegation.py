@@ -1,4 +1,7 @@
-"""Forms a delegation: its head, deputies and members by their accounts, and its guests by name."""
+"""Edits the team (delegation) that carries out a supervision.
+
+Its head, deputies and members are chosen by their accounts, and its guests are typed by name.
+"""
 
 from __future__ import annotations
 

@@ -68,6 +68,7 @@ class OwedReport(Record, frozen=True):
 
 
 def page(request: PageRequest) -> Response:
+    """Show a supervision with its progress, papers, the bodies' reports, visits and tasks."""
     with request.site.office.connect() as connection:
         supervision, actor = get_supervision(connection, request), actor_of(request)
         id = supervision.id

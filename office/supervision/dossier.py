@@ -1,4 +1,10 @@
-"""The words of a supervision's papers. Plan and notice begin with its facts as they stand."""
+"""Words a supervision's papers: plan, notice, outline, report and conclusion.
+
+The notice is the paper that announces a supervision to the supervised bodies. Its annex, the
+outline, says what they must report on. A paper's facts are its generated opening: legal basis,
+topic, bodies, team and days. Only the plan and the notice have them. A paper has a typed number if
+it was issued outside this system. Its subject is the key under which its text is stored.
+"""
 
 from __future__ import annotations
 
@@ -81,7 +87,7 @@ class Dossier(Struct, frozen=True):
         return paper_subject(self.supervision.id, kind)
 
     def say(self, key: str, **values: object) -> str:
-        """Return a paper's words, in their form for a delegate who supervises alone if need be."""
+        """Return the catalogue's text for `key`, in the variant for a lone delegate where needed."""
         alone = self.supervision.kind == DELEGATE and key in OF_A_TEAM
         return say(f"supervision.alone_{key}" if alone else f"supervision.{key}", **values)
 
@@ -131,14 +137,21 @@ class Dossier(Struct, frozen=True):
         return build_paper(connection, self.subject(kind), self.draft(connection, kind), council)
 
     def _settled(self, kind: Kind) -> Settled | None:
-        """Return the words of a paper with a typed number, or of a submitted notice's outline."""
+        """Return a paper's stored words if they can no longer change, or else None.
+
+        That is so if it has a typed number, or is the outline of a notice that is locked.
+        """
         paper = self.papers.get(issued_as(kind))
         if paper and (paper.is_typed or (kind is Kind.OUTLINE and store.is_locked(paper))):
             return Settled(self.papers[kind].fixed, paper.notation, paper.day)
         return None
 
     def _wordings(self, connection: Connection, kind: Kind) -> tuple[str, str]:
-        """Return a paper's facts, and another wording of them in which it may have been signed."""
+        """Return a paper's facts in their present wording, and in an equivalent earlier one.
+
+        The second is the wording that was last submitted for signing, if it still states the same
+        facts, or else the wording of release 0.4.0.
+        """
         deadlines = self._deadlines(connection)
         # 0.4.0 worded a plan like a notice.
         wordings = [self._facts(self._notice_opening(), by) for by in deadlines]
@@ -166,10 +179,12 @@ class Dossier(Struct, frozen=True):
         return [by_day, in_days] if due == usual.day else [by_day]
 
     def _basis(self) -> str:
+        """Return the sentence that cites the supervision's legal basis, or "" if it has none."""
         basis = self.supervision.basis
         return say("supervision.paper_basis", basis=basis.rstrip(".;,")) if basis else ""
 
     def _notice_opening(self) -> Iterator[str]:
+        """Yield a notice's first lines: basis, who supervises which topic, scope and bodies."""
         supervision, topic = self.supervision, topic_of(self.supervision.title)
         yield self._basis()
         yield say("supervision.paper_subject", by=overseer_of("vi", supervision), title=topic)
@@ -177,6 +192,7 @@ class Dossier(Struct, frozen=True):
         yield self.say("paper_bodies", bodies="; ".join(self.bodies))
 
     def _plan_opening(self, connection: Connection) -> Iterator[str]:
+        """Yield a plan's first lines: legal grounds, purpose, topic, scope and bodies."""
         supervision, topic = self.supervision, topic_of(self.supervision.title)
         yield say("year.paper_basis")
         if programme := programme_citation(connection, supervision.id):

@@ -1,4 +1,9 @@
-"""A supervision's papers as one user gets them from `office.paperwork`."""
+"""Builds the drafts of a supervision's papers for `office.paperwork`, with one user's rights.
+
+A `Dossier` is a supervision with its team, its supervised bodies and its papers. The team is called
+its delegation. The notice is the paper that announces a supervision to the supervised bodies. Its
+annex, the outline, says what they must report on.
+"""
 
 from __future__ import annotations
 

@@ -11,7 +11,7 @@ DAYS = ("formed_on", "first_day", "answers_due", "report_due", "last_day")
 
 
 class NamedChoiceField(ChoiceField):
-    """Its choices map to names, not to catalogue keys."""
+    """A choice whose labels are shown as they are, and not looked up in the catalogue."""
 
     def parse(self, raw_value: str) -> str:
         if raw_value not in self.choices:
@@ -23,6 +23,12 @@ class NamedChoiceField(ChoiceField):
 
 
 class SupervisionForm(Form):
+    """The plan of a supervision.
+
+    `overseers` are the choices for who carries it out, and `resolutions` those for the resolution
+    that it examines.
+    """
+
     title = TextField("supervision.subject", required=True, width=6, longest=300)
     by = NamedChoiceField("supervision.overseer", {}, required=True)
     basis = TextField("supervision.basis")
@@ -48,6 +54,7 @@ class SupervisionForm(Form):
         super().__init__(language, sent, stored)
 
     def process(self, *args: Any, **values: Any) -> None:
+        """Set the two lists of choices before the base class reads the submitted values."""
         self.by.choices = self._overseers
         self.resolution.choices = self._resolutions
         super().process(*args, **values)
@@ -61,6 +68,7 @@ class SupervisionForm(Form):
             raise Invalid(field, "supervision.after_last")
 
     def validate_report_due(self, field: Field) -> None:
+        """Refuse a day outside the supervision's first and last day."""
         self.validate_last_day(field)
         self.validate_answers_due(field)
 
@@ -86,5 +94,5 @@ class IssuedForm(Form):
 
 
 def names_in(raw_value: str) -> list[str]:
-    """Return the lines of a list that may be pasted from "Nơi nhận"."""
+    """Split a typed list of bodies into names. It may be pasted from a paper's recipients."""
     return parse_list(raw_value.replace(";", "\n").splitlines())

@@ -1,4 +1,9 @@
-"""What follows when a paper is issued or annulled: the notice makes each body owe its report."""
+"""What follows when one of a supervision's papers is issued or annulled.
+
+The notice is the paper that announces a supervision to the supervised bodies. Its annex, the
+outline, says what they must report on. Issuing the notice gives each body the task of writing that
+report. A supervision's delegation is the team that carries it out.
+"""
 
 from __future__ import annotations
 
@@ -41,7 +46,11 @@ if TYPE_CHECKING:
 
 
 def store_words(tx: Change, dossier: Dossier, kind: Kind, outgoing: int | None) -> None:
-    """Store a paper's words as they go out, for the search, the tasks and the portal."""
+    """Store a paper's words as they go out, for the search, the tasks and the portal.
+
+    A notice's outline is stored with it. `outgoing` is the paper's id in the outgoing register, or
+    None if it was issued elsewhere.
+    """
     for part in (other for other in Kind if issued_as(other) is kind):
         words = words_of(dossier.paper(tx.connection, part).body)
         edition = outgoing if part is kind else None

@@ -1,4 +1,8 @@
-"""Says on whose letterhead, and in whose series, a supervision's paper goes out."""
+"""Says on whose letterhead, and in whose series, a supervision's paper goes out.
+
+A series is an issuing body's run of paper numbers. An issuer is given by its key, such as
+`committee:3`.
+"""
 
 from __future__ import annotations
 
@@ -34,5 +38,6 @@ def paper_issuer(
         return usual
     if paper.outgoing and (edition := get_edition(connection, paper.outgoing)):
         return body_of(edition.series)
+    # It was issued elsewhere, so only the code at the end of its number tells by whom.
     code = normalize_text(codes_of(connection)[usual])
     return usual if normalize_text(paper.notation).endswith(code) else own_issuer()

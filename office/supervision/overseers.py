@@ -1,4 +1,8 @@
-"""Who can carry out a supervision. A form names one by its kind, a unit's id or `delegate:ID`."""
+"""Lists who can carry out a supervision, its overseer.
+
+A form names one by a key: `council`, `standing` (the Standing Committee), the id of a committee or
+group, or `delegate:<person>`.
+"""
 
 from __future__ import annotations
 
@@ -99,7 +103,7 @@ def overseer_columns(connection: Connection, key: str, name: str) -> dict[str, A
 
 
 def head_of(connection: Connection, id: int) -> str:
-    """Return the account of a delegation's head, or "" if it has none."""
+    """Return the account of the head of a supervision's team, or "" if it has none."""
     return connection.scalar(select(members.c.person).filter_by(supervision=id, rank="head")) or ""
 
 

@@ -1,4 +1,9 @@
-"""Takes the number of a paper that was issued elsewhere, and sends a body the notice."""
+"""Records a supervision's paper that was issued elsewhere, and lets a body download the notice.
+
+Such a paper has a typed number, and none from the outgoing register. The notice is the paper that
+announces a supervision to the supervised bodies. Its annex, the outline, says what they must report
+on. A `Dossier` is a supervision with its team, its supervised bodies and its papers.
+"""
 
 from __future__ import annotations
 
@@ -39,7 +44,7 @@ if TYPE_CHECKING:
 
 
 def subject_of(request: PageRequest) -> str:
-    """Return the subject of the paper in the address."""
+    """Return the key of the paper in the address, such as `supervision:3:plan`."""
     return paper_subject(parse_id(request.path["id"]), _get_kind(request))
 
 

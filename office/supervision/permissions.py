@@ -1,4 +1,9 @@
-"""Who may do what to a supervision. Everybody inside reads; its delegation works on it."""
+"""Who may do what to a supervision.
+
+Everybody inside the council reads it. Its delegation, the team that carries it out, works on it.
+Those who `KEEP` it plan it: the Office, the leaders, and the committee or group whose it is.
+`DELEGATION_STAFF` is something else: the staff of the National Assembly delegation.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Adds a supervision to the programme, and changes its subject, days and bodies."""
+"""Adds a supervision to the year's programme, and changes its topic, days and bodies.
+
+The notice is the paper that announces it to the supervised bodies, and sets the day by which they
+must report (`answers_due`). It is locked while it is being signed and once it is issued. The
+overseer is whoever carries the supervision out.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A year's programme, as twelve months or as a list."""
+"""The page of a year's programme of supervisions, as twelve months or as a list."""
 
 from __future__ import annotations
 
@@ -95,7 +95,11 @@ def _needs_action(status_text: StatusText) -> bool:
 
 
 def _urgency(status_text: StatusText) -> date:
-    """Return the day by which supervisions are sorted. A conclusion without tasks comes first."""
+    """Return the sort key that puts the most urgent supervision first.
+
+    It is the deadline of the next paper. A concluded supervision comes first if no tasks were given
+    from it yet, and otherwise last.
+    """
     status = status_text.status
     if status.owed:
         return status.owed[1]
@@ -103,7 +107,7 @@ def _urgency(status_text: StatusText) -> date:
 
 
 def _basis(connection: Connection, year: int) -> str | None:
-    """Return the typed citation of a year's programme."""
+    """Return the typed citation of the paper that adopted a year's programme, if there is one."""
     return connection.scalar(select(programmes.c[_basis_column()]).filter_by(id=year))
 
 
@@ -112,7 +116,7 @@ def _basis_column() -> str:
 
 
 def edit(request: PageRequest) -> Response:
-    """Show or save that citation."""
+    """Show or save the form that cites the paper which adopted the year's programme."""
     year = _year(request)
     with request.site.office.connect() as connection:
         stored = {"basis": _basis(connection, year)}

@@ -1,4 +1,9 @@
-"""Says how far a supervision is and what comes next, alike on every page."""
+"""Says how far a supervision is and what comes next, alike on every page.
+
+A supervision goes through steps: its team (delegation) is formed, the notice goes to the supervised
+bodies, they report by its outline, visits are made, the team reports, the conclusion is issued, and
+that is split into tasks.
+"""
 
 from __future__ import annotations
 
@@ -111,7 +116,10 @@ class StatusText:
 
     @property
     def life(self) -> list[tuple[str, str, str]]:
-        """Each step's CSS class, name and facts. A step that was left out is not shown as done."""
+        """The line of steps on a supervision's page: each one's CSS class, name, and day or count.
+
+        A step that was left out is not shown as done.
+        """
         status, steps = self.status, list(Step)
         had = {
             Step.DELEGATION: status.people,

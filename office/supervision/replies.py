@@ -1,4 +1,8 @@
-"""Bodies must answer a conclusion's recommendations, however long they have to carry them out."""
+"""Asks bodies for their written reply to the recommendations in a supervision's conclusion.
+
+The reply has its own deadline, however long a body has to carry the recommendations out. Each is
+asked for as a task (a `Request`), whose key begins with `reply:<supervision id>:`.
+"""
 
 from __future__ import annotations
 
@@ -106,6 +110,7 @@ def _received_on(request: PageRequest, issued: date) -> date:
 def _ask_body(
     tx: Change, paper: store.PaperRecord, addressee: Addressee, limit: str, received: date
 ) -> None:
+    """Give one body the task of replying. `limit` names the time limit, counted from `received`."""
     due = Deadlines(tx.connection).due(limit, received)
     origin = request_origin(
         addressee.key,

@@ -1,4 +1,9 @@
-"""How far a supervision is, what it owes next, and where it lies on the line of a year."""
+"""Works out how far a supervision is, which paper is due next, and its bar on the year's chart.
+
+Its team (delegation) is formed, and a notice announces it to the supervised bodies. They send
+reports (`answers`) by the notice's outline. Visits, the team's own report and the conclusion
+follow, and tasks are given from that. A subject is the key of a paper, or of the source of tasks.
+"""
 
 from calendar import monthrange
 from collections.abc import Mapping
@@ -114,7 +119,7 @@ class SupervisionStatus(Struct, frozen=True, kw_only=True):
 
     @property
     def bar(self) -> tuple[date, date, date]:
-        """First day, the day up to which it has run, and last day."""
+        """The bar on the year's chart: its first day, the day up to which it has run, and its last."""
         first, ended = self.supervision.first_day, self.issued.get(Kind.CONCLUSION)
         if ended := ended or self.supervision.closed_on:
             return min(first, ended), ended, ended
@@ -123,7 +128,7 @@ class SupervisionStatus(Struct, frozen=True, kw_only=True):
 
 
 def share_of_year(day: date, year: int) -> float:
-    """Return where a day ends on twelve equal months, in percent."""
+    """Return how far through `year` a day is, in percent, counting all months as equally long."""
     months = (day.year - year) * 12 + day.month - 1 + day.day / monthrange(day.year, day.month)[1]
     return round(min(100, max(0, months * 100 / 12)), 2)
 

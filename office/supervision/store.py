@@ -1,4 +1,10 @@
-"""Reads supervisions with how far each is, in a few queries however many they are."""
+"""Reads supervisions with how far each is, in a few queries however many they are.
+
+The notice is the paper that announces a supervision to the supervised bodies. Its annex, the
+outline, says what they must report on. A subject is the key of the source of tasks: `outline:<id>`
+for the bodies' reports, and `conclusion:<id>` for the demands of the final paper. A paper has a
+typed number if it was issued elsewhere.
+"""
 
 from __future__ import annotations
 
@@ -85,7 +91,11 @@ _SIZES = (
 
 
 class PaperRecord(Struct, frozen=True):
-    """A paper that was submitted or has a typed number. `state` and `reason` are its edition's."""
+    """A paper that was submitted for signing or has a typed number.
+
+    `fixed` has its words as they went out. `state` and `reason` come from its row in the outgoing
+    register.
+    """
 
     supervision: int
     kind: Kind

@@ -1,4 +1,8 @@
-"""Supervisions, with their delegations, the supervised bodies and the numbers of their papers."""
+"""Supervisions, with their delegations, the supervised bodies and the numbers of their papers.
+
+A delegation is the team that carries a supervision out. A paper has a typed number if it was issued
+outside this system.
+"""
 
 from datetime import date
 

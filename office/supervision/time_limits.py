@@ -1,4 +1,9 @@
-"""Which time limits apply to a supervision, by who carries it out."""
+"""Which time limits apply to a supervision, by who carries it out.
+
+The notice is the paper that announces a supervision to the supervised bodies, and `answers_due` is
+the day by which they must report. The council, its Standing Committee and its committees supervise
+through a team; groups and single delegates do not.
+"""
 
 from __future__ import annotations
 
@@ -29,6 +34,9 @@ def notice_due(deadlines: Deadlines, supervision: Supervision, *, predates_upgra
 
     For a team it counts from the day on which the team was formed. For all others it counts back
     from the supervision's first day.
+
+    A supervision that `predates_upgrade` keeps the earlier rule, unless its team was formed after
+    the upgrade.
     """
     formed = supervision.formed_on
     if predates_upgrade and (formed is None or formed <= deadlines.upgraded_on):
@@ -37,6 +45,8 @@ def notice_due(deadlines: Deadlines, supervision: Supervision, *, predates_upgra
     if formed is None or supervision.kind not in TEAMS:
         return ahead
     plan = deadlines.due(TEAMS[supervision.kind], formed)
+    # Count back all the same if the council has entered a stricter limit of its own, or the team
+    # was formed before the rule for teams applied.
     stricter_choice = ahead.rule.entered and ahead.day < plan.day
     return ahead if stricter_choice or formed < plan.rule.first_day else plan
 

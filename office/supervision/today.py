@@ -1,4 +1,4 @@
-"""Supervisions on "Việc hôm nay" and in the search."""
+"""Supervisions on the user's page of to-dos ("Việc hôm nay") and in the search."""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""The forms of an act, and taking back what they did."""
+"""The forms that enter an act, its stages and its relations, and the buttons that change them.
+
+An act is a legal text in the library, such as a resolution; a `Life` is one act, draft or proposal.
+One with a `subject` was adopted in a recorded session; the others were entered here. A stage is a
+dated step such as "issued", and a mark is its day and paper. A relation says that one act amends,
+replaces, annuls, suspends or is based on another. An entered relation is stored as a link.
+"""
 
 from __future__ import annotations
 
@@ -210,6 +216,7 @@ def _apply(tx: Change, request: PageRequest, key: str) -> bool:
     elif what in ("relation", "confirm", "unconfirm", "reject", "choose"):
         made = [*effects.made_by(key, proposed=True), *effects.dates_of(key)]
         for found in (*made, *effects.acting_on(key), *effects.ambiguous_for(key)):
+            # "choose" is for a relation from a session's record; the others are for links.
             if (found.id, found.recorded) == (id, what == "choose"):
                 _decide(tx, found, what, request.form.get("target", ""))
     else:

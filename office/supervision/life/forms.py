@@ -1,4 +1,9 @@
-"""What is typed of a resolution, of a stage and of a relation."""
+"""The forms for an act (a legal text such as a resolution), its stages and its relations.
+
+A stage is a dated step such as "issued". A relation says that one act amends, replaces, annuls,
+suspends or is based on another. `OWN_DATES` are the two kinds that name no other act: they say that
+a part of this one starts or ends on a day of its own.
+"""
 
 from __future__ import annotations
 
@@ -55,7 +60,7 @@ def _any_name(field: Field, year: str) -> Name:
 
 
 class DatedForm(Form):
-    """Its day must fit the days of the other stages."""
+    """A form whose day must be in order with `days`, the days of the act's other stages."""
 
     days: Mapping[Stage, date]
 
@@ -80,6 +85,10 @@ class EnteredForm(DatedForm):
     has_text = False  # an imported act may lack its number or its date
 
     def validate_notation(self, field: Field) -> None:
+        """Normalize the act's number, and require a day of issue in the number's year.
+
+        Only this council's own resolutions must have the strict form. An imported act needs no day.
+        """
         day = self.day.data
         if day is None and not self.has_text:
             raise Invalid(field, "life.day_needed")
@@ -140,6 +149,7 @@ class LinkForm(Form):
             raise Invalid(field, "resolutions.year_needed")
 
     def validate_until(self, field: Field) -> None:
+        """Allow a last day only for a suspension, an amendment or a part's end, and not too early."""
         if self.kind.data not in (SUSPENDS, AMENDS, ENDS):
             raise Invalid(field, "life.until_suspends")
         if field.data < (self.day.data or self.effective):
@@ -151,6 +161,7 @@ class LinkForm(Form):
         field.data = _AREA_OPENING.sub("", field.data) or field.data
 
     def validate_redates(self, field: Field) -> None:
+        """Allow a change of another act's dates only for an amendment, or a change of a part."""
         is_change = self.kind.data == AMENDS or self.part.data
         if not is_change or self.kind.data in (BASED_ON, *OWN_DATES):
             raise Invalid(field, "life.redates_of_changes")

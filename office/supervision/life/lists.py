@@ -1,4 +1,8 @@
-"""Filters the library's list. Relations are loaded only for the status filter."""
+"""Filters the library's list of acts, which are legal texts such as resolutions.
+
+A `Life` is here a draft or proposal. Which acts amend or repeal which is loaded only when the
+filter asks for a status.
+"""
 
 from __future__ import annotations
 
@@ -55,6 +59,7 @@ def matching_keys(connection: Connection, query: Mapping[str, str], day: date) -
     words, numbers = _read_filter(query.get("q", ""))
 
     def fits(act: Life | IssuedResolution, its_issuer: str | None, its_kind: str) -> bool:
+        """Return whether an act has the chosen issuer and kind, and all typed words and numbers."""
         return (
             issuer in ("", _issuer_name(its_issuer))
             and kind in ("", its_kind)
@@ -111,4 +116,5 @@ def _terms(words: str) -> str:
 
 
 def _issuer_name(issuer: str | None) -> str:
+    """Return an issuer's name for the filter. "" is this council, and None is unknown."""
     return UNKNOWN_ISSUER if issuer is None else issuer or current_profile().name or COUNCIL

@@ -1,4 +1,9 @@
-"""An act's text for its page, with the later changes beside the parts that they concern."""
+"""An act's text for its page, with the later changes beside the parts that they concern.
+
+An act is a legal text such as a resolution. A section is an article or another part of it, a piece
+is a paragraph or table, and a `Place` is an article, clause or point. A `Relation` is a change that
+concerns such places, and `Force` says whether one is in force.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""To-dos for relations that name a resolution by a number which it no longer has."""
+"""To-dos for relations that name a resolution by a number which it no longer has.
+
+A relation says that one act amends, replaces, annuls, suspends or is based on another. It cites
+that act by its number.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""The library's list, the page of an act, and a resolution's articles with their tasks."""
+"""The library's list, the page of an act, and a resolution's articles with their tasks.
+
+An act is a legal text in the library, such as a resolution; a `Life` is one act, draft or proposal.
+A relation says that one act amends, replaces, annuls, suspends or is based on another. A stage is a
+dated step such as "issued", and a mark is its day and paper. A subject is the key by which tasks
+name a resolution or its article; only resolutions of recorded sessions have one.
+"""
 
 from __future__ import annotations
 
@@ -163,7 +169,10 @@ def every(request: PageRequest) -> Response:
 
 
 def moved_list(request: PageRequest) -> Response:
-    """Redirect an earlier release's list to the library. It counted rows, or pages from 0."""
+    """Redirect the address of an earlier release's list to the same page of the library.
+
+    Those lists paged by a row offset (`from`), or by a `page` that began at 0.
+    """
     query = dict(request.query)
     if "from" in query:
         query["page"] = str(parse_id(query.pop("from")) // PAGE_SIZE + 1)
@@ -267,7 +276,7 @@ def _text(
 
 
 def _grounds(connection: Connection, request: PageRequest, act: Act) -> Grounds | None:
-    """Return the grounds of a status, if the query asks for them."""
+    """Return the evidence for an act's legal status, or None unless the query asks for it."""
     if "grounds" not in request.query:
         return None
     day = "" if act.on == request.today else f"?day={act.on}"

@@ -41,6 +41,7 @@ def calendar_entries(connection: Connection, query: CalendarQuery) -> Iterator[C
 
 @cached_sql
 def _visits(actor: Actor, first: date, last: date) -> Select[*tuple[Any, ...]]:
+    """Select the visits between two days, with whether the actor may read and manage each."""
     rows = store.with_subject().add_columns(
         supervisions.c.overseer,
         permitted(actor, READ, supervisions).label("readable"),
@@ -51,6 +52,7 @@ def _visits(actor: Actor, first: date, last: date) -> Select[*tuple[Any, ...]]:
 
 
 def _entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarEntry]:
+    """Yield the calendar's entry for each visit of the current workspace in the asked days."""
     for visit in fetch_all(
         connection, _CalendarVisit, _visits(query.actor, query.first, query.last)
     ):

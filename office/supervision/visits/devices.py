@@ -1,4 +1,8 @@
-"""Works out whose devices still hold unsent notes, as far as the devices have reported."""
+"""Works out whose devices still hold unsent notes, as far as the devices have reported.
+
+On a field visit people take notes on their phones, often offline. Each device reports how many
+notes are still `waiting` to be sent.
+"""
 
 from __future__ import annotations
 

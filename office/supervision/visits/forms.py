@@ -1,4 +1,4 @@
-"""The plan of a visit, and the words of its record."""
+"""The forms for the plan of a supervision's field visit, and for the text of its minutes."""
 
 from __future__ import annotations
 
@@ -70,6 +70,7 @@ class PlanForm(PlaceForm):
         self.going.data = tuple(key for key in ticked if key in self.people)
 
     def validate_departure(self, field: Field) -> None:
+        """Refuse a second visit of this supervision at the same day, hour and place."""
         if (self.fields["day"].data, field.data, self.place_columns()["place"]) in self._taken:
             raise Invalid(field, "visits.planned_twice")
 
@@ -80,6 +81,8 @@ class PlanForm(PlaceForm):
 
 
 class RecordForm(Form):
+    """The typed parts of a visit's minutes: who received it, their view, and the findings."""
+
     hosts = LongTextField("visits.hosts", longest=1000)
     host_view = LongTextField("visits.host_view")
     findings = LongTextField("visits.findings")

@@ -1,4 +1,9 @@
-"""Takes in notes and photos. A sending has a key and a revision, so each counts exactly once."""
+"""Stores the notes and photos that members send from a field visit.
+
+An entry is one note or photo taken on a field visit. A sending is one version of it from a device.
+It has the entry's key and a rising revision number, so that a repeated sending changes nothing. The
+record is the visit's minutes; `closed_at` is the id of the last entry that they hold once closed.
+"""
 
 from __future__ import annotations
 
@@ -130,6 +135,7 @@ def keep_sizes(site: Site, photo: bytes, small: bytes) -> dict[str, str]:
 
 
 def _redrawn(content: bytes) -> list[bytes]:
+    """Return the photo drawn anew in each of the `SIDES`. This runs in a child process."""
     from office.official.pictures import bare_photos
 
     return bare_photos(content, SIDES)

@@ -1,4 +1,9 @@
-"""Tells those who go, and the host, of a visit that is new, changed or called off."""
+"""Tells those who go, and the host, of a visit that is new, changed or called off.
+
+An audience is one of these two groups: `GOING`, the team members on the field visit, or `HOST`, the
+officials of the place visited. `visit.told` stores for each who was last notified, and a
+fingerprint of what they were told.
+"""
 
 from __future__ import annotations
 

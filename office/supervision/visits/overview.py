@@ -1,4 +1,8 @@
-"""Visits with their state and counts, the same on the supervision's page and on their own."""
+"""Visits with their state and counts, the same on the supervision's page and on their own.
+
+A holder is a person whose device may hold unsent notes. An audience is either those who go on the
+visit or its host. The record is the visit's minutes.
+"""
 
 from __future__ import annotations
 
@@ -65,7 +69,7 @@ class VisitView(Struct, frozen=True, kw_only=True):
 
 
 class Overview(Struct, frozen=True):
-    """The visits of one supervision."""
+    """The visits of one supervision. `keeps` says that the user manages it."""
 
     supervision: int
     every: list[VisitView]

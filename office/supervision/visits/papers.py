@@ -1,4 +1,9 @@
-"""The programme and the record of a visit, as PDF and DOCX."""
+"""The programme and the record of a visit, as PDF and DOCX.
+
+The programme is the field visit's schedule, and the record is its minutes. An entry is one note or
+photo taken on a field visit. An entry's `site` is the spot where it was taken; a `Site` argument is
+the running web application.
+"""
 
 from __future__ import annotations
 
@@ -59,6 +64,7 @@ def by_site(visit: Visit, noted: Iterable[VisitEntry]) -> dict[str, list[VisitEn
 
 
 def programme(site: Site, visit: Visit) -> Official:
+    """Compose the visit's programme: when, where, who, and what is planned."""
     t = partial(text, site.auth.settings.language)
     blocks = (
         *_opening(site, visit),
@@ -69,6 +75,11 @@ def programme(site: Site, visit: Visit) -> Official:
 
 
 def record(site: Site, visit: Visit) -> Official:
+    """Compose the visit's minutes, with its photos as an annex.
+
+    Entries that were omitted, or came after the minutes were closed, are left out. Until they are
+    closed, the minutes are marked as a draft.
+    """
     t = partial(text, site.auth.settings.language)
     with site.office.connect() as connection:
         noted = notes.of_visit(connection, visit.id, omitted=False)
@@ -92,7 +103,10 @@ def record(site: Site, visit: Visit) -> Official:
 
 
 def _paper(site: Site, visit: Visit, kind: str, draft: str, **parts: Any) -> Official:
-    """Return a paper of a visit with its letterhead. `draft` is its mark unless it is cancelled."""
+    """Return a visit's paper under its letterhead.
+
+    It is marked with the words `draft`, or as cancelled if the visit is.
+    """
     sender, language = sender_of(site), site.auth.settings.language
     off = text(language, "visits.look_cancelled") if visit.state == State.CANCELLED else draft
     return Official(

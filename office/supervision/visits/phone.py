@@ -1,4 +1,8 @@
-"""The page on which a member takes notes, and what its script asks. See static/visit-notes.js."""
+"""The page on which a member takes notes, and what its script asks. See static/visit-notes.js.
+
+An entry is one note or photo taken on a field visit. A sending is one version of it, as the device
+submits it.
+"""
 
 from __future__ import annotations
 
@@ -92,7 +96,7 @@ def save_without_script(request: PageRequest) -> Response:
 
 @_for_the_writer
 def every(request: PageRequest) -> Response:
-    """Return the visitor's entries, and the token of this sign-in: the page may be older."""
+    """Return the user's entries as JSON, with a fresh CSRF token, since the page may be older."""
     return json_response(
         {
             "lines": _user_notes(request, _get_writable_visit(request)),
@@ -193,7 +197,11 @@ def _save(request: PageRequest, sent: SentEntry) -> Visit:
 
 
 def _user_notes(request: PageRequest, visit: Visit, **having: str) -> list[dict[str, Any]]:
-    """Return the user's entries on a visit, as the script needs them."""
+    """Return the user's entries on a visit, as the script needs them.
+
+    `late` says that one came after the visit's minutes were closed, and `locked` that it is part of
+    the closed minutes.
+    """
     with request.site.office.connect() as connection:
         found = notes.of_visit(connection, visit.id, person=request.session.person, **having)
     return [

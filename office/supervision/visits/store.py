@@ -1,4 +1,8 @@
-"""Reads visits for those who may have them, and moves them on."""
+"""Loads a supervision's field visits, checks who may use them, and changes their state.
+
+A supervision's delegation is the team that carries it out. A visit's record is its minutes, and an
+entry is a note or photo taken on it.
+"""
 
 from __future__ import annotations
 

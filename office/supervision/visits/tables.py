@@ -1,4 +1,7 @@
-"""Field visits, what was noted on them, and what each device last said that it holds."""
+"""Field visits, what was noted on them, and what each device last said that it holds.
+
+A supervision's delegation is the team that carries it out. A visit's record is its minutes.
+"""
 
 from datetime import date
 from typing import Any

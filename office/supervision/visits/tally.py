@@ -1,4 +1,4 @@
-"""How many of a supervision's visits are made, for its line of steps."""
+"""Counts how many of a supervision's field visits were made, for the display of its progress."""
 
 from __future__ import annotations
 
@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 
 @cached_sql
 def _counts(ids: tuple[int, ...], today: date) -> Select[int, int, int]:
+    """Select each supervision with its counts of visits made and of all that are not cancelled."""
     result = func.count().filter((visits.c.day < today) | (visits.c.state != State.OPEN))
     own = visits.c.supervision.in_(ids), visits.c.state != State.CANCELLED
     counted = select(visits.c.supervision, result, func.count()).where(*own)

@@ -1,4 +1,7 @@
-"""What visits put on "Việc hôm nay", for those who go and for whoever keeps the supervision."""
+"""To-dos about field visits, for those who go and for whoever entered the supervision.
+
+A visit's record is its minutes. A holder is a person whose device may hold unsent notes.
+"""
 
 from __future__ import annotations
 
@@ -44,6 +47,7 @@ def _unsigned_near(day: date) -> Select[Any]:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield the user's to-dos for the recent and coming visits that they go on or own."""
     person = request.session.person
     with request.site.office.connect() as connection:
         near = fetch_all(connection, _OwnedVisit, _unsigned_near(request.today))
@@ -89,6 +93,7 @@ def _todo(
     dated: bool = False,
     waiting: bool = False,
 ) -> Todo:
+    """Build a visit's to-do. `action` chooses its words; if `dated`, it is due on the visit's day."""
     language, stored = request.user.language, visit.stored
     return Todo(
         title=store.title_of(language, stored),

@@ -1,4 +1,8 @@
-"""A visit in the office: its plan, its page, its steps and its record."""
+"""A visit in the office: its plan, its page, its steps and its record.
+
+A visit is a field trip of a supervision's team, and its record is its minutes. An entry is one note
+or photo taken on a field visit.
+"""
 
 from __future__ import annotations
 
@@ -166,6 +170,7 @@ def _omit(tx: Change, request: PageRequest) -> int:
 
 
 def _undo(request: PageRequest, visit: Visit) -> Response:
+    """Undo the user's last action, and redirect to the visit, or to its supervision if it is gone."""
     undo_action(request, visits, entries)
     try:
         with request.site.office.connect() as connection:

@@ -1,4 +1,8 @@
-"""Finds what a body has done, or plans, in a period."""
+"""Finds the supervision work that a body of the council has done, or plans, in a period.
+
+Its monthly and yearly reports list that work. A group is a group of delegates. An appraisal is a
+committee's verification report on a draft.
+"""
 
 from __future__ import annotations
 
@@ -124,7 +128,7 @@ def hearings_and_questioning(
 def other_work(
     connection: Connection, site: Site, body: ProgrammeBody, period: Period
 ) -> list[SupervisionWork]:
-    """Return the appraisals, and the work that other slices keep, by day."""
+    """Return a body's appraisals and the supervision work of other packages, sorted by day."""
     found = list(_appraisals(connection, site, period))
     for office_slice in active_slices():
         if office_slice.supervision_work:

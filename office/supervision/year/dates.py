@@ -1,4 +1,7 @@
-"""The legal days of a programme and of its reports. Most count from a regular session."""
+"""The legal days of a programme and of its reports. Most count from a regular session.
+
+A programme is one body's plan of supervision for a year.
+"""
 
 from __future__ import annotations
 

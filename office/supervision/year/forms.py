@@ -1,4 +1,8 @@
-"""What is typed of a proposal, and of a change to an adopted programme."""
+"""What is typed of a proposal, and of a change to an adopted programme.
+
+A programme is one body's plan of supervision for a year, and a proposal asks to add an activity to
+it.
+"""
 
 from __future__ import annotations
 
@@ -63,6 +67,7 @@ class ProposalForm(PeriodForm):
             del self[name]
 
     def process(self, *args: Any, **values: Any) -> None:
+        """Set the lists of choices before the base class reads the submitted values."""
         for name, choices in self._choices.items():
             getattr(self, name).choices = choices
         super().process(*args, **values)
@@ -86,6 +91,8 @@ class ProposalForm(PeriodForm):
 
 
 class AdoptionForm(IssuedForm):
+    """The number and day of a paper, issued elsewhere, that adopts a programme or a change."""
+
     def __init__(self, language: str, sent: Mapping[str, str] | None, today: date) -> None:
         self._today = today
         super().__init__(language, sent)
@@ -96,6 +103,8 @@ class AdoptionForm(IssuedForm):
 
 
 class ChangeForm(PeriodForm):
+    """Moves an activity of an adopted programme to other days, or drops it."""
+
     change = ChoiceField(
         "year.change",
         {name: f"year.action_{name}" for name in (Action.MOVE, Action.DROP)},

@@ -1,4 +1,9 @@
-"""Decides on proposals, and carries an adopted round over to the supervisions."""
+"""Decides on proposals, and carries an adopted round over to the supervisions.
+
+A programme is one body's plan of supervision for a year, and a line is one activity in it. A round
+is a set of accepted proposals that one paper adopts: round 0 is the programme itself, and each
+later round changes it. Only a thematic line gets a supervision of its own.
+"""
 
 from __future__ import annotations
 
@@ -81,7 +86,10 @@ def propose(tx: Change, programme: Programme, **values: Any) -> int:
 
 
 def change_line(tx: Change, programme: Programme, line: Line, **values: Any) -> int:
-    """Move or drop a line with the next paper. This replaces a change that waits for it."""
+    """Propose to move or drop an adopted line in the next round, and return the proposal's id.
+
+    The proposal is accepted at once, and replaces any earlier one for that line in this round.
+    """
     check_unlocked(tx.connection, programme)
     if not programme.round:
         raise UserError("year.adopt_first")
@@ -188,7 +196,10 @@ def _sync_supervision(tx: Change, line: Line, owner: str) -> None:
 
 
 def _entered_already(connection: Connection, proposal: ProgrammeProposal) -> int | None:
-    """Find the same body's supervision of that subject and year, if no line has it yet."""
+    """Return the id of the same body's supervision with that title and year, or None.
+
+    One that already belongs to a line does not count.
+    """
     taken = select(proposals.c.supervision).where(proposals.c.supervision.is_not(None))
     query = select(supervisions).filter_by(kind=proposal.kind, overseer=proposal.overseer)
     query = query.where(in_workspace(supervisions), supervisions.c.id.not_in(taken))

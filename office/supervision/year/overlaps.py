@@ -1,4 +1,8 @@
-"""Warns of a body that is supervised twice at once, and of a repeated subject. It never refuses."""
+"""Warns if a body would be supervised twice at once, or a topic again. It never refuses.
+
+A subject is here a supervision's topic. A proposal asks to put a supervision into a year's
+programme.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Words a programme, its changes and its plan from the accepted proposals."""
+"""Words a programme, its changes and its plan from the accepted proposals.
+
+A programme is one body's plan of supervision for a year, and a line is one activity in it. A round
+is a set of accepted proposals that one paper adopts: round 0 is the programme itself, and each
+later round changes it. A paper's `key` is `<year>-<body>-<round>`; each `…_paper` function returns
+None if there is no such paper.
+"""
 
 from __future__ import annotations
 
@@ -155,6 +161,7 @@ def programme_paper(request: PageRequest, key: str) -> PaperDraft | None:
 
 
 def _plan_row(line: Line) -> tuple[str, ...]:
+    """Return a line's cells in the plan: activity and title, scope, bodies, who leads, days."""
     proposal = line.proposal
     subject = ": ".join((say(f"year.activity_{proposal.activity}"), proposal.title))
     days = span(line.first_day, line.last_day)

@@ -1,4 +1,8 @@
-"""Takes and corrects proposals, in the office and on a delegate's own page."""
+"""Takes and corrects proposals, in the office and on a delegate's own page.
+
+A programme is one body's plan of supervision for a year, and a line is one activity in it. A
+proposal asks to add, move or drop a line. The programme's keeper is whoever may decide on it.
+"""
 
 from __future__ import annotations
 
@@ -67,6 +71,7 @@ def edit(request: PageRequest) -> Response:
     """Enter a proposal, or correct the one in the address."""
 
     def load(connection: Connection) -> tuple[Programme, ProgrammeProposal | None]:
+        """Return the programme and the proposal, if any. Raise NotFound if the user may not edit."""
         programme = store.get_programme(connection, request)
         proposal = get_proposal(programme, request.path["id"]) if "id" in request.path else None
         allowed = (
@@ -187,7 +192,7 @@ def change(request: PageRequest) -> Response:
 
 
 def own(request: PageRequest) -> Response:
-    """Show or save a delegate's form, which proposes a subject or reports their own."""
+    """Show or save the form on which a delegate proposes a topic or their own supervision."""
     person, language, year = request.session.person, request.user.language, request.today.year
     name = accounts.name_of(request.site.auth, person)
     choices = {"programme": {key: text(language, f"year.own_{key}") for key in (*WHOLE, DELEGATE)}}

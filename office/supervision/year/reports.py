@@ -1,4 +1,9 @@
-"""Fills the monthly returns and the yearly report from the record. Month 0 is the whole year."""
+"""Writes a body's monthly and yearly reports on its supervision work from the stored data.
+
+A return is the monthly report, and month 0 means the whole year. A programme is the body's plan for
+the year, and each of its `lines` is one planned activity. A paper's `key` is
+`<year>-<body>-<month>`.
+"""
 
 from __future__ import annotations
 
@@ -123,6 +128,7 @@ class ReportWriter:
                 yield f"{programme.citation('vi', number)}: {describe_change(programme, proposal)}"
 
     def _outcome(self, line: Line, period: Period) -> str:
+        """Say what became of a planned activity: dropped, its latest paper, or recorded elsewhere."""
         if line.dropped:
             return say("year.dropped")
         id = line.proposal.supervision
@@ -187,7 +193,11 @@ class ReportWriter:
             yield format_value(visit.day), visit.place, visit.title, going
 
     def _recommendations(self, period: Period) -> Iterator[tuple[object, ...]]:
-        """Count the tasks of each conclusion that was issued or still followed in the period."""
+        """Yield a row for each conclusion whose tasks were still open or due in the period.
+
+        Its cells are the title and the counts of all, done, pending, late and not implemented
+        tasks.
+        """
         query = (
             select(supervisions.c.id, supervisions.c.title)
             .join(papers)
@@ -265,7 +275,10 @@ def report_paper(request: PageRequest, key: str) -> PaperDraft | None:
 
 
 def coordination_paper(request: PageRequest, key: str) -> PaperDraft | None:
-    """Return the draft of the office's December report, which is read as the others are."""
+    """Return the draft of the office's December summary of all bodies' supervision.
+
+    Until it is issued, only those who keep the Standing Committee's programme get it.
+    """
     with request.site.office.connect() as connection:
         found = store.find_round(connection, key)
         if found is None or (found[0].body.kind, found[1]) != (STANDING_COMMITTEE, 0):

@@ -1,4 +1,9 @@
-"""What a programme holds after its changes, its legal days, and when two supervisions overlap."""
+"""What a programme holds after its changes, its legal days, and when two supervisions overlap.
+
+A programme is one body's plan of supervision for a year, and a line is one activity in it. A round
+is a set of accepted proposals that one paper adopts: round 0 is the programme itself, and each
+later round changes it. A subject is here a supervision's topic.
+"""
 
 import re
 from calendar import monthrange
@@ -91,13 +96,16 @@ def months_before(day: date, months: int) -> date:
 
 
 def adopting_session(openings: Iterable[date], year: int) -> date | None:
-    """Of the regular sessions, return the one at the end of the year before."""
+    """Return the opening day of the session that adopts a year's programme, or None.
+
+    That is the last regular session from October to December of the year before.
+    """
     last_quarter = (day for day in openings if day.year == year - 1 and day.month >= 10)
     return max(last_quarter, default=None)
 
 
 def reporting_session(openings: Iterable[date], year: int) -> date | None:
-    """Of the regular sessions, return the first of the year after."""
+    """Return the opening day of the first regular session after `year`, which hears its reports."""
     return min((day for day in openings if day.year == year + 1), default=None)
 
 

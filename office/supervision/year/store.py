@@ -1,4 +1,10 @@
-"""Reads the bodies' programmes, and says who keeps each."""
+"""Reads the bodies' programmes, and says who keeps each.
+
+A programme is one body's plan of supervision for a year, and a line is one activity in it. A round
+is a set of accepted proposals that one paper adopts: round 0 is the programme itself, and each
+later round changes it. To keep a programme is to decide on it and write its papers. A subject is
+the key of a paper or an agenda item, such as `programme:2027-council-0`.
+"""
 
 from __future__ import annotations
 
@@ -41,7 +47,10 @@ OWN = "/my/supervision"
 
 
 class ProgrammeBody(NamedTuple):
-    """A body that has a yearly page. A group has only reports, and all delegates share one."""
+    """A body that has a page for its year of supervision.
+
+    A group of delegates has only reports there and no programme. All single delegates share one.
+    """
 
     kind: str
     unit: int | None = None
@@ -85,7 +94,10 @@ class Programme:
 
     @cached_property
     def lines(self) -> dict[int, Line]:
-        """The programme's present lines, by their proposals' ids. A delegate's need no paper."""
+        """The programme's present lines, by their proposals' ids.
+
+        A single delegate's count once they are accepted, without a paper that adopts them.
+        """
         rounds = (0,) if self.body.kind == DELEGATE else self.adopted
         return rules.lines_of(self.proposals, rounds)
 
@@ -130,7 +142,7 @@ class Programme:
 
 
 def load_programmes(connection: Connection, year: int) -> dict[str, Programme]:
-    """Return one for each body of that year, by its key, whether or not it has proposals."""
+    """Return each body's programme for a year, by the body's key, even if it has no proposals."""
     query = select(proposals).filter_by(year=year).order_by(*proposals.c["first_day", "id"])
     proposed = fetch_all(connection, ProgrammeProposal, query)
     decided = fetch_all(connection, ProgrammeDecision, select(decisions).filter_by(year=year))

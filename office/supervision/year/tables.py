@@ -2,6 +2,8 @@
 
 `programme` is `council`, `standing`, a committee's id, or `delegate` for delegates' own.
 Round 0 adopts a programme, and each later round changes it.
+
+A programme is one body's plan of supervision for a year, and a line is one activity in it.
 """
 
 from datetime import date

@@ -1,4 +1,8 @@
-"""To-dos of the supervision year, for the office and for the heads of committees and groups."""
+"""To-dos of the supervision year, for the office and for the heads of committees and groups.
+
+A programme is one body's plan of supervision for a year; round 0 adopts it, and later rounds change
+it. A return is a body's monthly report.
+"""
 
 from __future__ import annotations
 
@@ -34,6 +38,7 @@ RETURN_AHEAD, REPORT_AHEAD, PLAN_LATE = (timedelta(days=days) for days in (5, 40
 
 
 def today(request: PageRequest) -> list[Todo]:
+    """Return the user's to-dos. Only the Office and heads of committees or groups have any."""
     units = {post.unit for post in request.user.posts() if post.role in HEADS}
     if not (units or request.user.may(OFFICE)):
         return []
@@ -157,7 +162,11 @@ class Duties:
     def _papers(
         self, programmes: list[Programme], prefix: str, number: int, due: date, title: str
     ) -> Iterator[Todo]:
-        """Yield one to-do for all bodies that have not submitted such a paper."""
+        """Yield one to-do that names all bodies which have not yet submitted a certain paper.
+
+        `prefix` is the kind of paper, `number` its month or round, and `title` the key of the
+        to-do's title. Nothing is yielded if all have submitted it.
+        """
         subjects = {each.subject(prefix, number): each for each in programmes}
         editions = last_editions(self._connection, subjects)
         sent = {subject for subject, edition in editions.items() if edition.state in STANDING}

@@ -1,4 +1,9 @@
-"""One body's year: its proposals, programme and reports, and the one next step."""
+"""One body's year: its proposals, programme and reports, and the one next step.
+
+A programme is one body's plan of supervision for a year, and a line is one activity in it. A round
+is a set of accepted proposals that one paper adopts: round 0 is the programme itself, and each
+later round changes it. To keep a programme is to be allowed to decide on it.
+"""
 
 from __future__ import annotations
 
@@ -141,7 +146,10 @@ def record(request: PageRequest) -> Response:
 
 
 def unrecord(request: PageRequest) -> Response:
-    """Take back a typed number. A number from the register is annulled there instead."""
+    """Take back a round's adoption by a paper that was issued elsewhere.
+
+    A paper from the outgoing register is left alone; it must be annulled there.
+    """
 
     def work(tx: Change) -> str:
         programme = _get_kept(tx.connection, request)
