@@ -1,4 +1,4 @@
-"""The record of an annulled number, to be printed and signed."""
+"""The minutes ("record") that say why an outgoing paper's number was annulled, to be signed."""
 
 from __future__ import annotations
 

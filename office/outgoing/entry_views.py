@@ -1,4 +1,8 @@
-"""Types a paper or its correction into the register, and edits an entry."""
+"""Types a paper or its correction into the register, and edits an entry.
+
+A series is one issuing body's yearly run of numbers for one type of paper. A notation is the number
+as it is printed, such as `25/NQ-HĐND`.
+"""
 
 from __future__ import annotations
 
@@ -67,6 +71,7 @@ def correct(request: PageRequest) -> Response:
 def _render(
     request: PageRequest, build_form: Callable[[Connection], PaperForm], heading: str, what: str
 ) -> Response:
+    """Show a paper's form. `heading` and `what` are the keys of its title and its explanation."""
     t = partial(text, request.user.language)
     with request.site.office.connect() as connection:
         return render_form(

@@ -1,4 +1,8 @@
-"""Finds the letters of correction that need not be sent, because their paper was annulled."""
+"""Finds the letters of correction that need not be sent, because their paper was annulled.
+
+An erratum is a letter that corrects mistakes in an issued paper. A paper's `subject` is the key of
+what it was written for; `correction:12` is that of a paper which replaces row 12.
+"""
 
 from sqlalchemy import Connection, Text, cast, select
 

@@ -1,4 +1,8 @@
-"""The forms for an outgoing paper, for the start of a number series, and for bodies' codes."""
+"""The forms for an outgoing paper, for the start of a number series, and for bodies' codes.
+
+A series is one issuing body's yearly run of numbers for one type of paper. A notation is the number
+as it is printed, such as `25/NQ-HĐND`. A code is the abbreviation of a body in it.
+"""
 
 import re
 from collections.abc import Mapping
@@ -63,7 +67,7 @@ class LinesField(LongTextField):
 class IssuerField(ChoiceField):
     """A choice of issuing body: the council, its office, or one of the form's `issuers`.
 
-    Those have names instead of catalogue keys.
+    Those are labelled with their own names, which are not in the catalogue.
     """
 
     def __init__(self, label: str, **more: Any) -> None:

@@ -1,4 +1,8 @@
-"""Puts an issued paper into the accounts of the council's own people to whom it is addressed."""
+"""Puts an issued paper into the accounts of the council's own people to whom it is addressed.
+
+"Nơi nhận" is the list of recipients at the foot of a paper. Each of its lines is tracked as a copy.
+An addressee is the set of people of one body, or one person alone.
+"""
 
 from __future__ import annotations
 

@@ -14,11 +14,15 @@ from office.outgoing.tables import OutgoingPaper, PaperSigner, signers
 
 
 def is_trial(request: PageRequest, paper: OutgoingPaper) -> bool:
-    """Return whether the paper is made up, so that a test certificate may sign it."""
+    """Return whether the paper is of a demonstration or rehearsal.
+
+    A test certificate may sign such a paper.
+    """
     return _is_trial(request, paper, known_outlines(request.site, request.user))
 
 
 def _is_trial(request: PageRequest, paper: OutgoingPaper, outlines: dict[int, Outline]) -> bool:
+    """Do the same with the `outlines` of the sessions that the user knows already loaded."""
     scheduled = request.site.sessions.schedule().outlines
     if paper.session is not None and (outline := scheduled.get(paper.session)):
         return outline.mark is not None

@@ -1,4 +1,8 @@
-"""The bodies that issue papers, each with its letterhead, number series, signer and seal."""
+"""The bodies that issue papers, each with its letterhead, number series, signer and seal.
+
+An issuer's key is its kind, such as `council` or `office`, or for a committee or group also its
+unit's id: `committee:3`. A series is a run of paper numbers.
+"""
 
 from __future__ import annotations
 

@@ -48,7 +48,7 @@ class Wording(Struct, frozen=True):
         )
 
     def filled(self, words: str, values: Mapping[str, str]) -> str:
-        """Return a template's text with values for its placeholders. Others stay as written."""
+        """Return a template's text with its placeholders filled. Unknown ones stay as written."""
         return BRACKETS.sub(lambda match: values.get(self.slot(match[1]) or "", match[0]), words)
 
     def read(self, connection: Connection) -> dict[str, str]:

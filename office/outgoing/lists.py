@@ -1,4 +1,9 @@
-"""The outgoing register's three tabs, its strip with the next numbers, and its printed form."""
+"""The outgoing register's three tabs, its strip with the next numbers, and its printed form.
+
+The tabs list the numbered papers, those that wait, and those that a recipient refused. A series is
+one issuing body's yearly run of numbers for one type of paper. A notation is the number as it is
+printed, such as `25/NQ-HĐND`.
+"""
 
 from __future__ import annotations
 
@@ -50,11 +55,13 @@ class OutgoingBook(Book):
     """The register's list. Its filter `series` takes issuing bodies, and matches their series."""
 
     def condition(self, name: str, values: tuple[str, ...]) -> ColumnElement[bool]:
+        """Return a filter's condition. The chosen issuing bodies stand for all their series."""
         if name == ISSUER.name:
             values = tuple(series_of(body, type) for body in values for type in TYPE_CODES)
         return super().condition(name, values)
 
     def options(self, connection: Connection, name: str, visible: ColumnElement[bool]) -> list[str]:
+        """Return the values to offer in a filter's menu: for `series`, the issuing bodies."""
         values = super().options(connection, name, visible)
         return sorted(set(map(body_of, values))) if name == ISSUER.name else values
 

@@ -1,4 +1,8 @@
-"""The pages that set the bodies' codes, and the number from which each series continues."""
+"""The pages that set the bodies' codes, and the number from which each series continues.
+
+A series is one issuing body's yearly run of numbers for one type of paper. A notation is the number
+as it is printed, such as `25/NQ-HĐND`. A code is the abbreviation of the body in it.
+"""
 
 from __future__ import annotations
 
@@ -65,7 +69,11 @@ def unused_series(
 
 
 def save_starts(tx: Change, request: PageRequest, among: Iterable[str]) -> None:
-    """Store the answers to the macro `starting_numbers`. A repeated answer changes nothing."""
+    """Store the last numbers that the clerk has typed for series that began on paper.
+
+    They come from the fields of the macro `starting_numbers`. A repeated answer changes nothing,
+    and a new one is refused once the series is in use this year.
+    """
     for series in among:
         if not (typed := request.form.get(f"last-{series}", "").strip()):
             continue

@@ -1,4 +1,10 @@
-"""The steps of an outgoing paper. Each is one change, so a crash leaves it before or after."""
+"""Takes an outgoing paper through signing, numbering and issue, or returns or annuls it.
+
+Each step is one transaction, so a crash never leaves it half done. A paper's subject is the key of
+what it was written for, such as `minutes:3`. Each submission of it is a row of its own, an edition.
+An `Allotment` is the next free number of a series. A slice is a package of the office, which may
+register hooks for these steps.
+"""
 
 from __future__ import annotations
 
@@ -65,6 +71,8 @@ def active_edition(connection: Connection, subject: str) -> OutgoingPaper | None
     """Return the subject's paper that is being signed, numbered or issued, if there is one.
 
     While there is one, its source is locked.
+
+    "Its source" is the text or record from which the paper was made.
     """
     query = select(outgoing).filter_by(subject=subject).where(outgoing.c.state.in_(STANDING))
     return fetch_first(connection, OutgoingPaper, query)

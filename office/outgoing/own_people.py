@@ -1,4 +1,8 @@
-"""Finds the council's own people whom a line of "Nơi nhận" means."""
+"""Finds the council's own people whom a line of "Nơi nhận" means.
+
+"Nơi nhận" is the list of recipients at the foot of a paper. Names are compared in lower case
+without diacritics.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The clerk's actions on a paper in the register: number, issue, send, annul, withdraw, erase."""
+"""The clerk's actions on a paper in the register: number, issue, send, annul, withdraw, erase.
+
+An entered paper was written elsewhere and only typed into the register. A submitted one was made
+here and sent for signing.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Reads the outgoing register for a user, who sees every number but not every paper's text."""
+"""Reads the outgoing register for a user, who sees every number but not every paper's text.
+
+A paper's subject is the key of what it was written for, such as `minutes:3`. A copy is the paper as
+it goes to one recipient. The channel is the electronic exchange of documents with other bodies.
+"""
 
 from __future__ import annotations
 
@@ -116,8 +120,9 @@ def at_same_step(
 ) -> Sequence[Row[Any]]:
     """Return the meeting's other papers that the clerk can handle together with this one.
 
-    While it waits for signatures, those are the ones that do too. Afterwards they are the ones that
-    wait for a scan. The rows are raw, because they go on to the channel's hook.
+    If this paper waits for signatures, they are the others that do too. If it is numbered or
+    issued, they are those that wait for a scan. The rows are raw, because they go on to the
+    channel's hook.
     """
     if paper.session is None or paper.state not in (State.SIGNING, State.NUMBERED, State.ISSUED):
         return []

@@ -1,4 +1,8 @@
-"""Records a paper as sent to the recipients who got it by mail, in an account or in a dossier."""
+"""Records a paper as sent to the recipients who got it by mail, in an account or in a dossier.
+
+"Nơi nhận" is the list of recipients at the foot of a paper. A copy is the row that tracks delivery
+to one of them. A dossier is the set of documents that delegates get for a session.
+"""
 
 from __future__ import annotations
 

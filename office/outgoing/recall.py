@@ -1,4 +1,7 @@
-"""Annuls a number and takes its paper out of the dossiers in which delegates read it."""
+"""Annuls a number and takes its paper out of the dossiers in which delegates read it.
+
+A dossier is the set of documents for a session.
+"""
 
 from __future__ import annotations
 

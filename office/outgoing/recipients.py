@@ -1,4 +1,8 @@
-"""The recipients of an issued paper: when it was sent to each, and received or refused."""
+"""The recipients of an issued paper: when it was sent to each, and received or refused.
+
+"Nơi nhận" is the list of recipients at the foot of a paper. A copy is the paper as it goes to one
+of them.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Loads what a paper's page shows from the outgoing register."""
+"""Loads what a paper's page shows from the outgoing register.
+
+The channel is the electronic exchange of documents with other bodies. `Routes` say how the paper
+will reach each recipient. A paper signed in ink is numbered first, and issued once its scan is
+uploaded.
+"""
 
 from __future__ import annotations
 
@@ -106,6 +111,7 @@ class RegisterEntry:
 
     @property
     def may_send(self) -> bool:
+        """Whether the user may record deliveries: the paper is issued, and still needs sending."""
         stands = self.row.state == State.ISSUED and not self.line.standing.needless
         return self.files.may_change and stands
 

@@ -1,6 +1,9 @@
 """Issues a paper that was signed in ink with its scan, and replaces a wrong scan.
 
 An upload that is the paper's own PDF with digital signatures goes to the hook `SIGNED_UPLOAD`.
+
+An upload's `finding` is what `_screen` returned for it. A dossier is the set of documents that
+delegates get for a session; it may hold a copy of the scan as a document's version.
 """
 
 from __future__ import annotations

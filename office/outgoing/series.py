@@ -1,4 +1,9 @@
-"""Yearly series of numbers. The next one follows from the register, so none is skipped."""
+"""Yearly series of numbers. The next one follows from the register, so none is skipped.
+
+A series is one issuing body's yearly run of numbers for one type of paper. A notation is the number
+as it is printed, such as `25/NQ-HĐND`. A code is the abbreviation of the body in it. A typed number
+is one that another module has recorded for a paper issued outside the register.
+"""
 
 from __future__ import annotations
 
@@ -211,9 +216,10 @@ class UsedNumbers:
         return number_key(notation, self.codes.values())
 
     def keys_of(self, notation: str, series: str, allotted: int | None = None) -> set[NumberKey]:
-        """Return the keys that a notation takes up.
+        """Return the keys under which a paper's number counts as taken.
 
-        A bare or allotted number also counts in its series, under the body's present code.
+        One is that of the notation as written. A number that the register `allotted`, or a notation
+        of digits alone, also takes that number in `series`, under the body's present code.
         """
         number, counter = key = self.key_of(notation)
         if allotted is None and (counter or not number.isdecimal()):
@@ -299,6 +305,7 @@ def check_typed_number(
             raise UserError("outgoing.number_annulled", number=paper.notation)
         same_drafter = number_key(paper.notation, ()) == number_key(notation, ())
         same_type = kind_of(paper.series) == kind_of(series)
+        # Allow only a hand-entered paper of the same day, type and full notation.
         if paper.subject or paper.day != day or not (same_type and same_drafter):
             raise UserError("outgoing.number_used", number=paper.notation)
     repeated = number_key(notation, ()) in {number_key(other, ()) for other in same_paper}

@@ -30,9 +30,10 @@ _NUMBER = re.compile(r"\bS[ốôo] ?:[ .…]*(\d+)[ .…]*/ ?(\S+)")
 
 
 def screen_scan(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> UserError | None:
-    """Return why an upload is not the scan that its paper waits for, or None.
+    """Return an error if an upload is plainly the scan of another paper, or else None.
 
-    It raises UserError for a file that is stamped as secret or cut off.
+    It is compared by the number in its letterhead and by its words; one with too little legible
+    text passes. A file that is stamped as secret or cut off raises UserError.
     """
     scan = _legible_text(secrecy.refuse_unfit(job, upload, whole, type))
     with job.office.connect() as connection:
