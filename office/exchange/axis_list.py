@@ -1,4 +1,9 @@
-"""Keeps and searches a copy of the axis's list of bodies, which has over 100,000 entries."""
+"""Keeps and searches a copy of the axis's list of bodies, which has over 100,000 entries.
+
+The axis is the government's service that carries documents between bodies. An `End` is our
+connection to it, or a shared folder in its place. The directory is the council's own address book
+of bodies. A body's code is its identifier on the axis.
+"""
 
 from __future__ import annotations
 
@@ -67,9 +72,11 @@ def search(connection: Connection, query_text: str, limit: int) -> tuple[list[Li
 
 
 def unlisted(job: Job, end: End, codes: Collection[str], *, final: bool) -> set[str]:
-    """Return the recipients of a refused document that the axis lacks.
+    """Return those recipients of a refused document that are not on the axis's list.
 
-    The list is fetched once an hour at most, or before several recipients all go without.
+    Our copy is refreshed first if it was last checked over an hour ago. It is also refreshed if the
+    refusal is `final` and none of several recipients seems to be missing, since all would then go
+    without the document.
     """
     with job.office.connect() as connection:
         age = job.now - (connection.scalar(select(link.c.list_checked_at)) or 0)

@@ -2,6 +2,9 @@
 
 The list is not copied into the directory: with every province's "Sở Tài chính" in it, that name
 would mean none of them.
+
+The axis is the government's service that carries documents between bodies. The directory is the
+council's own address book of bodies. A line is one entry in a paper's list of recipients.
 """
 
 from __future__ import annotations
@@ -110,6 +113,7 @@ def _return_path(request: PageRequest) -> str:
 
 
 def _act(tx: Change, request: PageRequest) -> bool:
+    """Do what the form asks: add bodies or all communes, adopt an identifier, or fetch the list."""
     if request.form.get("act") == "add":
         _add(tx, request)
     elif request.form.get("act") == "communes":
@@ -164,7 +168,11 @@ def _add_to_paper(tx: Change, paper: int, directory: Directory, codes: Sequence[
 
 
 def _adopt(tx: Change, request: PageRequest) -> None:
-    """Give a body the identifier that the clerk was offered, and keep ours as its former one."""
+    """Give a directory entry the identifier under which the axis probably lists it now.
+
+    Its present one is kept as the former. The form's `adopt` is "<entry id> <identifier>"; it is
+    refused unless the page would still suggest that pair.
+    """
     offered = {
         f"{entry.id} {entry.likely}": entry
         for entry in _unlisted_bodies(tx.connection, request)

@@ -1,4 +1,8 @@
-"""Keeps the latest totals that each commune has shared with its province."""
+"""Keeps the latest totals that each commune has shared with its province.
+
+The totals count its sessions, resolutions and petitions. They arrive in a package, a message of the
+document exchange, and a higher `revision` is newer.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Carries out the clerk's decisions about a document that has arrived, and tells its sender."""
+"""Carries out the clerk's decisions about a document that has arrived, and tells its sender.
+
+A package is the inbox's row for the received document. The sender is told by a status, a short
+coded message; `told` is the last code sent. A recall is the sender's request to have the document
+back.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,13 @@
-"""Posts the outbox to the axis in order. A package that fails holds up no other paper."""
+"""Posts the outbox to the axis in order. A package that fails holds up no other paper.
+
+The axis is the government's service that carries documents between bodies. An end is the transport
+by which we exchange packages, such as the axis's API or a shared folder. A package is one XML
+message exchanged with another body: a document with its files, or a status that reports on a
+document. A copy is the row that tracks a sent paper at one body.
+
+A package is unconfirmed if it was posted and no answer came, so that it may or may not have
+arrived. Its `about` is the received document on which a status reports.
+"""
 
 from __future__ import annotations
 
@@ -165,6 +174,7 @@ def _is_answered(job: Job, package: OutboxMessage, message: Message) -> bool:
             is_new |= copies.c.status == StatusCode.REFUSED
         heard &= is_new
     elif message.code is StatusCode.RECALL_ASKED:
+        # The codes that answer a recall (15, 16) sort after the request (13).
         heard = (copies.c.document == message.about.id) & (copies.c.recall > message.code)
     else:
         return bool(package.unconfirmed) and _is_already_reported(job, package, message)

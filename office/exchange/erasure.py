@@ -1,4 +1,8 @@
-"""Erases a state secret from inbox and outbox. Only who sent which number is left."""
+"""Erases a state secret from inbox and outbox. Only who sent which number is left.
+
+A package is one message that was exchanged with another body. A subject is the key of a register's
+paper: `document:12` for an incoming one, `outgoing:12` for an outgoing one.
+"""
 
 from __future__ import annotations
 

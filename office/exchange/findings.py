@@ -1,4 +1,7 @@
-"""Checks a document that has arrived, and words each result for the clerk."""
+"""Checks a document that has arrived, and words each result for the clerk.
+
+A package is the message in which it came. A ground is a standard reason to refuse it.
+"""
 
 from __future__ import annotations
 

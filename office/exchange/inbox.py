@@ -1,4 +1,9 @@
-"""Files a package that has been read: as a new document, a duplicate, a status or a recall."""
+"""Files a package that has been read: as a new document, a duplicate, a status or a recall.
+
+A package is one XML message exchanged with another body: a document with its files, or a status
+that reports on a document. A recall asks for a document back. A revoking document does the same,
+but is a paper of its own.
+"""
 
 from __future__ import annotations
 
@@ -128,6 +133,7 @@ class Arrival:
         self._tx.connection.execute(early)
 
     def refuse_secret(self, document: Document) -> None:
+        """Refuse a document whose files are stamped as a state secret, and erase its contents."""
         decisions.refuse_secret(self._tx, self._describe(document, []))
 
     def _take_double(self, package: InboxMessage, first: InboxMessage) -> None:
@@ -221,6 +227,7 @@ class Arrival:
         return not organs or not self._our_codes.isdisjoint(organs)
 
     def _mark(self, **values: object) -> InboxMessage:
+        """Update columns of the package that is being filed, and return it."""
         return update_package(self._tx.connection, self._id, **values)
 
 

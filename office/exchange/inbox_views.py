@@ -1,4 +1,9 @@
-"""The page of a package that has arrived, and the clerk's actions on it."""
+"""The page of a package that has arrived, and the clerk's actions on it.
+
+A package is one XML message exchanged with another body: a document with its files, or a status
+that reports on a document. An enclosure is one of those files. A recall is the sender's request to
+have a document back.
+"""
 
 from __future__ import annotations
 

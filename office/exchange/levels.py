@@ -1,4 +1,8 @@
-"""A commune's province and a province's communes, as the list of bodies names them."""
+"""A commune's province and a province's communes, as the list of bodies names them.
+
+That list comes from the axis, the government's service that carries documents between bodies. The
+directory is the council's own address book of bodies.
+"""
 
 from __future__ import annotations
 
@@ -50,6 +54,7 @@ def relation_of(agency: Agency, own: Agency | None) -> str:
 
 
 def _is_above(province: Agency, commune: Agency) -> bool:
+    """Return whether the first is a province's council, and the second a commune's below it."""
     return bool(
         commune.pcode.strip().upper() == province.code.strip().upper()
         and _PROVINCE.match(search_text(province.name))

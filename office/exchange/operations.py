@@ -1,4 +1,10 @@
-"""Sends an issued paper to the bodies under its "Nơi nhận", updates it, and recalls it."""
+"""Sends an issued paper to the bodies under its "Nơi nhận", updates it, and recalls it.
+
+"Nơi nhận" is the list of recipients at the foot of a paper. Each of its lines may mean several
+bodies. The axis is the government's service that carries documents between bodies. A package is one
+message sent over it. A copy is the row that tracks a sent paper at one body. To recall a paper is
+to ask for it back; a later paper may also revoke it.
+"""
 
 from __future__ import annotations
 
@@ -261,7 +267,11 @@ def _queue_paper(
 
 
 def _record_copies(tx: Change, paper: int, plan: Plan, **fresh: object) -> None:
-    """Create or reset the paper's copy for each body in the plan, and update the register."""
+    """Create or reset the paper's copy for each body in the plan, and update the register.
+
+    `fresh` are the columns that each gets. A failed copy is deleted if its lines now mean other
+    bodies.
+    """
     lines = {line for some in plan.lines.values() for line in some}
     for old in copies_of(tx.connection, paper):
         if has_failed(old) and old.organ not in plan.to and lines >= {*old.lines}:

@@ -1,4 +1,9 @@
-"""Puts messages into the outbox, in the same transaction as the action that they report."""
+"""Puts messages into the outbox, in the same transaction as the action that they report.
+
+A package is one XML message exchanged with another body: a document with its files, or a status
+that reports on a document. A round is one run of the job that fetches and posts packages. The link
+is the connection to the axis, the government's service that carries them.
+"""
 
 from __future__ import annotations
 
@@ -123,5 +128,6 @@ def note_link(connection: Connection, **values: object) -> None:
 
 
 def _add(tx: Change, **columns: object) -> int:
+    """Insert a row into the outbox, and return its id."""
     new = outbox.insert().values(owner=tx.by.actor, queued_at=tx.now, **columns)
     return int(tx.connection.execute(new.returning(outbox.c.id)).scalar_one())

@@ -1,4 +1,9 @@
-"""The page that sends a paper over the axis, and shows how far each body has come with it."""
+"""The page that sends a paper over the axis, and shows how far each body has come with it.
+
+The axis is the government's service that carries documents between bodies. A package is one message
+sent over it. A copy is the row that tracks a sent paper at one body. A paper's terms are its
+deadline, its urgency and the documents that it answers, replaces or revokes.
+"""
 
 from __future__ import annotations
 
@@ -63,12 +68,15 @@ _DELAY = select(outbox.c.last_failure).where(DELAYED).order_by(outbox.c.id).limi
 
 
 def load_offer(connection: Connection, request: PageRequest, row: Row[Any]) -> dict[str, Any]:
-    """Return `offer` for the register's page of a paper."""
+    """Return the values of `offer` for a paper's raw row. The outgoing register calls this."""
     return offer(connection, request, OutgoingPaper.from_row(row))
 
 
 def offer(connection: Connection, request: PageRequest, paper: OutgoingPaper) -> dict[str, Any]:
-    """Return the values that the macro `sending` needs to offer and follow a paper's sending."""
+    """Return the template values for sending a paper, and for showing how far it has got.
+
+    `plan` has the bodies that it would go to now, and `hindered` the reason if it may not be sent.
+    """
     settings, sent = request.site.auth.settings, copies_of(connection, paper.id)
     hindered, plan = operations.why_not_sendable(connection, paper), operations.Plan()
     language = request.user.language
@@ -115,7 +123,11 @@ def _grouped_copies(sent: Sequence[SentCopy]) -> dict[str, Any]:
 def _still_unlisted(
     connection: Connection, sent: Sequence[SentCopy], plan: operations.Plan, listed_at: int
 ) -> list[str]:
-    """Return the names of bodies to be tried again under an identifier that the axis lacks."""
+    """Return the names of bodies for which sending again would probably fail again.
+
+    The axis did not know their identifier, and our copy of its list still lacks it or is no newer
+    than that attempt.
+    """
     again = [copy for copy in sent if is_unknown(copy) and copy.organ in plan.to]
     theirs = select(listed.c.code).where(listed.c.code.in_([copy.organ for copy in again]))
     known = set(connection.scalars(theirs)) if again else set()

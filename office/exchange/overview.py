@@ -1,4 +1,10 @@
-"""The lists of what has come and gone by the axis, and what of it waits for the clerk."""
+"""The lists of what has come and gone by the axis, and what of it waits for the clerk.
+
+The axis is the government's service that carries documents between bodies. A package is one XML
+message exchanged with another body: a document with its files, or a status that reports on a
+document. A round is one run of the job that fetches and posts packages. A package is unconfirmed if
+it was posted and no answer came.
+"""
 
 from __future__ import annotations
 
@@ -80,6 +86,7 @@ class LinkSummary(NamedTuple):
 
 
 def link_of(connection: Connection) -> LinkSummary:
+    """Return the state of the connection to the axis, and how many packages wait to leave."""
     state, queued = find_link(connection), count_of(connection, outbox, QUEUED, ~UNCONFIRMED)
     if state is None:
         return LinkSummary(queued)

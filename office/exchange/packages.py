@@ -1,4 +1,8 @@
-"""Reads the stored packages, and checks their files for viruses, secrecy and signatures."""
+"""Reads the stored packages, and checks their files for viruses, secrecy and signatures.
+
+A package is one XML message exchanged with another body: a document with its files, or a status
+that reports on a document.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Follows a sent paper at each body, and keeps the outgoing register in step."""
+"""Follows a sent paper at each body, and keeps the outgoing register in step.
+
+A copy is the row that tracks a sent paper at one body. Its `status` is the last code that the body
+has reported, and `recall` how our request to have the paper back stands. A line is one recipient in
+the register, and may mean several bodies. The axis is the government's service that carries
+documents between bodies.
+"""
 
 from __future__ import annotations
 
@@ -85,6 +91,7 @@ def restore_revoked(tx: Change, paper: int) -> None:
 
 
 def is_accepted(copy: SentCopy) -> bool:
+    """Return whether the body has accepted the paper, or reported any later stage."""
     return copy.status >= StatusCode.ACCEPTED
 
 

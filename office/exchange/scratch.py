@@ -1,4 +1,7 @@
-"""The temporary folder for a package's files. It is not in /tmp, which may be memory."""
+"""The temporary folder for a package's files. It is not in /tmp, which may be memory.
+
+A package is one message exchanged with another body.
+"""
 
 import shutil
 from collections.abc import Iterator

@@ -1,4 +1,4 @@
-"""The exchange of documents over the axis."""
+"""Registers the exchange of documents over the axis, the government's service that carries them."""
 
 from office.exchange import axis_list, bodies, inbox_views, operations, outbox_views, overview
 from office.exchange.ends.connection import CONNECTION

@@ -1,4 +1,8 @@
-"""Loads the packages in the inbox, their files, and the state of the link to the axis."""
+"""Loads the packages in the inbox, their files, and the state of the link to the axis.
+
+A package is one message received from another body. The axis is the government's service that
+carries documents between bodies.
+"""
 
 from sqlalchemy import ColumnElement, Connection, select
 

@@ -1,6 +1,10 @@
 """The tables of the inbox and the outbox.
 
 Unlike the registers they are not logged, so that a state secret can be erased from them.
+
+The axis is the government's service that carries documents between bodies. A package is one XML
+message exchanged with another body: a document with its files, or a status that reports on a
+document.
 """
 
 from datetime import date

@@ -1,4 +1,7 @@
-"""Verifies a package's XML signature. It asks no server and opens no address that it names."""
+"""Verifies a package's XML signature. It asks no server and opens no address that it names.
+
+A package is the XML message in which a document arrives from another body.
+"""
 
 from __future__ import annotations
 
@@ -67,6 +70,7 @@ def _parser() -> Any:
 
 
 def _verify(xml: bytes, settings: Settings) -> Signature:
+    """Check the package's only signature. It is `PARTIAL` unless it covers the whole package."""
     (signature,) = etree.fromstring(xml, _parser()).iter(f"{DS}Signature")
     # It does not cover itself, so it must stand where the reader takes no text from it.
     if key_of(signature.getparent().tag) not in FRAMES:

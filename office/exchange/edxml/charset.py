@@ -1,4 +1,8 @@
-"""Turns the bytes that vendors write into well-formed UTF-8, chunk by chunk."""
+"""Turns the bytes that vendors write into well-formed UTF-8, chunk by chunk.
+
+A package is one edXML message. `Leniency` records each departure from the standard that is
+forgiven, or refuses it if strict.
+"""
 
 import codecs
 import re

@@ -20,6 +20,7 @@ class Leniency:
         self.warnings: set[str] = set()
 
     def forgive(self, key: str) -> None:
+        """Record the departure with this catalogue key as a warning, or raise it if strict."""
         if self.strict:
             raise BadPackage(key)
         self.warnings.add(key)

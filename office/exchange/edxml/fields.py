@@ -1,4 +1,8 @@
-"""Picks fields out of the tree by the layout, and knows what is left over."""
+"""Reads the fields of an edXML message from its XML tree, and keeps the elements it does not know.
+
+A `Field` of `layout.py` says at which path a value stands and how it is parsed. An organ is a body
+that sends or receives. `key_of` reduces a tag to a form that all vendors' spellings share.
+"""
 
 from collections.abc import Iterable, Iterator
 from typing import Any
@@ -44,6 +48,7 @@ class Picker:
         return list(self._parts(self.root, set(map(key_of, names))))
 
     def _parts(self, parent: Element, keys: set[str]) -> Iterator[Element]:
+        """Yield the outermost descendants with one of these keys, and mark them as understood."""
         for element in parent:
             if key_of(element.tag) in keys:
                 self._paths.setdefault(element, "")
@@ -74,7 +79,11 @@ class Picker:
         return result
 
     def _holders(self, parent: Element, field: Field) -> list[Element]:
-        """Return the elements that hold a field's values, and record their paths."""
+        """Return the elements that hold a field's values, and record their paths.
+
+        Empty elements are skipped, but count as understood. Unless the field takes `many` values,
+        only the first is returned.
+        """
         elements, path = (
             [parent, *self.all(parent, *WRAPPERS.get(field.path, ()))],
             self._paths[parent],
@@ -141,7 +150,7 @@ class Picker:
         return None
 
     def _code(self, element: Element) -> str:
-        """Return a code that is cited in two parts, as some vendors do, or else ""."""
+        """Return "number/notation" if an element gives a document's code in two parts, or else ""."""
         parts = (self.first_text(element, name) for name in ("CodeNumber", "CodeNotation"))
         return "/".join(filter(None, parts))
 

@@ -2,6 +2,9 @@
 
 Expat is driven directly, since tree builders hold a text node whole. Prefixes are resolved here,
 since vendors leave some undeclared.
+
+A package is one edXML message. `Leniency` records each departure from the standard that is
+forgiven, or refuses it if strict.
 """
 
 import re
@@ -33,6 +36,8 @@ def key_of(tag: str) -> str:
 
 
 class Parser:
+    """Builds the tree of one package within limits. `payloads` has each file's bytes by element."""
+
     def __init__(self, spool: Spool, leniency: Leniency) -> None:
         self.root = Element("")  # as far as it has been read
         self.payloads: dict[Element, Payload] = {}
@@ -41,6 +46,7 @@ class Parser:
         self._nodes = self._letters = 0
 
     def parse(self, source: IO[bytes], limit: int) -> Element:
+        """Read a package of at most `limit` bytes and return its root, or raise BadPackage."""
         parser = self._expat()
         try:
             self._feed(parser, repair_package(source, limit, self._leniency))
@@ -73,6 +79,7 @@ class Parser:
         return parser
 
     def _start(self, name: str, given: dict[str, str]) -> None:
+        """Open an element with its prefixes resolved, and begin a payload if it holds a file."""
         parent, prefixes = self._open[-1]
         declared = [value for value in given if value.partition(":")[0] == "xmlns"]
         prefixes = prefixes | {value.partition(":")[2]: given[value] for value in declared}
@@ -107,6 +114,7 @@ class Parser:
             self.payloads[element].close()
 
     def _text(self, text: str) -> None:
+        """Decode text into the open element's payload, if it has one, or else add it to the tree."""
         if payload := self.payloads.get(self._open[-1][0]):
             payload.decode(text)
         else:

@@ -1,4 +1,8 @@
-"""Reads a package as any vendor writes it."""
+"""Reads an edXML package, which holds a document or a status, as any vendor writes it.
+
+`Leniency` records each departure from the standard that is forgiven, or refuses it if strict. The
+`Spool` takes the attachments' bytes, and a `Picker` reads fields from the XML tree.
+"""
 
 from io import BytesIO
 from pathlib import Path
@@ -46,6 +50,7 @@ def read(
 
 
 def _read(source: IO[bytes], spool: Spool, limit: int, leniency: Leniency) -> Message:
+    """Parse and validate a package, and return its message with attachments and warnings."""
     parser = Parser(spool, leniency)
     try:
         picker = Picker(parser.parse(source, limit), leniency)

@@ -22,8 +22,9 @@ _LAST = (StatusCode.REFUSED, StatusCode.RECALL_AGREED, StatusCode.RECALL_REFUSED
 def moves_forward(known: StatusCode | None, reported: StatusCode) -> bool:
     """Return whether a reported status is later than the known one. Steps may be skipped.
 
-    A recall runs beside the handling. Keep the last code of each of the two, and pass that of the
-    same kind as `known`.
+    The codes form two sequences: the handling of a document (01 to 06), and its recall (13 to 16).
+    Callers keep the last code of each, and pass as `known` the one from the same sequence as
+    `reported`. Across sequences, anything counts as later unless a recall was agreed.
     """
     if known is None:
         return True

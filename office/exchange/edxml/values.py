@@ -59,6 +59,7 @@ def _day(text: str) -> date:
 
 
 def _truth(text: str) -> bool:
+    """Parse "0", "1", "false" or "true" in any case. Raise ValueError for anything else."""
     return ("0", "false", "1", "true").index(text.lower()) > 1
 
 
@@ -66,6 +67,7 @@ def up_to(most: int) -> Spelling:
     """Return the spelling of a whole number from 0 to `most`."""
 
     def checked(value: str | int) -> int:
+        """Return the value as an integer, or raise ValueError if it is out of range."""
         return range(most + 1).index(int(value))
 
     return Spelling(checked, lambda value: str(checked(value)))

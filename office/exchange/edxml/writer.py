@@ -1,4 +1,4 @@
-"""Writes a package as the standard has it."""
+"""Writes a document or a status as an edXML package, strictly as the standard has it."""
 
 from base64 import b64encode
 from collections.abc import Iterable
@@ -107,6 +107,7 @@ class _Header:
         self._made.get(extra.parent, self._made[""]).append(element)
 
     def _put(self, path: str, field: layout.Field, value: object) -> None:
+        """Write one value at a path: as text, or as child elements if its field is a block."""
         if isinstance(field.kind, layout.Block):
             self.fill(path, field.kind.fields, value)
             return

@@ -35,7 +35,12 @@ class _Bounded:
 
 
 def unzip_attachment(attachment: Attachment, size: int, spool: Spool, room: int) -> Payload | None:
-    """Return what is inside, or None if the bytes are the file itself."""
+    """Return the single file inside a zipped attachment, or None if it needs no unpacking.
+
+    It needs none if it is no ZIP, is named `.zip`, or has a format that is itself a ZIP, such as
+    DOCX. `size` is its zipped size. Raise BadPackage if it is damaged, or would grow beyond `room`
+    bytes or `RATIO` times its size.
+    """
     suffix = _suffix(attachment.name)
     with attachment.open() as file:
         if suffix == ".zip" or file.read(4) != b"PK\x03\x04":

@@ -1,4 +1,8 @@
-"""Reads the JSON answers of real axes, which differ in the case of keys and the types of values."""
+"""Reads the JSON answers of real axes, which differ in the case of keys and the types of values.
+
+An axis is a government service that carries documents between bodies, and a package is one XML
+message on it.
+"""
 
 import re
 from base64 import b64decode
@@ -36,6 +40,7 @@ class Fields:
         return self._values.get(key, _NULL)
 
     def value(self, key: str) -> Any:
+        """Return a key's decoded value, or None if it is missing or cannot be decoded."""
         try:
             return msgspec.json.decode(self.raw(key))
         except (msgspec.DecodeError, UnicodeError):  # a wrong encoding, or half a surrogate pair
@@ -69,6 +74,7 @@ class Answer(Fields):
 
     @property
     def is_success(self) -> bool:
+        """Whether the axis says "OK" or gives an error code of zero, and reports no failure."""
         has_verdict = self.text("status").upper() == "OK" or bool(self.text("errorcode"))
         return has_verdict and not self.is_failure
 

@@ -1,4 +1,10 @@
-"""The end for our own simple protocol: a bearer token, and one JSON POST for each operation."""
+"""The end for our own simple protocol: a bearer token, and one JSON POST for each operation.
+
+An end is a client that exchanges packages with the axis, the service that carries documents between
+bodies. A package is one edXML message: a document or a status. To settle one is to tell the other
+side that it was fetched, so that it leaves the list of those that wait. `Away` means "try again
+later", and `Rejected` that this one package will never pass.
+"""
 
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
@@ -31,6 +37,8 @@ class Failure(Struct):
 class Delivery(
     Struct, frozen=True, rename={"id": "docId", "sender": "from", "kind": "messagetype"}
 ):
+    """The server's entry for one package and one recipient."""
+
     id: str
     sender: str = ""
     to: str = ""
@@ -57,19 +65,23 @@ class AxisEnd:
             self._headers["Authorization"] = f"Bearer {token}"
 
     def send(self, package: IO[bytes], kind: Kind) -> str:
+        """Post a package with its SHA-256, and return the id that the server gives it."""
         digest = digest_of(chunks_of(package), self.limit)
         headers = {"messagetype": kind, "sha256": digest, "Content-Type": "application/xml"}
         with self._posted("sendEdoc", package, headers) as answer:
             return _decoded(answer, Answer[Delivery]).data.id
 
     def waiting(self, also: Collection[str] = ()) -> list[str]:
+        """Return the ids of the first packages that wait for us. `also` is not needed here."""
         listed = self._ask("getReceivedEdocList", Answer[list[Delivery]])
         return [delivery.id for delivery in listed[:LISTED]]
 
     def probe(self) -> int:
+        """Test the connection, and return how many packages wait."""
         return len(self.waiting())
 
     def fetch(self, package: str, target: IO[bytes]) -> None:
+        """Write a package's bytes to `target`. Raise Away unless they match the server's digest."""
         with self._posted("getEdoc", _json({"docId": package}), {}) as answer:
             # Without the digest, a proxy's page would be stored and the package settled.
             if (
@@ -85,9 +97,11 @@ class AxisEnd:
         return self._ask("getAgenciesList", Answer[list[Agency]])
 
     def sent(self) -> list[Delivery]:
+        """Return the server's entries for the packages that we have sent."""
         return self._ask("getSentEdocList", Answer[list[Delivery]])
 
     def register(self, agency: Agency) -> None:
+        """Add a body to the server's list, or update its entry."""
         fields = msgspec.structs.asdict(agency)
         del fields["former_code"], fields["portal"]  # not part of this protocol
         self._ask("registerAgency", Answer[object], **fields)

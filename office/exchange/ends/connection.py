@@ -1,4 +1,7 @@
-"""The axis on the administrator's page of connections."""
+"""The axis on the administrator's page of connections.
+
+The axis is the government's service that carries documents between bodies.
+"""
 
 from sqlalchemy import Engine
 
@@ -12,7 +15,10 @@ _GATEWAY = ("exchange_protocol", ("gateway",))
 
 
 def _test(_office: Engine, settings: Settings) -> int:
-    """List the waiting packages. The directory is too large to fetch while a page waits."""
+    """Return how many packages wait, as a test of the connection.
+
+    The list of bodies is too large to fetch while a page waits.
+    """
     from office.exchange.ends.factory import open_end
 
     if (end := open_end(settings, TEST_SECONDS)) is None:

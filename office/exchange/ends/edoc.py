@@ -1,4 +1,10 @@
-"""The eDoc operations that the national axis and the provinces' gateways have in common."""
+"""The eDoc operations that the national axis and the provinces' gateways have in common.
+
+Both carry documents between bodies. A package is one edXML message: a document or a status. To
+settle one is to tell the other side that it was fetched, so that it leaves the list of those that
+wait. `Away` means "try again later", `Refused` the same for one package, `Unanswered` that the
+outcome is unknown, and `Rejected` that this one package will never pass.
+"""
 
 import re
 from abc import ABC, abstractmethod
@@ -45,6 +51,8 @@ class Transfer(Struct, frozen=True):
 
 
 class EdocEnd(ABC):
+    """A client of either service. Subclasses add authentication and the list of bodies."""
+
     sent_id_parameter: ClassVar[str]
 
     def __init__(self, server: Server, organ: str, limit: int) -> None:
@@ -54,6 +62,7 @@ class EdocEnd(ABC):
         self.other_recipients: set[str] = set()  # of the packages that `waiting` has left out
 
     def send(self, package: IO[bytes], kind: Kind) -> str:
+        """Post a package, and return the id that the axis gives it, or "" if it gives none."""
         if package.seek(0, SEEK_END) > self.limit:
             raise self._too_large()
         # A success without an id is still a success: sending again would make a duplicate.
@@ -61,6 +70,10 @@ class EdocEnd(ABC):
         return receipt if _is_id(receipt) else ""
 
     def waiting(self, also: Collection[str] = ()) -> list[str]:
+        """Return the ids of the unsettled packages for us, or for our other identifiers in `also`.
+
+        An entry that names no recipient counts as ours.
+        """
         ours = {code.upper() for code in (self.organ, *also)}
         ids = []
         for entry in self._unsettled():
@@ -73,9 +86,11 @@ class EdocEnd(ABC):
         return list(dict.fromkeys(filter(_is_id, ids)))
 
     def probe(self) -> int:
+        """Test the connection, and return how many packages wait."""
         return len(self.waiting())
 
     def fetch(self, package: str, target: IO[bytes]) -> None:
+        """Write a package's bytes to `target`. Raise Refused if the answer holds no readable one."""
         answer = self._ask(Call("getEdoc", {"docId": package}))
         try:
             digest_of(answer.package(), self.limit, target)
@@ -105,7 +120,7 @@ class EdocEnd(ABC):
                     yield entry
 
     def _ask(self, call: Call) -> Answer:
-        """Return a successful answer, or raise."""
+        """Make a call and return its successful answer, or raise the error that fits the failure."""
         answer = self._read(call)
         status = answer.http_status
         if answer.is_success or (answer.is_empty and call.operation == "getReceivedEdocList"):
@@ -179,6 +194,7 @@ def require_settings(**values: str) -> None:
 
 
 def _service(kind: Kind) -> dict[str, str]:
+    """Return the parameters that choose between documents and statuses."""
     return {"servicetype": "eDoc", "messagetype": kind}
 
 

@@ -1,6 +1,9 @@
 """The end that is a folder: shared, carried on a stick, or served by the province's adapter.
 
 Each body has a subfolder in it, its tray, which is named by its identifier.
+
+An end is a transport for exchanging packages, and a package is one edXML file. `Away` means "try
+again later", and `Rejected` that this one package will never pass.
 """
 
 import errno
@@ -38,6 +41,7 @@ class FolderEnd:
         self.root, self.organ, self.limit = root, organ, limit
 
     def send(self, package: IO[bytes], kind: Kind) -> str:
+        """Copy a package into the tray of each of its recipients, and return its file name."""
         with self._translating_errors():
             recipients = read_deliverable(package, self.organ, self.limit).recipients
             name = f"{time.time_ns()}-{self.organ}-{kind}.edxml"
@@ -50,6 +54,7 @@ class FolderEnd:
         return name
 
     def waiting(self, also: Collection[str] = ()) -> list[str]:
+        """Return the ids of the first complete packages in our tray. `also` is not needed here."""
         with self._translating_errors():
             return list(islice((key for key, file in self._tray() if _is_whole(file)), LISTED))
 
@@ -64,6 +69,7 @@ class FolderEnd:
         return len(self.waiting()) if has_tray else 0
 
     def fetch(self, package: str, target: IO[bytes]) -> None:
+        """Write a package's bytes to `target`. Raise Rejected if it is gone or too large."""
         with self._translating_errors():
             if (file := self._find(package)) is None:
                 raise Rejected("ends.gone")
@@ -71,6 +77,7 @@ class FolderEnd:
                 digest_of(chunks_of(opened), self.limit, target)
 
     def settle(self, package: str, progress: Progress = "done") -> None:
+        """Delete a package that is "done", or move one that has failed into the folder `FAILED`."""
         with self._translating_errors():
             file = self._find(package)
             if file and progress == "done":
@@ -80,6 +87,7 @@ class FolderEnd:
                 file.replace(aside / file.name)
 
     def agencies(self) -> list[Agency]:
+        """Return the bodies in the folder's `agencies.json`, or else one for each tray."""
         with self._translating_errors():
             listed = self.root / DIRECTORY
             if not listed.exists():

@@ -1,4 +1,8 @@
-"""A province's LGSP gateway: the axis's operations behind OAuth2, on paths of its own."""
+"""A province's LGSP gateway: the axis's operations behind OAuth2, on paths of its own.
+
+The gateway connects a province's bodies to the axis, the national service that carries documents
+between bodies. `EdocEnd` has the operations; this adds routes, tokens and paging.
+"""
 
 from collections.abc import Iterator
 from io import BytesIO
@@ -54,6 +58,7 @@ class GatewayEnd(EdocEnd):
         return count
 
     def agencies(self) -> list[Agency]:
+        """Return the bodies in force that the gateway lists."""
         return read_agencies(self._directory())
 
     def register(self, agency: Agency) -> None:
@@ -88,6 +93,7 @@ class GatewayEnd(EdocEnd):
         raise Away("ends.garbled")
 
     def _post(self, server: Server, call: Call, limit: int) -> Answer:
+        """Post a call with a token for its scope. After a 401, try once more with a new token."""
         require_settings(
             exchange_system_id=self._system_code,
             exchange_secret=self._client.secret,

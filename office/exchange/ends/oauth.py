@@ -44,6 +44,7 @@ class OAuthClient(Struct, frozen=True):
         return token.value
 
     def _fetch(self, scope: str) -> Token:
+        """Ask the server for a new token. Raise Away if it cannot be reached or gives none."""
         asked_at = monotonic()
         address = self.server.address
         try:
@@ -63,6 +64,7 @@ class OAuthClient(Struct, frozen=True):
         return Token(value, asked_at + seconds - MARGIN_SECONDS)
 
     def _post(self, scope: str) -> Answer:
+        """Post the client-credentials grant for a scope, and return the server's answer."""
         fields = {
             "grant_type": "client_credentials",
             "scope": scope,

@@ -1,4 +1,7 @@
-"""What every end does with a package: find its recipients, and copy it within bounds."""
+"""What every end does with a package: find its recipients, and copy it within bounds.
+
+An end is a transport for exchanging documents, and a package is one edXML message.
+"""
 
 from collections.abc import Iterable, Iterator
 from hashlib import sha256
@@ -14,7 +17,10 @@ from office.exchange.ends.port import Rejected
 
 
 def read_deliverable(package: IO[bytes], sender: str, limit: int) -> Message:
-    """Return what a package says, without the attachments' bytes, if it can be delivered."""
+    """Return what a package says, without the attachments' bytes.
+
+    Raise Rejected if it is unreadable, names an invalid recipient, or is not from `sender`.
+    """
     package.seek(0)
     try:
         with TemporaryDirectory() as folder:

@@ -1,4 +1,10 @@
-"""The interface of every end, and the errors that it may raise."""
+"""The interface of every end, and the errors that it may raise.
+
+An end is a transport for exchanging packages with other bodies: a shared folder, or an axis, which
+is a government service that carries them. A package is one edXML message: a document or a status.
+To settle one is to tell the other side that it was fetched, so that it leaves the list of those
+that wait.
+"""
 
 from collections.abc import Collection
 from typing import IO, Literal, Protocol

@@ -1,4 +1,8 @@
-"""Streams one POST to an axis, and names the cause when that fails."""
+"""Streams one POST to an axis, and names the cause when that fails.
+
+An axis is a government service that carries documents between bodies. `Away` is raised if a call
+fails, and its subclass `Unanswered` if the request may have arrived all the same.
+"""
 
 import re
 import socket

@@ -1,4 +1,8 @@
-"""The National Document Axis, called as VNPT's kit calls it: arguments in signed headers."""
+"""The National Document Axis, called as VNPT's kit calls it: arguments in signed headers.
+
+The axis carries documents between bodies, and the kit is its vendor's Java client library.
+`EdocEnd` has the operations on packages (edXML messages); this adds signing and the list of bodies.
+"""
 
 import hmac
 import json
@@ -32,6 +36,7 @@ class VdxpEnd(EdocEnd):
         self._secret = secret
 
     def agencies(self) -> list[Agency]:
+        """Return the bodies in force that the axis lists."""
         return read_agencies(self._ask(Call("getAgenciesList")).entries())
 
     def units(self) -> list[Agency]:
@@ -47,6 +52,7 @@ class VdxpEnd(EdocEnd):
         self._ask(Call("deleteAgency", {"AgencyCode": code}))
 
     def _post(self, server: Server, call: Call, limit: int) -> Answer:
+        """Post a call with its parameters in signed headers, and read at most `limit` bytes."""
         require_settings(exchange_system_id=self._system_id, exchange_secret=self._secret)
         parameters = {
             "systemid": self._system_id,

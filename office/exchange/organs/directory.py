@@ -1,4 +1,9 @@
-"""Finds bodies by an identifier or by a line of "Nơi nhận", as they stand on one day."""
+"""Finds bodies by an identifier or by a line of "Nơi nhận", as they stand on one day.
+
+"Nơi nhận" is the list of recipients at the foot of a paper. A body's code is its identifier in the
+exchange of documents. Its other names (`also`) may be shared, so that one line can mean a group of
+bodies.
+"""
 
 from __future__ import annotations
 
@@ -100,9 +105,11 @@ class Directory:
         return bool(body and body.code in codes)
 
     def _key_of(self, line: str) -> str:
-        """Return the key to look a line up by.
+        """Return the key under which a line is looked up.
 
-        If no body has the line's own key, that is a fuller name which means exactly one.
+        That is the line's own normalized text, if any body has that name. Otherwise a short local
+        name such as "UBND tỉnh" is completed with the council's territory, if that means exactly
+        one body.
         """
         key = _key(line)
         fuller = (

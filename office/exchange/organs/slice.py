@@ -1,4 +1,4 @@
-"""Registers the directory."""
+"""Registers the pages of the directory, the address book of bodies that documents are sent to."""
 
 from msgspec.structs import replace
 

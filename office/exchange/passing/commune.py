@@ -1,4 +1,9 @@
-"""The commune's side: passes a petition up, and applies what the province says about it."""
+"""The commune's side: passes a petition up, and applies what the province says about it.
+
+A pass is the record of one such sending. It travels as a package, a message of the document
+exchange. The province sends statuses, which say that it arrived or was refused, and replies, which
+answer or return it; a higher `revision` is newer.
+"""
 
 from __future__ import annotations
 
@@ -41,7 +46,7 @@ if TYPE_CHECKING:
 
 
 def may_pass(petition: Petition) -> bool:
-    """Return whether a petition is the council's own, and free to be passed up."""
+    """Return whether a petition is the council's own and still unsent, so it may be passed up."""
     return is_free(petition) and petition.workspace == COUNCIL_WORK
 
 

@@ -1,4 +1,8 @@
-"""The province's side: enters a commune's petition, and replies whenever its outcome changes."""
+"""The province's side: enters a commune's petition, and replies whenever its outcome changes.
+
+Both travel as packages, the messages of the document exchange. An arrival is the record that ties a
+petition to the package in which it came.
+"""
 
 from __future__ import annotations
 

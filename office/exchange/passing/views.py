@@ -1,4 +1,8 @@
-"""The panel on a petition's page, and the pages that pass it up or return it."""
+"""The panel on a petition's page, and the pages that pass it up or return it.
+
+A commune passes a petition up to its province, which may send it back. It travels as a package, a
+message of the document exchange. `subject` is the petition's key, such as `petition:12`.
+"""
 
 from __future__ import annotations
 

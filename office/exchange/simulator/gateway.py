@@ -1,4 +1,9 @@
-"""Answers as a province's gateway does, with one OAuth2 token for each scope."""
+"""Answers as a province's gateway does, with one OAuth2 token for each scope.
+
+The gateway is a service that carries documents between bodies, and this simulates it. Each route's
+handler reads the request and calls `System`, which does the work for the calling client. `Faults`
+are the failures that the simulator is set to imitate.
+"""
 
 import hmac
 import secrets
@@ -56,6 +61,7 @@ class Gateway:
         return request.path in (TOKEN_PATH, *self.routes) or "SystemCode" in request.headers
 
     def answer(self, request: Request, state: State, faults: Faults) -> Response:
+        """Issue a token, or check the request's token and scope and run its route."""
         if request.method != "POST":
             return wire.error_page(HTTPStatus.METHOD_NOT_ALLOWED)
         if request.path == TOKEN_PATH:
@@ -115,6 +121,7 @@ def _kind(request: Request) -> str:
 
 
 def _key(request: Request) -> str:
+    """Return the id of the package that a request is about."""
     return request.headers.get("docId", "")
 
 
@@ -130,6 +137,7 @@ def _received(system: System, request: Request) -> Fields:
 
 
 def _package(system: System, request: Request) -> Fields:
+    """Answer with a package as XML text, or in base64 if it is not such text or under `variants`."""
     package = system.package(_key(request))
     if package.startswith(b"<") and not system.faults.variants:
         with suppress(UnicodeDecodeError):
@@ -146,6 +154,7 @@ def _sent(system: System, request: Request) -> Fields:
 
 
 def _agencies(system: System, request: Request) -> Fields:
+    """Answer with the page of the list of bodies that `offset` and `limit` choose."""
     for name in ("limit", "offset"):
         require(request.query.get(name, "").isdecimal(), name)
     offset = int(request.query["offset"])

@@ -1,4 +1,9 @@
-"""The operations of our own protocol, for one caller."""
+"""The simulated document exchange's operations in our own simple protocol, for one caller.
+
+A package is one edXML message: a document or a status. To settle one is to tell the other side that
+it was fetched, so that it leaves the list of those that wait. `organ` is the calling body's
+identifier. `Faults` are the failures that the simulator is set to imitate.
+"""
 
 from collections.abc import Callable
 from io import BytesIO
@@ -43,6 +48,7 @@ class Call(Struct, frozen=True):
 
 
 def _send(call: Call) -> Delivery:
+    """Check and deliver the package in the request's body, and return its entry with the new id."""
     message = read_deliverable(call.body, call.organ, LIMIT)
     if call.kind != kind_of(message):
         raise Rejected("edxml.bad_value", element="messagetype", value=call.kind)
@@ -63,6 +69,7 @@ def deliver_and_answer(state: State, faults: Faults, message: Message, package: 
 
 
 def _deliver(state: State, faults: Faults, message: Message, package: IO[bytes]) -> str:
+    """Store a package for its recipients, twice if that fault is set, and return its id."""
     if faults.duplicate:
         state.deliver(message, package)
     return state.deliver(message, package)

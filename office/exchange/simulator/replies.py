@@ -1,4 +1,8 @@
-"""How the made-up bodies answer what they are sent."""
+"""How the made-up bodies answer what they are sent.
+
+A played body is one that the simulator acts for. It answers with statuses, the coded reports on
+what became of a document. The second council also writes a letter in reply.
+"""
 
 from collections.abc import Callable, Iterator
 from datetime import datetime

@@ -1,4 +1,10 @@
-"""Serves the simulated axis over HTTP, to this machine alone."""
+"""Serves the simulated axis over HTTP, to this machine alone.
+
+The axis is the government's service that carries documents between bodies. The three protocols are
+our own simple one and two "real" ones: the national axis's (`vdxp`) and a provincial gateway's. The
+kit is the national axis's client library. `Faults` are the failures that the simulator is set to
+imitate.
+"""
 
 import hmac
 import socket
@@ -74,6 +80,7 @@ class _Handler(BaseHTTPRequestHandler):
     wbufsize = CHUNK  # an early refusal leaves in one piece, before the line is reset
 
     def handle(self) -> None:
+        """Serve one request only, and then close the connection."""
         with suppress(ConnectionError):  # the caller has left, and will ask again
             self.handle_one_request()
 
@@ -94,6 +101,7 @@ class _Handler(BaseHTTPRequestHandler):
         self.do_POST()
 
     def do_POST(self) -> None:
+        """Record and answer a request, or keep the answer back if a fault says so."""
         # `self.path` would hide a doubled slash at the start.
         path, _, query = self.requestline.split()[1].partition("?")
         with SpooledTemporaryFile(CHUNK) as body:
@@ -175,6 +183,7 @@ class _Handler(BaseHTTPRequestHandler):
             left -= request.body.write(chunk)
 
     def _send(self, response: Response, faults: Faults) -> None:
+        """Write a response, with its body dropped or cut in half if a fault says so."""
         content = b"" if faults.empty_answers else response.content
         self.send_response(response.status)
         self.send_header("Connection", "close")
@@ -198,6 +207,7 @@ def _outage(faults: Faults) -> Response | None:
 
 
 def _refusal(error: UserError) -> Response:
+    """Answer 422 if the error is final for this package, and otherwise 503."""
     final = isinstance(error, Rejected | BadPackage)
     status = HTTPStatus.UNPROCESSABLE_ENTITY if final else HTTPStatus.SERVICE_UNAVAILABLE
     return _failure(status, text("vi", error.reason, **error.values))

@@ -1,4 +1,9 @@
-"""What the simulator keeps on disk: bodies and deliveries in SQLite, packages by their digest."""
+"""What the simulator keeps on disk: bodies and deliveries in SQLite, packages by their digest.
+
+A package is one edXML message: a document or a status. To settle one is to tell the other side that
+it was fetched, so that it leaves the list of those that wait. A delivery is one package for one
+recipient, and an organ is a body's identifier.
+"""
 
 import secrets
 import sqlite3
@@ -127,6 +132,7 @@ class State:
         self._run("INSERT INTO packages VALUES (?, ?, ?, ?, ?)", row)
 
     def is_repeat(self, message: Message) -> bool:
+        """Return whether the same new document or status was delivered before."""
         query = "SELECT 1 FROM packages WHERE identity = ?"
         return self._run(query, (_identity(message),)).fetchone() is not None
 
@@ -147,6 +153,7 @@ class State:
         return [Copy(*row) for row in rows]
 
     def waiting(self, organ: str, newest_first: bool) -> list[Delivery]:
+        """Return the first deliveries that a body has not yet settled."""
         return self._listed(WAITING, organ, "DESC" if newest_first else "ASC")
 
     def sent(self, organ: str) -> list[Delivery]:
@@ -157,12 +164,14 @@ class State:
         return [Delivery(*row) for row in self._run(query, (organ,))]
 
     def package(self, organ: str, key: str) -> Path:
+        """Return the file of a package for this recipient, or raise Rejected if there is none."""
         query = "SELECT digest FROM deliveries WHERE recipient = ? AND id = ?"
         if (row := self._run(query, (organ, key)).fetchone()) is None:
             raise Rejected("ends.gone")
         return self.folder / PACKAGES / str(row[0])
 
     def settle(self, organ: str, key: str, progress: str) -> None:
+        """Set the status of a delivery that still waits. Any other is left alone."""
         query = f"UPDATE deliveries SET status = ? WHERE {WAITING} AND id = ?"
         self._run(query, (progress, organ, key))
 

@@ -1,4 +1,11 @@
-"""The operations of a real axis, for one system that has signed in by either protocol."""
+"""The operations of a real axis, for one system that has signed in by either protocol.
+
+The axis is the government's service that carries documents between bodies. This simulates it. A
+package is one edXML message: a document or a status. To settle one is to tell the other side that
+it was fetched, so that it leaves the list of those that wait. A copy is one package for one
+recipient, and `key` is an id of either. `Faults` are the failures that the simulator is set to
+imitate.
+"""
 
 from collections.abc import Iterator, Mapping
 from hashlib import sha256
@@ -34,6 +41,7 @@ class System(Struct, frozen=True):
             self.state.join(organ)
 
     def send(self, package: bytes, kind: str, sender: str | None = None) -> Fields:
+        """Check and deliver a package from one of the system's bodies, and answer with its id."""
         message = _addressed(read(package))
         require(kind == kind_of(message), "messagetype")
         require(sender in (None, message.sender.id), "from")
@@ -43,6 +51,7 @@ class System(Struct, frozen=True):
         return {"DocId": deliver_and_answer(self.state, self.faults, message, BytesIO(package))}
 
     def received(self, kind: str) -> list[Fields]:
+        """List the packages of one kind that wait for the system's bodies."""
         copies = self.state.copies_for(self.organs, kind, settled=self.faults.repeat)
         if self.faults.reorder:
             copies.reverse()
@@ -63,6 +72,7 @@ class System(Struct, frozen=True):
         return {}
 
     def sent(self, key: str, kind: str) -> list[Fields]:
+        """List how far the sent package `key` has got with each recipient."""
         require(key, "docId")
         return [
             _sent_entry(copy)
@@ -118,6 +128,7 @@ class System(Struct, frozen=True):
         return {}
 
     def _copy(self, key: str) -> Copy:
+        """Return the copy with this id. Refuse unless it is for one of the system's bodies."""
         require(key, "docId")
         copy = self.state.copy(key)
         if copy is None or copy.recipient not in self.organs:

@@ -1,4 +1,8 @@
-"""Answers as the National Document Axis does, to requests that are signed as its kit signs them."""
+"""Answers as the National Document Axis does, to requests that are signed as its kit signs them.
+
+The axis carries documents between bodies, and this simulates it. The kit is its vendor's client
+library. Each operation's handler reads the call and leaves the work to `System`.
+"""
 
 import hmac
 import re
@@ -43,6 +47,7 @@ def is_for(request: Request) -> bool:
 
 
 def answer(request: Request, state: State, faults: Faults, secret: str) -> Response:
+    """Check a request's method, signature, content type and body, and run its operation."""
     if (operation := OPERATIONS.get(request.path.removeprefix(BASE))) is None:
         return wire.error_page(HTTPStatus.NOT_FOUND)
     if request.method != operation.method:
@@ -82,6 +87,7 @@ def _raw_header(request: Request, name: str) -> bytes:
 
 
 def _send(call: Call) -> Fields:
+    """Check a package's trailing CR LF and its hash, and deliver it."""
     require(call.body.endswith(b"\r\n"), "CR LF")
     package = call.body[:-2]
     # The kit drops the leading zero of each byte.
@@ -112,6 +118,7 @@ def _agencies(call: Call) -> Fields:
 
 
 def _agencies_by_decision_20(call: Call) -> Fields:
+    """List the bodies as `getAgenciesListQD20` does: with `code102`, and without a superior's id."""
     entries = [{**entry, "code102": ""} for entry in call.system.agencies()]
     for entry in entries:
         entry.pop("pid", None)

@@ -1,4 +1,9 @@
-"""What the simulator's two real protocols share: requests, answers and the systems that call."""
+"""What the simulator's two real protocols share: requests, answers and the systems that call.
+
+The two are the national document axis's and a provincial gateway's. A system is a client that acts
+for one or more bodies. With `variants`, answers take the other forms that a server may use, such as
+codes as text.
+"""
 
 import json
 from email.message import Message
