@@ -115,7 +115,11 @@ class _MostUrgent(IncomingPaper, frozen=True):
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield one to-do for each kind of chore, linked to its most urgent paper."""
+    """Yield one to-do for each kind of chore, linked to its most urgent paper.
+
+    The chores are the user's own papers, new ones, those whose assignee is gone ("unowned"), and
+    other people's late ones.
+    """
     actor, state = actor_of(request), incoming.c.state
     assigned = (state == State.ASSIGNED) & ~has_open_work()
     chores: dict[str, ColumnElement[bool]] = {

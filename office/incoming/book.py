@@ -1,4 +1,8 @@
-"""Writes the incoming register: new entries, imports from an older book, and assignments."""
+"""Writes the incoming register: new entries, imports from an older book, and assignments.
+
+A serial (số đến) is the number that a paper gets on arrival, counted anew each year. The handler is
+whoever deals with it, by name, and the assignee is their account.
+"""
 
 from __future__ import annotations
 
@@ -148,9 +152,10 @@ IMPORTER = Importer(
 
 
 def assign(tx: Change, paper: IncomingPaper, order: Mapping[str, Any]) -> int:
-    """Assign a paper to somebody and notify them. A new handler has yet to acknowledge it.
+    """Assign a paper, notify the assignee, and return the paper's id.
 
-    The notice names only the paper's serial.
+    `order` has the columns `assignee`, `handler` and `due`, and perhaps `instruction`. A new
+    handler has yet to acknowledge receipt. The notice names only the paper's serial.
     """
     same = paper.assignee == order["assignee"] and paper.handler == order["handler"]
     passed = {} if same else {"passed_on": localtime(tx.now).date(), "receipt": ""}

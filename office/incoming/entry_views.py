@@ -54,7 +54,11 @@ def _new_form(request: PageRequest) -> PaperForm:
 
 
 def _enter(request: PageRequest, tx: Change, form: PaperForm) -> int | None:
-    """Enter the paper, unless the clock is doubtful or the clerk has not seen its duplicate."""
+    """Enter the paper and return its id.
+
+    Return None if the clock is doubtful, or if the paper has a duplicate that the clerk has not yet
+    confirmed in the field `beside`.
+    """
     double = book.double_of(tx.connection, form.data)
     unseen = double and request.form.get("beside") != str(double.id)
     if unseen or book.clock_doubt(tx.connection, localtime(tx.now).date()):

@@ -25,6 +25,8 @@ URGENCIES = {value: f"incoming.urgency_{value}" for value in (USUAL, "urgent", "
 
 
 class NotationField(TextField):
+    """The sender's number of a paper, such as `05/BC-UBND`. "Không số" (none) counts as empty."""
+
     nothing = EMPTY_INPUTS | {"không số", "ks"}
 
     def parse(self, raw_value: str) -> str:
@@ -116,6 +118,7 @@ class AssignmentForm(Form):
             raise Invalid(field, "incoming.due_earlier")
 
     def validate(self, *args: Any, **more: Any) -> bool:
+        """Validate the fields, and require an assignee or a handler."""
         good = super().validate(*args, **more)
         if not (self.assignee.data or self.handler.data):
             self.assignee.errors = [str(Invalid(self.assignee, "incoming.nobody"))]

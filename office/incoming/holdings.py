@@ -1,4 +1,8 @@
-"""Hands over the incoming papers of somebody who leaves."""
+"""Hands over the incoming papers of somebody who leaves.
+
+When somebody leaves a post (a `Departure`), the hand-over page lists each thing they hold as a
+`Held`: `lost` says that they can no longer keep it, and `receivers` who could take it.
+"""
 
 from collections.abc import Iterator
 

@@ -61,7 +61,11 @@ def _attach(tx: Change, file: ReceivedFile) -> Outcome:
 
 
 def report_on(settings: Settings, digest: str) -> Report:
-    """Check the signatures of a stored PDF in a child process. Only jobs call this."""
+    """Check the signatures of a stored PDF in a child process, and return the report.
+
+    A PDF that cannot be checked is reported as broken. If no process is free, raise Retry; so only
+    jobs call this.
+    """
     pdf = read_stored_file(settings, digest)
     try:
         return apart(Report, check_pdf, pdf, settings)
