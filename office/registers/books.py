@@ -1,4 +1,7 @@
-"""The page for one year of a register, with the tabs that lead to the other register."""
+"""The page for one year of a register, with the tabs that lead to the other register.
+
+There are two registers, or books: that of incoming papers and that of outgoing ones.
+"""
 
 from __future__ import annotations
 
@@ -39,6 +42,7 @@ class Book(Listing):
     order: tuple[ColumnElement[Any], ...]
 
     def rows(self, selection: Selection) -> Select[Any]:
+        """Select the entries that match the filters, always in `order`."""
         return select(self.table).where(self.where(selection)).order_by(*self.order)
 
 

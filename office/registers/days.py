@@ -24,9 +24,11 @@ UNOPENED = "registers.year_unopened"
 def doubt_about(
     connection: Connection, today: date, *, last: date | None, latest: date | None
 ) -> UserError | None:
-    """Return why today's date is not believed, or None if it is.
+    """Return an error if today's date looks like a wrong clock, or else None.
 
-    `last` is the day of the series' last entry, and `latest` that of the whole register's.
+    It does if it lies before `FIRST_DAY` or before `last`, the day of the last entry in this run of
+    numbers. It also does if it leaps far into a new year from `latest`, the day of the whole
+    register's last entry, unless a clerk has confirmed that year.
     """
     if today < localtime(FIRST_DAY).date():
         return UserError("registers.clock_flat", day=format_value(today))

@@ -8,7 +8,10 @@ IN_FILES = {NOT_SECRET: ("không", "thường", "bình thường")}
 
 
 class SecrecyField(ChoiceField):
-    """Offers the levels of secrecy, but refuses them with a hint where such a paper belongs."""
+    """Offers the levels of state secrecy, but accepts only "not secret".
+
+    Any other choice is refused with a hint about where such a paper must be registered.
+    """
 
     def __init__(self, **more: object) -> None:
         super().__init__("registers.secrecy", LEVELS, IN_FILES, default=NOT_SECRET, **more)

@@ -1,6 +1,8 @@
 """Keeps state secrets out of the registers, because they belong in one on paper.
 
 A file with a stamp of secrecy is refused. An entry that proves secret later is erased.
+
+`whole` is the complete uploaded file, and `type` its format, such as "pdf".
 """
 
 from __future__ import annotations

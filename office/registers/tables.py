@@ -1,4 +1,4 @@
-"""The years that a clerk has opened by hand."""
+"""The years whose beginning a clerk has confirmed, so that the clock's date is believed."""
 
 from sqlalchemy import Column, Integer, Table
 
