@@ -1,4 +1,10 @@
-"""Changes a transfer's body or deadline when the slip that asks for it is issued."""
+"""Changes a transfer's body or deadline when the paper that asks for the change is issued.
+
+A transfer is the step that sends a citizen's letter to a body, the authority that must settle it.
+An edit of the transfer's paper may request another body or deadline; the request takes effect only
+when the paper is issued. `course` is all the steps of the letter, and `first` is the original step
+behind any corrections of its paper.
+"""
 
 from __future__ import annotations
 

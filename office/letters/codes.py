@@ -1,4 +1,7 @@
-"""Makes and reads the lookup code on a letter's slip."""
+"""Makes and reads the code with which a citizen looks up their letter on the portal.
+
+The code is printed on a slip for the citizen. Reissuing it makes the earlier code invalid.
+"""
 
 from sqlalchemy import Connection
 

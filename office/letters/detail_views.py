@@ -1,4 +1,9 @@
-"""A letter's own page: its writer, what it says, what was done and what may be done next."""
+"""A letter's own page: its writer, what it says, what was done and what may be done next.
+
+A writer is the citizen who sent a letter. A protected writer is one whose identity is secret,
+usually because they denounce somebody. A step is one recorded action on a citizen's letter, such as
+a transfer or a reminder. Some steps have a paper, an outgoing document that the clerk must number.
+"""
 
 from __future__ import annotations
 
@@ -50,6 +55,7 @@ OFFERED = 5
 
 
 def page(request: PageRequest) -> Response:
+    """Show the letter in the URL with its steps, papers, deadline and history."""
     today = localtime(request.now).date()
     with request.site.office.connect() as connection:
         letter = store.get_requested_letter(connection, request, READ)
@@ -93,7 +99,10 @@ def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
 
 
 def _history_verb(revision: Revision) -> str:
-    """Return the history's verb for an import, else "". Only imported letters have an identity."""
+    """Return the verb with which the history shows an import, or "" for any other revision.
+
+    An imported letter is recognised by its column `identity`, which other letters leave empty.
+    """
     is_new = not (revision.before or revision.undoes)
     return IMPORTED if is_new and (revision.after or {}).get("identity") else ""
 

@@ -1,6 +1,8 @@
-"""Handles the petitions that became a letter.
+"""Closes and erases the voters' petitions that turned out to be a citizen's letter.
 
-Every delegate reads the petitions, so the words of a denunciation must be erased from them.
+Such a petition is "moved" to the register of letters. Every delegate reads the petitions, so the
+words of a denunciation must be erased from them. A petition may have been split into parts, or
+merged into another person's petition on the same matter.
 """
 
 from __future__ import annotations
@@ -34,6 +36,7 @@ if TYPE_CHECKING:
     from hub.settings import Settings
     from office.kit.changes import Change
 
+# The values that reset a petition to how it was before it was sent to an authority.
 RECALLED = (
     UNSENT
     | dict.fromkeys(("unit", "answered_on", "result_due", "confirmed_on"))
@@ -91,9 +94,10 @@ def has_words(connection: Connection, petition: int) -> bool:
 
 
 def seal_petitions(tx: Change, settings: Settings, letter: int) -> set[str]:
-    """Erase the petitions' words and move their files to the letter. Return their texts.
+    """Erase the texts of the petitions behind a letter, and move their files to the letter.
 
-    The mark of an imported line stays, so that the same file does not bring it back.
+    Return the erased texts, for the caller to keep encrypted. The digest that identifies an
+    imported petition stays, so that importing the same file again does not bring it back.
     """
     connection, struck = tx.connection, text(LANGUAGES[0], "triage.struck")
     behind = [store.load_petition(connection, id) for id in petitions_behind(connection, letter)]
@@ -110,7 +114,10 @@ def seal_petitions(tx: Change, settings: Settings, letter: int) -> set[str]:
 
 
 def erase_secret_petition(tx: Change, petition: int) -> None:
-    """Take a petition and its parts out of the work, and erase them. Others' petitions go on."""
+    """Close a petition and its parts without making a letter of it, and erase their texts.
+
+    Other people's petitions that were merged into it are separated first, and stay open.
+    """
     ids = _with_parts(tx.connection, petition)
     merged = select(petitions.c.id).where(petitions.c.merged_into.in_(ids))
     for other in tx.connection.scalars(merged).all():

@@ -1,4 +1,9 @@
-"""The forms that register a letter and edit its class and other facts."""
+"""The forms that register a letter and edit its class and other facts.
+
+A letter's class (`kind`) says whether it is a complaint, a denunciation, feedback or mixed. A
+denunciation or mixed letter is `PROTECTED`: the writer's details and own words are kept encrypted
+("sealed"), and staff write a neutral summary that is shown instead.
+"""
 
 from __future__ import annotations
 
@@ -48,6 +53,7 @@ def new(request: PageRequest) -> Response:
 
 
 def _new_form(request: PageRequest, connection: Connection) -> NewLetterForm:
+    """Return the form for a new letter, whose day of receipt must be this year or last."""
     form = NewLetterForm(request.user.language, form_with_withheld_fields(request))
     today = localtime(request.now).date()
     form.connection, form.first, form.today = connection, date(today.year - 1, 1, 1), today
@@ -66,6 +72,7 @@ def _receive(request: PageRequest, tx: Change, form: NewLetterForm) -> int:
 
 
 def edit(request: PageRequest) -> Response:
+    """Show the form that edits a letter, or save it. `?earlier=` prefills a linked letter."""
     if saved_id := save_form(request, partial(_edit_form, request), partial(_amend, request)):
         return request.redirect(f"{PATH}/{saved_id}")
     with request.site.office.connect() as connection:
@@ -80,6 +87,7 @@ def edit(request: PageRequest) -> Response:
 
 
 def _edit_form(request: PageRequest, connection: Connection) -> LetterForm:
+    """Return the edit form of the letter in the URL, with its stored or submitted values."""
     letter = store.get_requested_letter(connection, request, KEEP)
     earlier = store.get_letter(connection, letter.earlier).code if letter.earlier else ""
     form = LetterForm(

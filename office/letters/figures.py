@@ -1,4 +1,8 @@
-"""Counts a year's letters by class and outcome. Each number links to its list."""
+"""Counts a year's letters by class and outcome. Each number links to its list.
+
+A letter's class (`kind`) says whether it is a complaint, a denunciation, feedback or mixed. Its
+outcome is what the Office first did with it, such as transferring it.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +29,11 @@ if TYPE_CHECKING:
 
 
 def count_letters(request: PageRequest, flags: dict[str, ColumnElement[bool]]) -> dict[str, Any]:
-    """Return the values of `letters/figures.html`."""
+    """Return the values of `letters/figures.html` for the year in the URL, or for this year.
+
+    `flags` are further named conditions to count, such as being late. `counts` is keyed by (outcome
+    or flag, class), where "" stands for the total.
+    """
     today = request.today
     flagged = (func.count().filter(condition) for condition in flags.values())
     counted = select(letters.c.kind, letters.c.outcome, func.count(), *flagged)

@@ -1,4 +1,9 @@
-"""Keeps a denouncer out of a form that is shown again, without losing what was typed."""
+"""Keeps a denouncer out of a form that is shown again, without losing what was typed.
+
+When a form is refused, the page must not show the writer's name and details. They are encrypted
+("sealed") into the hidden field `HELD`, and put back when the form is submitted again. To mask is
+to replace a person's name and details in a text with a placeholder.
+"""
 
 from __future__ import annotations
 
@@ -62,7 +67,10 @@ def scrub_form(request: PageRequest, form: Form, writer: int, names: Iterable[st
 def show_filled(
     request: PageRequest, form: Form, what: str, origin: str, **values: object
 ) -> Response:
-    """Show a form that has been checked already: its masked texts must not be checked again."""
+    """Render a letter's form without validating it again, since its texts are now masked.
+
+    `what` tells the template which form it is, and `origin` is the URL to go back to.
+    """
     return render(request, "letters/form.html", form=form, what=what, origin=origin, **values)
 
 

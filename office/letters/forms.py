@@ -1,4 +1,8 @@
-"""The forms of a letter, of its writer and of a step."""
+"""The forms of a letter, of its writer and of a step.
+
+A writer is the citizen who sent a letter. A step is one recorded action on a citizen's letter, such
+as a transfer or a reminder. A letter's `kind` is protected if it may be a denunciation.
+"""
 
 from __future__ import annotations
 
@@ -39,6 +43,7 @@ LONGEST_TEXT = 30_000  # a moved letter starts with the whole text of every merg
 
 
 def _choice(column: ListColumn, **more: Any) -> ChoiceField:
+    """Return a field with the label and the choices of a column of the list."""
     return ChoiceField(column.label, column.choices, width=2, **more)
 
 
@@ -57,6 +62,7 @@ class NeutralSummaryField(LongTextField):
         super().__init__("letters.neutral", **kwargs)
 
     def pre_validate(self, form: BaseForm) -> None:
+        """Require a summary for a protected kind. Use the placeholder if the field was not sent."""
         if form["kind"].data in PROTECTED and not (self.data or self.process_errors):
             if self.raw_data:
                 raise StopValidation(text(self.language, "letters.neutral_needed"))
@@ -118,6 +124,10 @@ class LetterForm(_ReceiptForm, _DatedForm):
             raise Invalid(field, "letters.people_outside", most=MOST_PEOPLE)
 
     def validate_earlier(self, field: Field) -> None:
+        """Find the earlier letter by its typed number, such as "214/2026", and set `earlier_id`.
+
+        Also require `relation`, which says whether this letter duplicates or repeats that one.
+        """
         match = re.fullmatch(r"\D*0*([0-9]{1,6})(?:\s*/\s*([0-9]{4}))?", field.data)
         code = f"{match[1]}/{match[2] or self.today.year}" if match else ""
         query = (
@@ -140,6 +150,7 @@ class NewLetterForm(LetterForm, WriterForm):
     reference = TextField("letters.reference", width=2, longest=60)
 
     def accepted(self) -> bool:
+        """Validate the form, and also require representatives for `CROWD` people or more."""
         accepted, field = super().accepted(), self.fields.get("representatives")
         if field is not None and not field.data and (self.people.data or 0) >= CROWD:
             field.errors = [text(self.language, "letters.representatives_needed", least=CROWD)]

@@ -1,4 +1,8 @@
-"""Moves a petition that is really a citizen's letter to the register of letters."""
+"""Moves a petition that is really a citizen's letter to the register of letters.
+
+A petition is a voter's request, which every delegate may read. A complaint or denunciation belongs
+among the letters instead, where its writer's details are encrypted ("sealed").
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,12 @@
 
 Every writer is sealed, protected or not. Keep only the id that `seal` returns, and pass every text
 that a person types about them through `scrub` before it is stored or shown again.
+
+To seal is to encrypt, and to open is to decrypt. A protected writer is one whose identity is
+secret, usually because they denounce somebody. Seeing their details needs a personal permit and a
+reason, and is logged as a look. Other writers are ordinary: any reader of the register sees them,
+and they can be searched by marks, which are keyed digests of their name and numbers. To mask is to
+replace a person's name and details in a text with a placeholder.
 """
 
 from __future__ import annotations
@@ -78,7 +84,10 @@ class Identities:
         return writer
 
     def fill(self, id: int, writer: Writer) -> None:
-        """Store the details of a writer who was sealed empty so that looks could be logged."""
+        """Store the details of a writer whose row was added empty.
+
+        Such a row is made early so that looks at the person can already be logged against it.
+        """
         self._write(id, self._values(writer, self._get(id).protected))
 
     def complete(self, id: int, more: Writer) -> None:
@@ -116,7 +125,10 @@ class Identities:
         return bool(writer and writer.email)
 
     def compare(self, id: int, agreeing: Callable[[Writer], list[str]]) -> list[str]:
-        """Return the fields that agree with a search. Showing a match needs `open` first."""
+        """Return the names of the fields that `agreeing` finds to match, without logging a look.
+
+        Return none if the key does not open the writer. Call `open` before showing a match.
+        """
         writer = self._unsealed(self._get(id))
         return agreeing(writer) if writer else []
 
@@ -163,9 +175,10 @@ class Identities:
         return writer
 
     def scrub(self, tx: Change, id: int, text: str) -> str:
-        """Return a text without a sealed writer's details.
+        """Return a text with a writer's details masked.
 
-        The mask tells whoever typed a denouncer's name that it was right, so that counts as a look.
+        If the text named a protected writer, log a look: the mask tells whoever typed the name that
+        they guessed right.
         """
         row = self._get(id)
         masked = mask_writer(self._opened(row), text, protected=row.protected)
@@ -202,6 +215,7 @@ class Identities:
         return writer
 
     def note_doubts_listed(self, id: int) -> None:
+        """Record that `office.rewording` has checked the texts about this writer."""
         self._write(id, {"doubts_listed": True})
 
     def keep_originals(self, id: int, texts: Iterable[str]) -> None:
@@ -217,7 +231,10 @@ class Identities:
         self._connection.execute(statements.insert().values(**row, sealed=sealed))
 
     def originals(self, id: int) -> list[str]:
-        """Return the sealed texts. For a protected writer, `open` must come first."""
+        """Return, decrypted, the reporters' statements and the texts that `keep_originals` kept.
+
+        For a protected writer, call `open` first, which logs the look.
+        """
         reported = map(self._statement_text, self._statements(id))
         return list(dict.fromkeys([*reported, *self._kept_texts(id)]))
 
@@ -234,6 +251,7 @@ class Identities:
         return fetch_all(self._connection, Statement, query.order_by(statements.c.id))
 
     def _statement_text(self, statement: Statement) -> str:
+        """Return a reporter's decrypted words, below their name and contact details if known."""
         sender = self.contact(statement.sender) if statement.sender else Writer()
         words = self.key.unseal(statement.sealed).decode()
         return "\n".join(filter(None, (sender.name, sender.phone, sender.email, words)))

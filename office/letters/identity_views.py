@@ -1,4 +1,9 @@
-"""Shows one field of a protected writer for a reason, corrects a writer, and ends a protection."""
+"""Shows one field of a protected writer for a reason, corrects a writer, and ends a protection.
+
+A writer is the citizen who sent a letter. A protected writer is one whose identity is secret,
+usually because they denounce somebody. A look is a logged viewing of a protected writer's details.
+It needs a personal permit and a reason.
+"""
 
 from __future__ import annotations
 
@@ -139,6 +144,7 @@ def _form(request: PageRequest, connection: Connection) -> CorrectionForm:
 
 
 def _correct(request: PageRequest, tx: Change, form: CorrectionForm) -> int:
+    """Save a valid correction, mask the new details in stored texts, and return the writer's id."""
     id, typed = parse_id(request.path["id"]), form.data
     reason = typed.pop("reason", "")
     # A protected writer's form starts empty, so an empty field is one that stays.

@@ -1,4 +1,9 @@
-"""Lists and exports the letters. Names are opened a page at a time, and never exported."""
+"""Lists and exports the citizens' letters.
+
+Writers' names are stored encrypted. They are decrypted only for the page that is shown, and never
+exported. A flag is a yes-or-no filter, such as "late". The backlog is the letters that were already
+overdue when imported, and have had no step since.
+"""
 
 from __future__ import annotations
 
@@ -43,6 +48,7 @@ FLAG = ListColumn("flag", "letters.flag", {flag: f"letters.flag_{flag}" for flag
 
 
 def flag_condition(flag: str, today: date) -> ColumnElement[bool]:
+    """Return the SQL condition of a flag. An unknown flag matches every letter."""
     backlog = letters.c.backlog & letters.c.due.is_not(None) & (letters.c.due < today)
     return {
         "late": letters.c.due < today,
@@ -67,14 +73,20 @@ class Letters(Listing):
     identities: Identities | None = None
 
     def is_dated(self, name: str) -> bool:
+        """Return whether a filter takes a range of dates.
+
+        That of the flags is no column, and does not.
+        """
         return name != FLAG.name and super().is_dated(name)
 
     def condition(self, name: str, values: tuple[str, ...]) -> ColumnElement[bool]:
+        """Return the SQL condition of one filter."""
         if name == FLAG.name:
             return and_(*(flag_condition(value, self.today) for value in values))
         return super().condition(name, values)
 
     def where(self, selection: Selection) -> ColumnElement[bool]:
+        """Return the condition of the filters and the search, which also matches writers' names."""
         condition = super().where(replace(selection, filters={}))
         if selection.words and self.identities:
             condition |= letters.c.writer.in_(self.identities.named(selection.words))
@@ -107,6 +119,7 @@ def listing_for(connection: Connection, request: PageRequest) -> Letters:
 
 class _Exporter(Exporter):
     def start(self, request: PageRequest) -> Response:
+        """Start the export with a listing that knows today's date and can search for writers."""
         with request.site.office.connect() as connection:
             exporter = replace(self, listing=listing_for(connection, request))
         return Exporter.start(exporter, request)
@@ -114,6 +127,7 @@ class _Exporter(Exporter):
     def _prepare(
         self, job: Job, connection: Connection, rows: Sequence[Mapping[Any, Any]]
     ) -> Sequence[Mapping[Any, Any]]:
+        """Return the rows to export, with protected writers masked in their texts."""
         masked = Identities(connection, job.settings).masked(map(Letter.from_mapping, rows))
         return [letter.as_dict() for letter in masked]
 

@@ -1,4 +1,9 @@
-"""Takes a step with a letter: stores it, drafts its outgoing paper, and sets the next deadline."""
+"""Takes a step with a letter: stores it, drafts its outgoing paper, and sets the next deadline.
+
+A step is one recorded action on a citizen's letter, such as a transfer or a reminder. Its paper is
+the official document that the Office sends for it. The body is the authority that must settle the
+letter. A limit is a legal time limit, stored in the letter's `due` columns.
+"""
 
 from __future__ import annotations
 
@@ -70,7 +75,11 @@ def _apply(tx: Change, letter: Letter, step: NewStep, values: Values, *, with_pa
 
 
 def correct(tx: Change, id: int) -> int:
-    """Enter a copy of a step's issued paper, which replaces it. Return the new step's id."""
+    """Start the correction of the issued paper of step `id`, and return the new step's id.
+
+    The new step has a copy of the paper, which waits for its own number. Refuse if the paper is not
+    issued, or if it has a correction already.
+    """
     connection = tx.connection
     old = fetch_one(connection, LetterStep, select(steps).filter_by(id=id))
     assert old.paper is not None  # only a step with a paper offers a correction

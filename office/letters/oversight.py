@@ -1,4 +1,9 @@
-"""The log of looks at protected writers, and the permits to take them."""
+"""Shows and exports the log of who has seen protected writers, and grants the permits for that.
+
+A protected writer is one whose identity is secret, usually because they denounce somebody. A look
+is a logged viewing of a protected writer's details. Only somebody with a personal permit may take
+one.
+"""
 
 from __future__ import annotations
 
@@ -88,6 +93,7 @@ def _filtered(filters: Mapping[str, str]) -> Select[*tuple[Any, ...]]:
 
 
 def _export_rows(request: PageRequest, query: Select[*tuple[Any, ...]]) -> list[list[str]]:
+    """Return a row for each look: when, who, which letter or visitor, which field, and why."""
     language, names = request.user.language, accounts.names(request.site.auth)
     looked_at = letters.c.writer.in_(select(looks.c.writer))
     codes = defaultdict(list)

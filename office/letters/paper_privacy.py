@@ -1,4 +1,10 @@
-"""Keeps a writer out of the edits of their letter's papers, and out of the outgoing register."""
+"""Keeps a writer out of the edits of their letter's papers, and out of the outgoing register.
+
+A writer is the citizen who sent a letter. A paper is an outgoing document about that letter, whose
+proposed text staff may edit. Stored texts hold the placeholder `WRITER`, and the name is filled in
+only on printing. To mask is to replace a person's name and details in a text with a placeholder. A
+protected writer is one whose identity is secret, usually because they denounce somebody.
+"""
 
 from __future__ import annotations
 
@@ -65,6 +71,7 @@ def save_edits(
     in_place = re.compile(re.escape(printed) if printed.endswith(")") else bare)
 
     def conceal(line: str) -> str:
+        """Put `WRITER` back in place of the printed name, and mask the writer in a typed line."""
         line = in_place.sub(papers.WRITER, line)
         is_proposed = line.rstrip("./") in proposed
         return line if is_proposed else identities.scrub(tx, letter.writer, line)
@@ -112,7 +119,10 @@ def keep_wording(connection: Connection, settings: Settings, id: int) -> None:
 
 
 def _words_alone(upload: str) -> str:
-    """Return a Word file's body without the parts in which no name would be found."""
+    """Reduce the JSON body of an uploaded Word file to plain paragraphs, which can be masked.
+
+    Refuse a picture, since a name in it could not be found.
+    """
     body = json.decode(upload, type=ReturnedBody)
     blocks: list[Block] = []
     for block in body.blocks:

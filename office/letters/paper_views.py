@@ -1,4 +1,10 @@
-"""Gives a step's paper to `paperwork` without its writer, and prints it with them."""
+"""Supplies the papers of letters to the editor in `paperwork`, and sends them as files.
+
+A step is one recorded action on a citizen's letter, such as a transfer or a reminder. Its paper is
+the official document that the Office sends for it. The editor sees only the placeholder `WRITER`;
+the citizen's name is filled in on printing. A protected writer is one whose identity is secret,
+usually because they denounce somebody. They are named only in the copy that is addressed to them.
+"""
 
 from __future__ import annotations
 
@@ -81,7 +87,11 @@ def _draft(
 
 
 def check_numbering(office: Engine, settings: Settings, paper: int) -> None:
-    """Refuse a number to a paper that differs from its letter's record. It is never submitted."""
+    """Refuse to number a letter's paper while its edited text disagrees with the record.
+
+    These papers are never submitted for approval, where that check is usually made. Do nothing for
+    a paper that belongs to no letter.
+    """
     query = select(letters, steps.c.id.label("step")).join(steps).where(steps.c.paper == paper)
     with office.connect() as connection:
         if (letter := fetch_first(connection, _LetterWithStep, query)) is None:
@@ -128,6 +138,7 @@ def _read_only_draft(
     is_addressed = shown.protected and first.act in TO_WRITER
 
     def reword(values: Mapping[str, str]) -> PaperDraft:
+        """Return the draft as it would read with another body or deadline."""
         with office.connect() as reading:
             other = amending.amended(reading, first, values)
         facts, words = words_for(course, structs.replace(step, body=other.body, due=other.due))

@@ -1,4 +1,10 @@
-"""Composes the paper of a step. `WRITER` stands for the writer until the paper is printed."""
+"""Composes the paper of a step. `WRITER` stands for the writer until the paper is printed.
+
+A step is one recorded action on a citizen's letter, such as a transfer or a reminder. Its paper is
+the official document that the Office sends for it. A course is all the steps of a letter, in order.
+The body is the authority that must settle the letter. A paper's facts are the lines that come from
+the record; its text is the proposed wording below them.
+"""
 
 from __future__ import annotations
 
@@ -26,6 +32,7 @@ if TYPE_CHECKING:
 
 SUBJECT = "letter-step"  # with the step's id, the subject of its edits in `paperwork`
 WRITER = "[Người viết đơn]"
+# The acts that have a paper, each with the type of document under which it is numbered.
 SERIES: dict[str, str] = {
     Act.TRANSFER: "transfer",
     Act.GUIDE: "guidance",
@@ -35,6 +42,7 @@ SERIES: dict[str, str] = {
     Act.OBJECT: LETTER,
     Act.TELL: NOTICE,
 }
+# For each act that follows up an earlier one, the act whose document its paper cites.
 CITED: dict[str, Act] = {Act.URGE: Act.TRANSFER, Act.OBJECT: Act.ANSWER, Act.TELL: Act.ANSWER}
 _WITH_PAPERS = select(
     steps,
@@ -67,7 +75,7 @@ def title_of(action: str, code: str) -> str:
 
 
 def proposed_title(step: StepWithPaper, code: str) -> str:
-    """Return the title of a step's paper. A slip that 0.4.0 entered keeps the one it had."""
+    """Return the title of a step's paper. One made by release 0.4.0 keeps its old title."""
     former = say("letters.paper_former_title", code=code)
     return former if step.paper_title == former else title_of(step.act, code)
 
@@ -125,7 +133,11 @@ def words_for(
     named: bool,
     protected: bool,
 ) -> tuple[str, str]:
-    """Return the facts and the proposed text of a step's paper."""
+    """Return the facts and the proposed text of a step's paper.
+
+    With `named`, the facts say whose letter it is. With `protected`, a paper to a body tells it to
+    keep the writer secret.
+    """
     by_host = step.capacity == say("reception.capacity")
     speaker = step.capacity if by_host else say("letters.paper_speaker")
     first = first_of(course, step)

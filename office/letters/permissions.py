@@ -1,4 +1,9 @@
-"""Who reads and handles letters. No role shows a denouncer: that takes a permit of its own."""
+"""Who reads and handles letters. No role shows a denouncer: that takes a permit of its own.
+
+A permit is granted to one person, and lets them see the details of writers whose identity is
+secret. `KEEP` is the right to register and handle letters, `GRANT` to give permits, and `REVIEW` to
+read the log of their use.
+"""
 
 from datetime import date, timedelta
 from typing import NamedTuple

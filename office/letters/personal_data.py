@@ -1,4 +1,9 @@
-"""Erases the writer of a letter that was sent online and never signed."""
+"""Erases the writer of a letter that was sent online and never signed.
+
+This serves a citizen's request to erase their data. A letter counts as filed once it is signed, or
+if it did not come online. A filed letter is an official record, which the law keeps. A moved report
+is feedback from the portal that became a letter; several people may have reported it.
+"""
 
 from __future__ import annotations
 
@@ -53,7 +58,10 @@ def is_kept(connection: Connection, letter: Letter) -> bool:
 
 
 def erase_statement(tx: Change, reporter: int) -> list[str]:
-    """Erase what one reporter of a moved report said, unless its letter is a record."""
+    """Erase what one reporter of a moved report said, unless its letter is a record.
+
+    Return the catalogue keys that explain what was kept; none if it was erased.
+    """
     query = select(letters).join(statements).where(statements.c.reporter == reporter)
     if any(map(_is_official_record, fetch_all(tx.connection, Letter, query))):
         return ["letters.kept_filed"]
@@ -63,7 +71,10 @@ def erase_statement(tx: Change, reporter: int) -> list[str]:
 
 
 def erase_files(tx: Change, settings: Settings, letter: Letter, prefix: str) -> None:
-    """Erase what one sender added to somebody else's letter, unless that is a record."""
+    """Erase the files that one sender added to another's letter, unless that is a record.
+
+    Their files are those whose names begin with `prefix`.
+    """
     if not _is_official_record(letter) and (
         files := find_by_prefix(tx.connection, settings, letter.id, prefix)
     ):
@@ -71,6 +82,7 @@ def erase_files(tx: Change, settings: Settings, letter: Letter, prefix: str) -> 
 
 
 def _erase_scans(tx: Change, files: Sequence[StoredScan]) -> None:
+    """Delete the scans' rows, and queue the job that erases the stored files."""
     for file in files:
         tx.delete(scans, file.id)
     enqueue(tx.connection, FINISH_ERASING, ErasedFiles(tuple(file.file for file in files)))

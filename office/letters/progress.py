@@ -1,4 +1,9 @@
-"""Works out how far a letter has really come, given what has become of its steps' papers."""
+"""Works out how far a letter has really come, given what has become of its steps' papers.
+
+A step is one recorded action on a citizen's letter, such as a transfer or a reminder. Its paper is
+the official document that the Office sends for it. A paper is void once it is annulled, or
+withdrawn before it got a number. A body is an authority to which the letter is sent.
+"""
 
 from __future__ import annotations
 
@@ -55,7 +60,10 @@ def steps_of(connection: Connection, letter: int) -> Sequence[StepState]:
 
 
 def deciding_step(taken: Sequence[StepState]) -> StepState | None:
-    """Return the step on whose paper the letter's present state rests, if it rests on one."""
+    """Return the step whose paper put the letter into its present state.
+
+    Reminders and `_FOLLOW_UPS` are skipped. Return None if the last other step has no paper.
+    """
     last = None
     for step in taken:
         is_reminder = step.act == Act.URGE and last is not None and last.act in TO_BODY

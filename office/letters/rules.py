@@ -1,4 +1,9 @@
-"""The classes of letter, the steps that each may take, and the limits that the steps start."""
+"""The classes of letter, the steps that each may take, and the limits that the steps start.
+
+A step is one recorded action on a citizen's letter, such as a transfer or a reminder. A limit is a
+legal time limit. The body is the authority that must settle the letter. The council only passes the
+letter on, monitors the answer, evaluates it and tells the writer.
+"""
 
 from datetime import date
 from enum import StrEnum, auto
@@ -27,6 +32,8 @@ class Source(StrEnum):
 
 
 class Eligibility(StrEnum):
+    """Whether a letter qualifies for handling, or else why not."""
+
     ELIGIBLE = auto()
     ANONYMOUS = auto()
     UNSIGNED = auto()
@@ -36,11 +43,15 @@ class Eligibility(StrEnum):
 
 
 class Relation(StrEnum):
+    """How a letter relates to the earlier one that it is linked with."""
+
     DUPLICATE = auto()
     REPEAT = auto()
 
 
 class Originals(StrEnum):
+    """Whether the Office holds original documents that the writer sent."""
+
     NONE = auto()
     HELD = auto()
     RETURNED = auto()
@@ -101,6 +112,7 @@ STEPS: dict[str, dict[Act, State]] = {
     State.CLOSED: {Act.REOPEN: State.RECEIVED},
 }
 
+# For each class, the codes of the Office's limit to handle it and of the body's to answer.
 _LIMITS = {
     Kind.COMPLAINT: ("complaint_handling", "complaint_settlement"),
     Kind.DENUNCIATION: ("denunciation_handling", "denunciation_answer"),
@@ -133,7 +145,7 @@ def first_eligibility(source: str, name: str | bool) -> Eligibility:
 
 
 def limit_of(kind: str, state: str) -> str | None:
-    """Return the code of the limit that runs in a state."""
+    """Return the code of the time limit that runs in a state, or None if none does."""
     handling, answer = _LIMITS[Kind(kind)]
     running: dict[str, str] = {
         State.RECEIVED: handling,
@@ -147,7 +159,8 @@ def limit_of(kind: str, state: str) -> str | None:
 def starts_limit(state: str, action: Act) -> bool:
     """Return whether a step starts a new deadline.
 
-    Urging gives a late body no new time, and evaluating an answer uses up the citizen's.
+    A reminder gives a late body no new time. Nor does accepting an answer: the time for telling the
+    citizen runs from the day of the answer.
     """
     keeps_deadline = action in (Act.ACCEPT, Act.HAND_BACK, Act.SUSPEND, Act.RESUME)
     is_reminder = state == State.MONITORING and action == Act.URGE

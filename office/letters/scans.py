@@ -1,4 +1,8 @@
-"""Stores and sends the scans of letters and the recordings of visits, sealed with their names."""
+"""Stores and sends the scans of letters and the recordings of visits, sealed with their names.
+
+To seal is to encrypt. A protected scan belongs to a writer whose identity is secret: opening it
+needs a permit and a reason, and is logged as a "look".
+"""
 
 from __future__ import annotations
 
@@ -187,6 +191,7 @@ def has_content(connection: Connection, settings: Settings, letter: int, content
 
 
 def sealed_name(key: Key, name: str) -> bytes:
+    """Return a file name encrypted, and padded so that its length reveals nothing."""
     return key.seal(name.encode().ljust(NAME_BYTES))
 
 
@@ -230,6 +235,7 @@ def _list_present(connection: Connection, owner: ScanOwner, id: int) -> list[Sto
 
 
 def _send(request: PageRequest, key: Key, scan: StoredScan, name: str) -> Response:
+    """Send a scan decrypted. A PDF or JPEG is first checked for viruses, if there is a scanner."""
     settings = request.site.auth.settings
     try:
         with store_errors():  # the first piece now, while a page can still say what is wrong

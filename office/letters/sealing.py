@@ -1,7 +1,10 @@
-"""Seals all that a matter said before it became a denunciation.
+"""Hides everything that was written about a letter before it was classed as a denunciation.
 
-Whole texts are replaced, so nothing depends on finding a name in them. A move, a new class and an
-upgrade all queue the letter in `to_seal`, and end in `seal`.
+To seal a text is to replace it with a placeholder, also in the change log, and keep the original
+encrypted with the writer. Whole texts are replaced, so nothing depends on finding a name in them. A
+letter is queued in `to_seal` when it is moved here from another register, when its class changes,
+or by an upgrade of the software; `seal` then does the work. A protected writer is one whose
+identity is secret, usually because they denounce somebody.
 """
 
 from __future__ import annotations

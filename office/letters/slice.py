@@ -57,7 +57,10 @@ UNSETTLED = letters.c.state.in_((State.MONITORING, State.ANSWERED))
 
 
 def merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
-    """Reassign the letters that the old body must still answer, and return how many they are."""
+    """When an authority is merged into another, reassign its unsettled letters to that one.
+
+    Return their count under the catalogue key that reports it.
+    """
     old, heir = Unit.from_row(old_row), Unit.from_row(heir_row)
     rows = select_rows(tx, letters, letters.c.body == old.name, UNSETTLED)
     for letter in map(Letter.from_row, rows):
@@ -66,7 +69,7 @@ def merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
 
 
 def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
-    """Yield the leaver's permit, if they have one, and say whether they lose it."""
+    """Yield a departing person's permit to see denouncers, if any, and whether they lose it."""
     if not is_granted(connection, departure.person):
         return
     has_moved = departure.left_units & permit_units(connection)

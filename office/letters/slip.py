@@ -1,4 +1,7 @@
-"""The slip with which a writer follows a letter. It may be lost, so it names nobody."""
+"""Prints the slip that gives a citizen the code for looking up their letter on the portal.
+
+The slip may be lost, so it names nobody.
+"""
 
 from __future__ import annotations
 

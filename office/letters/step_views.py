@@ -1,4 +1,9 @@
-"""The form of a step, and its undo."""
+"""Shows the form of a step, takes the step, and undoes it.
+
+A step is one recorded action on a citizen's letter, such as a transfer or a reminder. Its act is
+its type, and its paper is the document that the Office sends for it. The body is the authority that
+must settle the letter.
+"""
 
 from __future__ import annotations
 
@@ -73,6 +78,7 @@ def _last_step(connection: Connection, letter: int, action: Act) -> LetterStep |
 
 
 def _act(request: PageRequest) -> Act:
+    """Return the act that `?act=` names. Refuse an unknown one."""
     if request.query.get("act") not in tuple(Act):
         raise UserError("letters.choose_step")
     return Act(request.query["act"])

@@ -1,4 +1,9 @@
-"""Adds, changes and loads letters."""
+"""Adds, changes and loads letters.
+
+A writer, the citizen who sent a letter, is stored encrypted ("sealed"). A protected writer is one
+whose identity is secret, usually because they denounce somebody. A limit is a legal time limit,
+stored in a letter's `due` columns.
+"""
 
 from __future__ import annotations
 
@@ -164,4 +169,5 @@ def due_of(matter: Letter | Visit) -> Due | None:
 
 
 def _derived(row: Values) -> dict[str, str]:
+    """Return the columns that are computed from the others: search and sort keys, and `crowd`."""
     return derived_values(letters, row) | {"crowd": "yes" if row["people"] >= CROWD else "no"}

@@ -1,4 +1,11 @@
-"""The tables of letters, their steps and their writers, whose details are sealed."""
+"""The tables of letters, their steps and their writers, whose details are sealed.
+
+A writer is the citizen who sent a letter. To seal is to encrypt. A protected writer is one whose
+identity is secret, usually because they denounce somebody. A step is one recorded action on a
+citizen's letter, such as a transfer or a reminder. The body is the authority that must settle the
+letter. A moved report is feedback from the portal that became a letter. "Not logged" means that a
+table's changes are kept out of the office's change log.
+"""
 
 from datetime import date
 

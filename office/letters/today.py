@@ -1,4 +1,9 @@
-"""The office's to-dos for letters, and the search for letters."""
+"""The office's to-dos for letters, and the search for letters.
+
+The body is the authority that must settle the letter. The backlog is the letters that were already
+overdue when imported, and have had no step since. A neutral summary is one that staff write so that
+it does not reveal a denouncer.
+"""
 
 from __future__ import annotations
 
@@ -60,10 +65,12 @@ def _waiting_by_state(request: PageRequest) -> list[tuple[str, int, date]]:
 
 
 def waiting(request: PageRequest) -> int:
+    """Count the letters that wait for the office, for the badge in the menu."""
     return sum(count for _, count, _ in _waiting_by_state(request))
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield the to-dos: imports, waiting letters by state, and missing neutral summaries."""
     t = partial(text, request.user.language)
     yield from IMPORTER.today(request)
     groups = _waiting_by_state(request)
@@ -115,7 +122,11 @@ def hit_of(letter: Letter) -> Hit:
 
 
 def by_writer(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
-    """Find ordinary writers' letters by keyed digests: the search's index holds no name."""
+    """Return the letters whose writer matches the search, and whether the list may be cut short.
+
+    The search index holds no names, so this compares keyed digests. Writers whose identity is
+    secret are never found.
+    """
     with request.site.office.connect() as connection:
         identities = Identities(connection, request.site.auth.settings)
         condition = letters.c.writer.in_(identities.named(" ".join(query.words)))

@@ -1,4 +1,10 @@
-"""Masks or replaces the texts in every row that refers to a writer, in whichever module."""
+"""Masks or replaces the texts in every row that refers to a writer, in whichever module.
+
+A writer is the citizen behind a letter or a visit. To mask is to replace a person's name and
+details in a text with a placeholder. A row's past is its earlier versions in the change log. A
+paper is an outgoing document about a letter: the program proposes its lines, and staff may type
+others.
+"""
 
 from __future__ import annotations
 
@@ -80,7 +86,11 @@ def mask_stored_texts(tx: Change, id: int, writer: Writer) -> set[str]:
 def proposed_lines(
     letter: Letter, course: Sequence[StepWithPaper], step: StepWithPaper
 ) -> set[str]:
-    """Return the lines that nobody typed into a paper. A mask in one would give a name away."""
+    """Return the lines of a paper that the program proposes, without final punctuation.
+
+    They must never be masked: everybody knows their wording, so a mask in one would show which word
+    is part of the secret name.
+    """
     first, code = papers.first_of(course, step), letter.code
     words = [papers.proposed_title(first, code), papers.unnamed_writer(code)]
     words += papers.recipients_of(first.act, code, first.body)

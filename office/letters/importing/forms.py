@@ -1,4 +1,8 @@
-"""The cells of one letter in a file, and the headings under which offices keep them."""
+"""The cells of one letter in a file, and the headings under which offices keep them.
+
+The file is a spreadsheet of an office's earlier register of citizens' letters. `_HINTS` maps each
+field to a pattern for the headings of its column.
+"""
 
 from hub.catalogue import LANGUAGES, text
 from office.kit.forms import ChoiceField, DateField, Form, LongTextField, NumberField
@@ -38,7 +42,10 @@ _HINTS = {
 
 
 class KindField(ChoiceField):
-    """A letter's class. It suggests nothing, since a wrong guess could expose a denouncer."""
+    """A letter's class, such as complaint or denunciation, read from an office's own words.
+
+    An unclear cell is refused with no suggestion, since a wrong guess could expose a denouncer.
+    """
 
     def parse(self, raw_value: str) -> str:
         try:
@@ -100,6 +107,7 @@ class RowForm(Form):
 
 
 def schema() -> Schema:
+    """Return the description of the table of letters that the importer looks for in a file."""
     columns = build_columns(RowForm)
     table = Table(
         names=tuple(text(language, "letters.title") for language in LANGUAGES),

@@ -1,4 +1,8 @@
-"""Imports letters. Whatever waits in a draft or in a job's batch is sealed."""
+"""Imports citizens' letters from a spreadsheet.
+
+The rows wait in a draft while the user reviews them, and then in the batches of a background job.
+Both are stored, so both are encrypted ("sealed").
+"""
 
 from __future__ import annotations
 
@@ -29,6 +33,7 @@ if TYPE_CHECKING:
 
 class LetterImporter(Importer):
     def reader(self, request: PageRequest) -> LetterReader:
+        """Return a file's reader, with the stored letters against which it finds duplicates."""
         known = select(*letters.c[KnownLetter._fields]).where(in_workspace(letters))
         bodies = select(letters.c.body).where(in_workspace(letters)).distinct()
         with request.site.office.connect() as connection:
@@ -47,6 +52,10 @@ class LetterImporter(Importer):
         ]
 
     def add_all(self, tx: Change, actor: Actor, records: list[Any]) -> None:
+        """Decrypt and register a batch.
+
+        Skip a letter that is already stored, unless it is `forced`.
+        """
         assert tx.settings is not None
         key = key_of(tx.settings)
         for sealed, forced in records:

@@ -1,4 +1,9 @@
-"""Keeps denouncers and their words out of an import's preview and its file of errors."""
+"""Keeps denouncers and their words out of an import's preview and its file of errors.
+
+The preview shows the file's rows, the problems found in them, and the questions that the importer
+asks the user about unclear cells. A remark is a problem or a question; either may quote a cell. The
+cells in `SEALED` are hidden whole, and in the others only the writer's details are.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +30,10 @@ _SAMPLED = ("order", "people", "received", "sent_on", "due", "answered_on")
 
 
 def conceal(draft: ImportDraft, ordinary: Container[str]) -> ImportDraft:
-    """Mask every row but those that are known to be `ordinary` letters."""
+    """Return the draft with every row masked, except those whose ids are in `ordinary`.
+
+    An ordinary letter is one that surely holds no denunciation.
+    """
     review = draft.review
     writers = {
         row.id: Writer(**{field: row.cells.get(field, "") for field in FIELDS})
@@ -80,4 +88,5 @@ def _masked_remark(remark: Remark, writers: Mapping[str, Writer]) -> Remark:
 
 
 def _is_about_table(remark: Problem | Question) -> bool:
+    """Return whether a remark is a question about no single row, and not about dates."""
     return isinstance(remark, Question) and not remark.at and "date" not in remark.key

@@ -1,4 +1,10 @@
-"""Makes letters of a file's rows. All of this runs in a child process."""
+"""Turns the rows of an imported spreadsheet into citizens' letters. It runs in a child process.
+
+A letter's class (`kind`) says whether it is a complaint, a denunciation, feedback or mixed. An
+ordinary row surely holds no denunciation, so the preview may show it. Where a cell is unclear, the
+reader puts a question to the user, and uses the answer when the file is read again. A letter's
+identity is a keyed digest of its day, writer and summary.
+"""
 
 from __future__ import annotations
 
@@ -47,6 +53,8 @@ _NOBODY = "^(đơn )?(nặc danh|khuyết danh|không (rõ|ghi|có)( họ)?( tê
 
 
 class KnownLetter(NamedTuple):
+    """A stored letter or an earlier row of the file, against which duplicates are found."""
+
     code: str  # empty for a row of this file
     received: date
     reference: str
@@ -67,24 +75,27 @@ class LetterReader(FormReader, frozen=True, dict=True):
     ordinary: set[str] = msgspec.field(default_factory=set)  # the rows that may be shown
 
     def read(self, draft: ImportDraft, content: bytes | None = None) -> ImportDraft:
+        """Read the file into the draft, and mask whatever could reveal a denouncer."""
         if content is not None:  # a file may be named after its writer
             extension = "".join(re.findall(r"\.[A-Za-z]{3,4}$", draft.name))
             draft = replace(draft, name=text(self.language, "letters.title") + extension)
         return conceal(super().read(draft, content), self.ordinary)
 
     def open(self, content: bytes, name: str) -> list[Grid]:
-        """Number the sheets, since one may be named after a denouncer."""
+        """Return the worksheets renamed by number, since one may be named after a denouncer."""
         return [
             replace(grid, name=_sheet_name(grid, number, self.language))
             for number, grid in enumerate(super().open(content, name), 1)
         ]
 
     def arrange(self, blocks: list[Block]) -> None:
+        """Join the rows that share merged cells into one letter, then arrange as usual."""
         for block in blocks:
             join_merged_rows(block, {"name": "representatives", "answer": "answer"})
         super().arrange(blocks)
 
     def records(self, rows: list[Row]) -> dict[str, ImportRecord]:
+        """Return the records to import by row id, after unifying how authorities are spelled."""
         self.spellings.unify(rows)
         records = {row.id: record for row in rows if (record := self._record(row))}
         self.spellings.report_unlisted([row for row in rows if row.id in records])
@@ -144,7 +155,11 @@ class LetterReader(FormReader, frozen=True, dict=True):
         return hmac.digest(self.secret, f"{received}|{content}".encode(), "sha256").hex()[:32]
 
     def _kind(self, row: Row, values: Values) -> str:
-        """Return the class. A text about denouncing is protected unless the user objects."""
+        """Return a row's class, and add the row to `ordinary` if that class is not protected.
+
+        If the summary speaks of denouncing but the class does not, ask the user. The default answer
+        is the mixed class, which protects the writer.
+        """
         kind: str = values["kind"]
         if kind not in PROTECTED and search_words(DENOUNCING, values["summary"]):
             offered = tuple(
@@ -156,7 +171,10 @@ class LetterReader(FormReader, frozen=True, dict=True):
         return kind
 
     def _settle(self, row: Row, values: Values) -> bool:
-        """Derive the state from all cells, and supply the days that it needs."""
+        """Set the state to the furthest that any cell implies, and fill in the days that it needs.
+
+        Return False, and reject the row, if the letter was sent on but no authority is named.
+        """
         has_answer = values["answered_on"] or values["answer_notation"]
         if values["answer"] and not values["state"]:  # the column may hold "chưa có kết quả"
             has_answer = has_answer or not _says_waiting(values["answer"])
@@ -177,7 +195,11 @@ class LetterReader(FormReader, frozen=True, dict=True):
         return True
 
     def _assume(self, row: Row, values: Values, field: str, paper: str, earliest: date) -> None:
-        """Take a missing day from its paper's number, or else warn and take the earliest."""
+        """Fill in the day `field` if it is missing.
+
+        Use the date that is written in the cell `paper`, beside a document's number, if it lies
+        between `earliest` and today. Otherwise use `earliest`, and warn.
+        """
         if values[field]:
             return
         dated = extract_times(values[paper]).on()
@@ -222,7 +244,7 @@ class LetterReader(FormReader, frozen=True, dict=True):
 
 
 def _content(writer: Writer, summary: str) -> str:
-    """Return who wrote what, as a letter's identity spells it."""
+    """Return the normalised name and summary from which a letter's identity is computed."""
     return f"{normalize_text(writer.name)}|{wording(summary)}"
 
 
@@ -233,7 +255,11 @@ def _says_waiting(answer: str) -> bool:
 
 
 def _sheet_name(grid: Grid, number: int, language: str) -> str:
-    """Return a neutral name that still tells of an outdated copy, a class and a state."""
+    """Return a name for a worksheet that cannot reveal a person, such as "Sheet 2".
+
+    It keeps what the importer needs from the real name: whether the sheet is an outdated copy, and
+    the class or state that it names.
+    """
     key = "letters.sheet_stale" if search_words(COMMON.stale, grid.name) else "letters.sheet"
     name = text(language, key, number=number)
     if STATES.read(grid.name, is_heading=True).status or _KIND_HEADING.fullmatch(grid.name):

@@ -1,4 +1,8 @@
-"""Stores a letter of an earlier register, with the steps that it has behind it."""
+"""Stores an imported letter, with the steps that were already taken in the earlier register.
+
+A step is an action on a citizen's letter, such as its transfer to an authority or that authority's
+answer.
+"""
 
 from __future__ import annotations
 

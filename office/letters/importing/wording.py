@@ -1,4 +1,8 @@
-"""Reads a letter's class, state and writer as offices write them."""
+"""Reads a letter's class, state and writer as offices write them.
+
+A letter's class (`kind`) says whether it is a complaint, a denunciation, feedback or mixed. The
+words come from the cells of an imported spreadsheet.
+"""
 
 import re
 
@@ -41,7 +45,10 @@ _ADDRESS_BEGINS = re.compile(
 
 
 def kind_in(words: str) -> str:
-    """Return the class that some words name, or "". Several make a mixed letter."""
+    """Return the class that some words name, or the mixed class if they name several.
+
+    Return "" if they name none, or if they hold a negation, an "or" or a question mark.
+    """
     if search_words("không|chưa|hay|hoặc", words) or "?" in words:
         return ""
     kinds = [kind for kind, pattern in KINDS.items() if search_words(pattern, words)]

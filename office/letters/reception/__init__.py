@@ -1,1 +1,1 @@
-"""The reception of citizens: the schedule, the day with its numbers, and the register."""
+"""The reception of citizens by delegates: the schedule, each day's queue, and the register."""

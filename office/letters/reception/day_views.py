@@ -1,4 +1,9 @@
-"""The page of a day of reception: its queue, and the visitor who is being heard."""
+"""The page of a day of reception: its queue, and the visitor who is being heard.
+
+A reception is a sitting at which a delegate, its host, hears citizens. Each visitor gets a queue
+number and is called in turn. A visit ends with a result: the visitor was guided, or their matter
+was taken as a letter or transferred to a body (an authority).
+"""
 
 from __future__ import annotations
 
@@ -103,7 +108,7 @@ def hear(request: PageRequest) -> Response:
 def _result(sent: dict[str, str]) -> Result | None:
     """Return the result that the pressed button stands for, or None if it only saves.
 
-    The gold button sends the matter on: to the body named in the form, or else to the office.
+    "onward" transfers the matter to the body named in the form; without one, the Office takes it.
     """
     if sent.get("result") == "onward":
         return Result.TRANSFERRED if sent.get("body", "").strip() else Result.TAKEN
@@ -129,6 +134,7 @@ def _day_of(request: PageRequest, visit: Visit) -> ReceptionDay:
 
 
 def _form(request: PageRequest, visit: Visit, sent: dict[str, str] | None) -> HearingForm:
+    """Return the form for hearing a visitor. It asks for consent only if they attend online."""
     form = HearingForm(request.user.language, sent, visit.as_dict())
     leave_out(form, () if visit.point else ("consent",))
     return form

@@ -1,4 +1,8 @@
-"""The coming days on which a delegate receives citizens."""
+"""Hands the coming reception days of a departing delegate over to another host.
+
+A reception is a sitting at which a delegate, its host, hears citizens. A holding is a kind of duty
+that must be passed on when somebody leaves.
+"""
 
 from collections.abc import Iterator
 from datetime import date

@@ -1,4 +1,11 @@
-"""Gives visitors their numbers, calls them, and writes them into the register."""
+"""Gives visitors their numbers, calls them, and writes them into the register.
+
+A visit is one citizen's or group's turn at a reception, where a delegate hears citizens. The number
+is their place in the day's queue. A line is an entry in the official register of visits. It is
+never edited: a later line corrects it. A visitor is stored as a letter's writer is: their details
+are encrypted ("sealed"), and masked in all free texts. One who denounces somebody is protected,
+which keeps their identity secret.
+"""
 
 from __future__ import annotations
 

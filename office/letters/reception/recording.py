@@ -1,4 +1,7 @@
-"""The recording of an online reception, sealed and opened as a letter's scans are."""
+"""Uploads and lists the recordings of visitors who were received online.
+
+They are stored as a letter's scans are: both content and file name are encrypted ("sealed").
+"""
 
 from __future__ import annotations
 
@@ -61,12 +64,16 @@ def _require_consent(request: PageRequest) -> int:
 
 
 def _add(request: PageRequest) -> Response:
+    """Attach a recording that was sent in one request, if the visitor has consented."""
     _require_consent(request)
     return scans.add(request, OF_VISITS)
 
 
 def _start(request: PageRequest) -> Response:
-    """Take a long recording in sealed parts. The upload and its job never learn the file's name."""
+    """Start the upload of a long recording, which arrives in parts that are stored encrypted.
+
+    The file's name may name the visitor, so the upload and its job get it only encrypted.
+    """
     name = scans.sealed_name(
         key_of(request.site.auth.settings), safe_name(request.form.get("name", ""))
     )

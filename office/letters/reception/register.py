@@ -1,4 +1,10 @@
-"""Joins the lines of the register of visits with what became of their letters."""
+"""Joins the lines of the register of visits with what became of their letters.
+
+A visit is one citizen's or group's turn at a reception, where a delegate hears citizens. A line is
+an entry in the official register of visits. It is never edited: a later line corrects it. A line's
+standing is "waiting" or "late" while an authority owes an answer, "replaced" once it is corrected,
+and otherwise "other". A protected visitor is one whose identity is secret.
+"""
 
 from __future__ import annotations
 
@@ -64,6 +70,7 @@ class Register(Book):
     identities: Identities
 
     def where(self, selection: Selection) -> ColumnElement[bool]:
+        """Return the condition of the filters and the search, which also matches visitors."""
         if not selection.words:
             return super().where(selection)
         condition = self.table.c.writer.in_(self.identities.named(selection.words))

@@ -1,4 +1,4 @@
-"""A year of the register as a page, and as PDF or XLSX."""
+"""Shows a year of the register of citizens' visits as a page, or sends it as PDF or XLSX."""
 
 from __future__ import annotations
 
@@ -37,6 +37,7 @@ HEADINGS = (
 
 
 def page(request: PageRequest) -> Response:
+    """Show a year's entries, and point out the one whose answer has been overdue the longest."""
     year = year_of(request)
     with request.site.office.connect() as connection:
         book = register.listing(connection, request, request.user.path, year)
@@ -94,6 +95,7 @@ def _notes(request: PageRequest, book: register.Register, selection: Selection) 
 
 
 def _cells(line: register.Line, language: str) -> list[Any]:
+    """Return an entry's cells in the order of `HEADINGS`. A secret visitor is not named."""
     t, visitor = partial(text, language), line.visitor.writer
     hidden = t("reception.withheld" if line.visitor.protected else "letters.unopened")
     result = line.status, line.code and t("reception.letter_of", code=line.code)

@@ -1,4 +1,8 @@
-"""Finds petitions like a visitor's matter, and the body that may be competent for it."""
+"""Finds petitions like a visitor's matter, and the body that may be competent for it.
+
+They are shown while a citizen is heard at a reception. A body is an authority. A visit's `subject`
+is its matter in one line, and `said` is the longer note of what the visitor told.
+"""
 
 from __future__ import annotations
 
@@ -51,7 +55,7 @@ def find_related(
 def likely_body(
     connection: Connection, visit: Visit, place: Place, day: date
 ) -> tuple[str, list[str]]:
-    """Return the body that the words point to, and all that can be chosen."""
+    """Return the name of the body that the visit's words suggest, and the names of all bodies."""
     guesser = Guesser(connection, day)
     bodies = sorted(unit.name for unit in guesser.units if unit.kind in OUTSIDE_KINDS)
     return guesser.guess(_full_text(visit), place).body, bodies

@@ -1,4 +1,8 @@
-"""The dates of a series of receptions, and the states that a visit goes through."""
+"""The dates of a series of receptions, and the states that a visit goes through.
+
+A reception is a sitting at which a delegate, its host, hears citizens. A visit is one citizen's or
+group's turn at it.
+"""
 
 from calendar import monthrange
 from collections.abc import Callable, Iterator
@@ -57,7 +61,10 @@ def require_move(state: str, to: str) -> None:
 
 
 def require_ready(result: str, body: str, point: str, consent: str) -> None:
-    """Refuse to end a visit whose record would lack something."""
+    """Refuse to end an online visit without consent, or a transfer that names no authority.
+
+    `point` is the place from which the visitor joins online, and is empty if they came in person.
+    """
     if point and consent != Consent.GIVEN:
         raise UserError("reception.consent_needed")
     if result == Result.TRANSFERRED and not body:
@@ -78,6 +85,7 @@ def recurring(first: date, last: date, repeat: str, works: Callable[[date], bool
 
 
 def _requested_days(first: date, last: date, repeat: str) -> Iterator[date]:
+    """Yield the days from `first` to `last` on which the series falls, including days off."""
     for day in (first + after * DAY for after in range((last - first).days + 1)):
         length = monthrange(day.year, day.month)[1]
         # A month without a 31st has a last day; one without a fifth Monday has a last one.

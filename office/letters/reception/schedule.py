@@ -1,4 +1,8 @@
-"""Loads and changes the days of reception, and notifies their hosts."""
+"""Loads and changes the days of reception, and notifies their hosts.
+
+A reception is a sitting at which a delegate, its host, hears citizens. Each is stored as a "day". A
+host "cannot act" on a day if they may not serve as a delegate then.
+"""
 
 from __future__ import annotations
 
@@ -28,6 +32,7 @@ if TYPE_CHECKING:
     from hub.meeting.people import Person
     from office.kit.changes import Change
 
+# Matches the days that are not cancelled.
 HELD = days.c.cancelled.is_(False)
 IN_ORDER = days.c.day, days.c.starts, days.c.id
 
@@ -55,7 +60,11 @@ def in_year(year: int) -> ColumnElement[bool]:
 
 
 def plan(tx: Change, values: Mapping[str, Any], repeat: str, until: date | None) -> list[int]:
-    """Add a day or a series, without the days on which the host cannot act or receives already."""
+    """Add one day of reception or a series, notify the host, and return the new ids.
+
+    Skip days on which the host cannot act, or already has a reception at that hour. Refuse if none
+    is left. Without `until`, a series runs to the end of the year.
+    """
     first, works = values["day"], Deadlines(tx.connection).works
     same = days.c.person == values["person"], days.c.starts == values["starts"], HELD
     taken = set(tx.connection.scalars(select(days.c.day).where(*same)))

@@ -25,7 +25,10 @@ class HourField(Field):
 
 
 class HostField(SelectField):
-    """One of the form's `hosts`, whose names are no keys of the catalogue."""
+    """A choice among the form's `hosts`, the delegates who can receive citizens.
+
+    Their names are shown as they are, and not translated as other choices are.
+    """
 
     unknown = "reception.host_unknown"
 

@@ -1,4 +1,7 @@
-"""The year's schedule for the office, and a delegate's own days."""
+"""Shows and edits the year's schedule of receptions, and shows a delegate their own days.
+
+A reception is a sitting at which a delegate, its host, hears citizens.
+"""
 
 from __future__ import annotations
 
@@ -147,6 +150,7 @@ def as_file(request: PageRequest) -> Response:
 
 
 def my_schedule(request: PageRequest) -> Response:
+    """Show the coming days that the user hosts, or send them as a calendar file."""
     theirs = days.c.person == request.session.person, days.c.day >= localtime(request.now).date()
     with request.site.office.connect() as connection:
         receptions = schedule.list_days(connection, *theirs)
@@ -156,6 +160,7 @@ def my_schedule(request: PageRequest) -> Response:
 
 
 def _calendar(request: PageRequest, receptions: Iterable[ReceptionDay], path: str) -> Response:
+    """Send receptions as an iCalendar file whose events link to `path`."""
     settings, title = request.site.auth.settings, text(request.user.language, "reception.title")
     appointments = (
         Appointment(

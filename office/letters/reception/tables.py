@@ -1,4 +1,9 @@
-"""Days of reception, who came, and the register. Personal details are in `letters.identity`."""
+"""Days of reception, who came, and the register. Personal details are in `letters.identity`.
+
+A reception is a sitting at which a delegate, its host, hears citizens. A visit's `ticket` is its
+queue number, `subject` its matter in one line, `said` the note of what the visitor told, and `body`
+the authority to which it is sent. A `point` is a place from which a visitor joins online.
+"""
 
 from datetime import date
 

@@ -1,4 +1,4 @@
-"""Today's reception for the office, and a delegate's next day of it."""
+"""Lists receptions of citizens among the to-dos: today's for staff, and a delegate's next ones."""
 
 from __future__ import annotations
 
@@ -68,6 +68,10 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _todo(request: PageRequest, reception: _DayWithQueue, kind: str, path: str) -> Todo:
+    """Return the to-do of a reception.
+
+    `kind` is "queue" if visitors wait, "today" if none do, and "own" for the day's host.
+    """
     t = partial(text, request.user.language)
     return Todo(
         title=t(f"reception.todo_{kind}", count=reception.waiting),

@@ -1,4 +1,8 @@
-"""One visit: its number at the door, its page, its slip, and a correction of its line."""
+"""The pages of one visit: arrival, details, corrections, and the receipt ("slip") to take home.
+
+A visit is one citizen's or group's turn at a reception, where a delegate hears citizens. A line is
+an entry in the official register of visits. It is never edited: a later line corrects it.
+"""
 
 from __future__ import annotations
 
@@ -94,6 +98,7 @@ def visit_page(request: PageRequest) -> Response:
 
 
 def slip(request: PageRequest) -> Response:
+    """Send the visitor's receipt as a file. Only a visit that became a letter has one."""
     with request.site.office.connect() as connection:
         visit, day, visitor = _load_visit(connection, request)
         code = store.get_letter(connection, visit.letter or 0).code
