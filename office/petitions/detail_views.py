@@ -1,4 +1,8 @@
-"""The page of one petition."""
+"""The page of one petition.
+
+A body is an agency that answers petitions. The template calls the petition whose progress it shows
+`fate`, and the linked petitions `kin`.
+"""
 
 from __future__ import annotations
 
@@ -84,7 +88,11 @@ def _may_take(request: PageRequest, petition: Petition, step: Step | None) -> bo
 
 
 def _explain_deadline(connection: Connection, language: str, petition: Petition) -> str:
-    """Explain how the deadline was counted. A rule that would give another day is not named."""
+    """Return a sentence on how the answer's deadline was counted, or "" if there is none.
+
+    It cites the legal rule only if that rule gives the stored day. Otherwise it says that the day
+    comes from the letter of transfer or from the imported file.
+    """
     if not petition.due:
         return ""
     received = connection.scalar(select(transfers.c.delivered_on).filter_by(id=petition.transfer))

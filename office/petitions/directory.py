@@ -1,4 +1,9 @@
-"""Turns the names of a place, a body and a field into a petition's columns."""
+"""Turns the names of a place, a body and a field into a petition's columns.
+
+The place is the voters' commune. A body is an agency that answers petitions. A field is a policy
+area, such as transport. A unit is an entry in the office's list of organizations, and a key is a
+name normalized for comparison.
+"""
 
 from __future__ import annotations
 
@@ -100,7 +105,10 @@ class Directory:
 
 
 def _short_names(units: Sequence[Unit]) -> dict[str, Unit]:
-    """Return the units that are the only one of their kind, by the names that people shorten to."""
+    """Map short names, such as "UBND" or "Văn phòng", to the units that they mean.
+
+    A kind of unit gets short names only if there is just one unit of that kind.
+    """
     profile = current_profile()
     endings = ("", profile.level_word, profile.territory)
     result: dict[str, Unit] = {}

@@ -1,4 +1,7 @@
-"""Corrects what was typed or imported. Steps and results have pages of their own."""
+"""The form that corrects a petition's text and details.
+
+Its state and its result are changed on other pages.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Builds links from figures to the filtered list, and defines "on time" for both."""
+"""Builds the links from a report's counts to the list of petitions, and defines "on time".
+
+A petition is counted unless it was merged, split or moved to the register of letters. A part is a
+petition that was made by splitting another.
+"""
 
 from __future__ import annotations
 
@@ -50,6 +54,9 @@ def timeliness(today: date) -> dict[str, ColumnElement[bool]]:
 
     An answer is judged by the first deadline. If either day is missing, it is neither "yes" nor
     "no".
+
+    "overdue" is still owed after its deadline, "unreminded" is overdue and gets no reminders, and
+    "missed" was answered late or is overdue and was never answered.
     """
     answered, due = petitions.c.answered_on, petitions.c.due
     judged = {"yes": answered <= due, "no": answered > due, "overdue": overdue(today)}

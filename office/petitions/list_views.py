@@ -91,7 +91,7 @@ def _ticked_ids(request: PageRequest, fit: ColumnElement[bool]) -> list[int]:
 
 
 def _undo(tx: Change, actor: Actor, changes: list[int]) -> None:
-    """Undo changes, but refuse if they touched anything other than petitions and answers."""
+    """Undo changes. Refuse unless all are to petitions or answers that the actor may edit."""
     for done in tx.undo(*changes):
         ours = done.table in (petitions.name, answers.name)
         require(actor, KEEP, (done.after or done.before) if ours else None)

@@ -1,4 +1,8 @@
-"""What the list of petitions shows and filters by."""
+"""What the list of petitions shows and filters by.
+
+A round is the series of meetings with voters before or after one session. A petition is counted
+unless it was merged, split or moved to the register of letters.
+"""
 
 from __future__ import annotations
 
@@ -47,9 +51,11 @@ class PetitionListing(Listing):
     today: date = date.min
 
     def is_dated(self, name: str) -> bool:
+        """Return whether a filter is on a date column. The added filters are not."""
         return name in self.table.c and super().is_dated(name)
 
     def condition(self, name: str, values: tuple[str, ...]) -> ColumnElement[bool]:
+        """Return the SQL condition for a filter's chosen values. `NONE` matches an empty cell."""
         result = {"timely": timeliness(self.today), "counted": _IS_COUNTED, "part": PARTS}
         if name == "commune":
             condition = petitions.c.commune.in_([parse_id(value) for value in values])
@@ -59,6 +65,7 @@ class PetitionListing(Listing):
         return super().condition(name, tuple("" if value == NONE else value for value in values))
 
     def options(self, connection: Connection, name: str, visible: ColumnElement[bool]) -> list[str]:
+        """Return the values that a filter offers, with `NONE`. Only links set `commune`."""
         if name == "commune":
             return []
         return [*super().options(connection, name, visible), NONE]
@@ -97,7 +104,10 @@ EXPORTER = Exporter(
 
 
 def listing_on(connection: Connection, today: date, query: Mapping[str, str]) -> PetitionListing:
-    """Return the listing for a day and a query, with a named view of the latest round."""
+    """Return the list's definition for a request, with a shortcut to the latest round.
+
+    The filters in `_OF_FIGURES` appear only if the query already uses them.
+    """
     rounds = select(petitions.c.round).where(petitions.c.round != "", OWN)
     latest = connection.scalar(rounds.order_by(petitions.c.received.desc()).limit(1))
     views = {latest: urlencode({"round": latest, "counted": "yes"})} if latest else {}

@@ -41,7 +41,10 @@ class OnlinePetitionForm(Form):
 
 
 def enter(tx: Change, form: OnlinePetitionForm, received: date) -> int:
-    """Add the petition of an accepted form. Flagged personal data needs the clerk's tick."""
+    """Add the petition of a valid form and return its id.
+
+    If the texts seem to hold personal data, the clerk must have ticked the confirmation.
+    """
     require_confirmation(form.texts, form.request.form)
     return store.add(
         tx,

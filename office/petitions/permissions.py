@@ -1,4 +1,9 @@
-"""Who may do what to a petition."""
+"""Who may do what to a petition.
+
+`KEEP` is the right to enter and edit petitions, and `READ_PAPERS` to open the letters and reports
+on them. In a policy, the roles in `all` reach every petition, those in `unit` only their own
+unit's, and `delegation` applies to the National Assembly delegation's petitions.
+"""
 
 from hub.auth.posts import PostRole
 from office.kit.rights import OUTSIDE, Policy

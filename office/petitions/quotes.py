@@ -26,7 +26,10 @@ LEAST_SHARED = 0.7  # of a petition's pairs of words, since a clerk may have cor
 
 
 def erase_quotes(tx: Change, subjects: Collection[str]) -> None:
-    """Replace the lines that quote these subjects' petitions with a note of the erasure."""
+    """Replace the lines that quote erased petitions with a note of the erasure.
+
+    `subjects` are the keys of the erased rows, such as `petition:12`. Other kinds are ignored.
+    """
     ids = [Subject.parse(subject).id for subject in subjects if subject.startswith("petition:")]
     rewrite_quotes(tx.connection, ids, lambda _line: say("triage.erased"))
 

@@ -1,4 +1,7 @@
-"""A petition's states and results. The state says where it is, the result what came of it."""
+"""A petition's states and results. The state says where it is, the result what came of it.
+
+A body is an agency that answers petitions. A level says which tier of government is competent.
+"""
 
 import re
 from datetime import date
@@ -85,7 +88,7 @@ def code_of(number: int) -> str:
 
 
 def days_late(state: str, due: date | None, today: date) -> int:
-    """Return for how many days a body has owed its answer."""
+    """Return by how many days a body's answer is overdue, or 0 if it is not."""
     return max(0, (today - due).days) if due and state in WITH_BODY else 0
 
 

@@ -1,4 +1,10 @@
-"""The one way to add, change and read a petition."""
+"""The one way to add, change and read a petition.
+
+A body is an agency that answers petitions. A petition is counted unless it was merged, split or
+moved to the register of letters. An archived petition was imported long after it was sent, and
+nobody is chased for it. A workspace holds the work of either the council or the National Assembly
+delegation.
+"""
 
 from __future__ import annotations
 

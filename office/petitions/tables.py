@@ -3,6 +3,9 @@
 A petition carries its place, never a voter's name. Place, body and committee are stored under the
 names they had at the time, and reports group by those names. The key beside each name gives rights.
 It is empty if the name is not a known commune or unit.
+
+The place is the voters' commune, and the body is the agency that must answer. A field is a policy
+area, such as transport. A round is the series of meetings with voters before or after one session.
 """
 
 from datetime import date

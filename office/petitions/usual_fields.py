@@ -1,4 +1,7 @@
-"""The fields that a council has until it keeps a list of its own."""
+"""The built-in fields (policy areas) that a council has until it keeps a list of its own.
+
+Each has keywords, the body that usually answers its petitions, and a supervising committee.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Identifies who answers: a body's official, a link's holder, or a clerk with a written answer."""
+"""Identifies who answers: a body's official, a link's holder, or a clerk with a written answer.
+
+A body is an agency that answers petitions. A link is a secret URL with which a body answers without
+an account. It covers the petitions that one letter transferred to that body.
+"""
 
 from __future__ import annotations
 

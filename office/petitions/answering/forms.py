@@ -1,4 +1,8 @@
-"""The forms of an answer. A draft may be incomplete; a sent answer must support its claim."""
+"""The forms of an answer. A draft may be incomplete; a sent answer must support its claim.
+
+The claim is the result as the answering body sees it. Depending on it, the answer needs files as
+evidence, a promised day or a reason.
+"""
 
 from __future__ import annotations
 
@@ -21,6 +25,7 @@ class PromisedDay(DateField):
     """A date that may also be typed as a month or a quarter, meaning its last day."""
 
     def parse(self, raw_value: str) -> date:
+        """Return the last day of a typed month or quarter, or else parse an ordinary date."""
         return end_of_period(normalize_text(raw_value)) or super().parse(raw_value)
 
 
@@ -62,6 +67,7 @@ class PaperForm(AnswerForm):
     day = DateField("answering.day")
 
     def _lacking(self, petition: Petition, evidence: int, today: date) -> dict[str, str]:
+        """Also require a day between the petition's sending and today."""
         lacking, day = super()._lacking(petition, evidence, today), self.data["day"]
         first = petition.sent_on or petition.received
         if not (day and first <= day <= today):

@@ -1,4 +1,7 @@
-"""A link opens one body's petitions of one letter, as long as that letter is not annulled."""
+"""The secret URLs (links) with which an agency answers petitions without an account.
+
+A link opens the petitions that one letter transferred to one agency, until the letter is annulled.
+"""
 
 from sqlalchemy import ColumnElement, Connection, exists, select
 

@@ -1,4 +1,8 @@
-"""A body's petitions: their part of its list, the workbook, and search."""
+"""The list, the Excel export and the search results of the petitions sent to one body.
+
+A body is an agency that answers petitions. It owes work on a petition until it has answered, and
+again if the accepted answer promises a result by a certain day.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Mails to bodies without an account."""
+"""Mails to bodies without an account.
+
+A body is an agency that answers petitions. A link is a secret URL with which a body answers without
+an account. It covers the petitions of one letter of transfer, and each mail carries a new key (the
+secret part) for it.
+"""
 
 from __future__ import annotations
 
@@ -48,7 +53,7 @@ REQUESTS = frozenset(
 
 
 def post_annulment(connection: Connection, paper: int, facts: Mapping[str, Any], now: int) -> None:
-    """Write to the addresses that a mail about this letter has reached."""
+    """Queue the news that a letter is annulled, for each unrevoked link that got a mail."""
     reached = select(mails.c.link).where(mails.c.sent_at.is_not(None))
     theirs = select(links.c.id).filter_by(paper=paper, revoked_at=None)
     for link in connection.scalars(theirs.where(links.c.id.in_(reached))).all():
@@ -95,11 +100,11 @@ def _send_link(job: Job, mail: QueuedMail) -> None:
 
 
 def _is_needless(connection: Connection, link: PetitionLink, mail: QueuedMail) -> bool:
-    """Return whether a mail is no longer needed.
+    """Return whether a queued mail is no longer needed.
 
-    A request is not once its petitions are answered, nor is the withdrawal of a return if no mail
-    ever reached the link. Other news is dropped only if it was held up and nothing takes an answer
-    any more.
+    A request for answers is needless once none is owed. The news that an answer is no longer
+    returned is needless if no mail ever reached the link. Any other mail is needless only if it has
+    failed before and none of its petitions can still be answered.
     """
     query = select(*petitions.c["state", "result"]).filter_by(transfer=link.paper, body=link.body)
     if mail.facts.get("count") == 1 and "code" in mail.facts:

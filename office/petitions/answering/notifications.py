@@ -1,4 +1,8 @@
-"""Notifies a body: its accounts get a notice, and the addresses of its links get a mail."""
+"""Notifies a body: its accounts get a notice, and the addresses of its links get a mail.
+
+A body is an agency that answers petitions. A link is a secret URL with which a body answers without
+an account.
+"""
 
 from __future__ import annotations
 

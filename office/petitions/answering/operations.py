@@ -1,4 +1,8 @@
-"""The steps of an answer: drafted, sent, or handed back as somebody else's."""
+"""The steps of an answer: drafted, sent, or handed back as somebody else's.
+
+A body is an agency that answers petitions. The council's committee then evaluates the answer, and
+may return it for a better one.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""When a body is reminded of a petition's deadline, or of a day that it has promised."""
+"""When a body is reminded of a petition's deadline, or of a day that it has promised.
+
+A body is an agency that answers petitions. This module only configures `Reminders`, which sends
+them.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What an answer must bring for what it claims."""
+"""What an answer to a petition must include, depending on the result that it claims."""
 
 import re
 from calendar import monthrange
@@ -27,7 +27,10 @@ def takes_answer(state: str, result: str) -> bool:
 
 
 def end_of_period(raw_value: str) -> date | None:
-    """Return the last day of `quy ii/2027` or `thang 6 nam 2027`, typed without marks."""
+    """Return the last day of a quarter or month, or None if the text names neither.
+
+    The text is in lower case without diacritics: `quy ii/2027`, `thang 6 nam 2027`.
+    """
     if not (match := _PERIOD.fullmatch(raw_value)):
         return None
     quarter, month, year = match.groups()

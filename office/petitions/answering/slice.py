@@ -1,4 +1,8 @@
-"""Registers the pages on which bodies answer: signed in, on a link, or through the office."""
+"""Registers the pages on which bodies answer: signed in, on a link, or through the office.
+
+A body is an agency that answers petitions. A link is a secret URL with which a body answers without
+an account. Doors are the ways of signing in that a page accepts.
+"""
 
 from functools import partial
 

@@ -1,4 +1,8 @@
-"""How bodies are reached, and what they hand back. The answers are in `office.petitions.tables`."""
+"""How bodies are reached, and what they hand back. The answers are in `office.petitions.tables`.
+
+A body is an agency that answers petitions. A link is a secret URL with which a body answers without
+an account. A letter is the outgoing paper that transfers petitions to a body.
+"""
 
 from datetime import date
 

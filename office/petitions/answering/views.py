@@ -1,4 +1,8 @@
-"""The page of one petition, the same for everybody who may answer it."""
+"""The page on which a petition is answered.
+
+The visitor is an official of the body (agency) that must answer, the holder of a secret link, or a
+clerk who copies a written answer. The committee may return an answer for a better one.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Asks places whether a petition is done. A commune sees only its own petition and the answer."""
+"""Asks places whether a petition is done. A commune sees only its own petition and the answer.
+
+A place is a commune whose voters raised the petition. Its officials or its group of delegates reply
+for it. `voices` stores each place's reply as `word`, which is empty if the place was only informed
+of the answer.
+"""
 
 from __future__ import annotations
 

@@ -76,7 +76,11 @@ def save(request: PageRequest) -> Response:
 
 
 def _is_accepted(request: PageRequest, form: CorrectionForm) -> bool:
-    """Check the form. The body reads a correction unmasked, so personal data needs a tick."""
+    """Return whether the form is valid and may be saved.
+
+    The answering body will read the text unmasked, so the user must confirm any personal data in
+    it. That is skipped for a `check`, which only validates.
+    """
     return form.accepted() and ("check" in request.form or may_send(form, "text", request.form))
 
 

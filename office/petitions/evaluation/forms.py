@@ -1,4 +1,8 @@
-"""The evaluator's forms, and that of a place."""
+"""The forms that evaluate or correct an answer, and that record whether voters confirm it.
+
+An evaluator either gives the petition a result or returns the answer to its author. A place is a
+commune whose voters raised the petition.
+"""
 
 from __future__ import annotations
 
@@ -33,6 +37,8 @@ class EvaluationForm(Form):
         self, language: str, sent: Mapping[str, str], today: date, proposed: date | None
     ) -> None:
         self.today, self.returns = today, sent.get("act") == "back"
+        # Only a result that promises further work has a due day. For any other, ignore the
+        # submitted day and show the `proposed` one, if that is still to come.
         self.dated = sent.get("result") in DATED and not self.returns
         super().__init__(language, sent or None)
         if not self.dated:

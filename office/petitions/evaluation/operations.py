@@ -1,4 +1,8 @@
-"""The committee's steps on an answer."""
+"""Accepts an answer to a petition with a result, or returns it to the body that gave it.
+
+A body is an agency that answers petitions. A petition's places are the communes whose voters raised
+it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Who judges an answer and who speaks for a place: never the body that gave the answer."""
+"""Who judges an answer and who speaks for a place: never the body that gave the answer.
+
+A place is a commune whose voters raised the petition. To speak for it is to say whether the work is
+done, which its officials and its group of delegates may. `voices` has a row for each place.
+"""
 
 from __future__ import annotations
 

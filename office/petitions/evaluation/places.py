@@ -1,4 +1,9 @@
-"""The places that raised a petition, under the names they have today, and who speaks for each."""
+"""The places that raised a petition, under the names they have today, and who speaks for each.
+
+A place is a commune whose voters raised the petition. The commune's People's Committee and its
+group of delegates speak for it: they say whether the work is done. `voices` stores that reply as
+`word`. A family is a petition with those merged into it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""What waits for an evaluator: new answers, days that have come, and results that voters deny."""
+"""The queue of petitions that wait for an evaluator.
+
+A petition waits if it has a new answer ("new"), if the day for which a result was promised has come
+("come"), or if voters deny that it is resolved ("denied").
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Highlights the concrete and vague parts of an answer, and sums up the places' replies."""
+"""Highlights the concrete and vague parts of an answer, and sums up the places' replies.
+
+A place is a commune whose voters raised the petition. It replies whether the work is done.
+"""
 
 import re
 import unicodedata
@@ -40,7 +43,10 @@ def highlight_answer(answer: str) -> list[list[Piece]]:
 
 
 def _pieces(sentence: str) -> Iterator[Piece]:
-    """Split a sentence into marked pieces. One with an evasive phrase is never concrete."""
+    """Split a sentence into pairs of text and `VAGUE`, `CONCRETE` or "".
+
+    It is concrete if it names a time or reports a deed with a number, and has no evasive phrase.
+    """
     at = 0
     for match in _VAGUE.finditer(sentence):
         yield from ((sentence[at : match.start()], ""), (match[0], VAGUE))

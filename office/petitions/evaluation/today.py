@@ -1,4 +1,8 @@
-"""What waits for an evaluator and for a place, in the navigation and on "Việc hôm nay"."""
+"""What waits for an evaluator and for a place, in the navigation and on "Việc hôm nay".
+
+An evaluator judges the answers to petitions. A place is a commune that is asked to confirm that the
+work is done.
+"""
 
 from collections.abc import Iterator
 from functools import partial
@@ -18,7 +22,7 @@ from office.petitions.permissions import EVALUATE
 
 
 def count_to_evaluate(request: PageRequest) -> int:
-    """Count the answers to evaluate, as the list does. Today lists second looks separately."""
+    """Count the new answers to evaluate. Petitions that need a second evaluation are left out."""
     return _count_waiting(request).get("new", 0)
 
 

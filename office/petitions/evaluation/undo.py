@@ -1,4 +1,9 @@
-"""Undoes an evaluation or a place's reply, and deletes its notices that are still unread."""
+"""Undoes an evaluation or a place's reply, and deletes its notices that are still unread.
+
+A place is a commune whose voters raised the petition. It replies whether the work is done. A
+revision is one row's values before and after a logged change. A return sends an answer back to the
+agency that gave it.
+"""
 
 from __future__ import annotations
 

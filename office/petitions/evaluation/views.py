@@ -1,4 +1,7 @@
-"""The pages on which an evaluator goes through the answers, one at a time."""
+"""The pages on which an evaluator goes through the answers, one at a time.
+
+The evaluator gives each petition a result, or returns the answer to the agency that gave it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Tells a petition's places its answer, asks whether it is done, and stores their replies."""
+"""Tells a petition's places its answer, asks whether it is done, and stores their replies.
+
+A place is a commune whose voters raised the petition. `voices` has a row for each of its petitions.
+There `word` is asked, done, not done or empty, and `way` is how the reply was heard.
+"""
 
 from __future__ import annotations
 

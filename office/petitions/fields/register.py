@@ -1,4 +1,4 @@
-"""The register of fields, which ties each to its committee by name."""
+"""The editable list of fields (policy areas), which ties each to its committee by name."""
 
 from __future__ import annotations
 
@@ -46,11 +46,13 @@ class Fields(Register):
     """The register of fields. It sets `committee_unit` from the committee's name."""
 
     def filled(self, connection: Connection, request: PageRequest, row: RowMapping | None) -> Form:
+        """Return the form for a row, and give it the committee names that it accepts."""
         form = cast("FieldForm", super().filled(connection, request, row))
         form.committees = tuple(committees(connection))
         return form
 
     def add(self, tx: Change, actor: Actor, values: Mapping[str, Any]) -> int:
+        """Insert a field with the unit of the committee that it names, and return its id."""
         return super().add(tx, actor, _with_committee_unit(tx, values))
 
     def update(self, tx: Change, row: RowMapping, values: Mapping[str, Any]) -> int:

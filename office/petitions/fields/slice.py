@@ -1,4 +1,4 @@
-"""Registers the list of fields. The usual ones become its rows when it is first opened."""
+"""Registers the list of fields (policy areas). Opening it first stores the built-in ones."""
 
 from functools import partial
 

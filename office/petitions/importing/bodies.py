@@ -1,4 +1,7 @@
-"""Tells the lead body from its helpers where one cell names several."""
+"""Finds the lead agency where one cell of an imported table names several agencies (bodies).
+
+The lead answers the petition, and the others help. A role is the word that says which is which.
+"""
 
 import re
 
@@ -25,7 +28,10 @@ _EDGE = " \n,;:.+–-"
 
 
 def split_bodies(row: Row) -> None:
-    """Keep the lead in `body` and add the others to `helping`. Ask unless the cell says which."""
+    """Keep the lead in the row's `body` and add the others to `helping`.
+
+    If the cell does not say which leads, ask the clerk. Without a choice, the row stays as it is.
+    """
     cell = "\n".join(row.lines("body"))
     parts = _ROLE.split(cell)  # names and roles in turn
     groups = [_names(part) for part in parts[::2]]
@@ -61,7 +67,10 @@ def _is_lead(role: str) -> bool:
 
 
 def _stated_lead(parts: list[str], groups: list[list[str]]) -> str:
-    """Return the body that the cell names as the lead, or "" if that is unclear."""
+    """Return the body that the cell names as the lead, or "" if that is unclear.
+
+    `parts` alternates between text and roles. `groups` holds the names in each of those texts.
+    """
     roles = parts[1::2]
     leads = [index for index, role in enumerate(roles) if _is_lead(role)]
     if not roles:

@@ -87,9 +87,10 @@ class DuplicateIndex:
         self._by_words[existing_petition.traits.words].append(existing_petition)
 
     def claim(self, traits: Traits) -> ExistingPetition | None:
-        """Return the petition that a row repeats, and fill in the traits that it lacked.
+        """Return the known petition that a row duplicates, or None.
 
-        So a petition without a code matches only the first code that claims it.
+        The index then fills that petition's empty traits from the row. So a petition without a code
+        matches only the first row that has one, and not later rows with other codes.
         """
         alike = self._by_words[traits.words]
         fitting = (petition for petition in alike if petition.traits.fits(traits))

@@ -1,4 +1,8 @@
-"""The cells of one petition in a file."""
+"""The form that parses and checks one row of an imported table of petitions.
+
+`STATUSES` translates the progress that a cell describes (a `Stage`) into a state or a result. A
+form field's `nothing` lists the texts that count as an empty cell.
+"""
 
 from office.kit.forms import ChoiceField, DateField, Form, LongTextField, TextField
 from office.kit.forms.fields import EMPTY_INPUTS, Field, check_not_before
@@ -41,6 +45,7 @@ class LevelField(ChoiceField):
     nothing = EMPTY_INPUTS
 
     def parse(self, raw_value: str) -> str:
+        """Return the level of government that a cell names, also in the office's own words."""
         return level_of(raw_value) or super().parse(raw_value)
 
 

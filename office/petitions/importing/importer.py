@@ -45,9 +45,11 @@ def reader_of(office: Engine, language: str, now: int) -> PetitionReader:
 
 class PetitionImporter(Importer):
     def reader(self, request: PageRequest) -> PetitionReader:
+        """Return what turns the uploaded file's rows into records."""
         return reader_of(request.site.office, request.user.language, request.now)
 
     def add_all(self, tx: Change, actor: Actor, records: list[Any]) -> None:
+        """Store a portion of the reader's records, each of which is a petition as JSON."""
         store(tx, [line for line, _ in records])
 
 

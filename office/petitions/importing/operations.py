@@ -1,4 +1,9 @@
-"""Stores the rows that were read as petitions. It sends no notices or mail."""
+"""Stores the rows that were read as petitions. It sends no notices or mail.
+
+A record is one row as JSON. Its `identity` is a text by which a duplicate is recognized, and
+`forced` says that the clerk wants it even so. An archived petition was imported long after it was
+sent, and nobody is chased for it.
+"""
 
 from __future__ import annotations
 
@@ -51,6 +56,7 @@ def store(tx: Change, lines: Sequence[str]) -> int:
 
 
 def _decoded(line: str) -> Fields:
+    """Parse a record's JSON, with its days as dates."""
     values = msgspec.json.decode(line, type=Fields)
     return values | {day: date.fromisoformat(values[day]) for day in DAYS if values[day]}
 
@@ -80,6 +86,7 @@ def _status_columns(values: Fields, deadlines: Deadlines, today: date) -> Fields
 
 
 def _add_answer(tx: Change, petition: int, values: Fields) -> None:
+    """Insert the answer that an imported row holds, in the state that matches its petition's."""
     row = petition_store.load_petition(tx.connection, petition)
     tx.insert(
         answers,

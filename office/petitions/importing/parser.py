@@ -1,4 +1,10 @@
-"""Makes petitions of a file's rows. All of this runs in a child process."""
+"""Makes petitions of a file's rows. All of this runs in a child process.
+
+A sheet is a table of the file, a block is a run of its rows, and the letterhead is the text above
+the first block. `row.why` says why a row is left out, and `row.wanted` that the clerk wants it
+anyway. Questions to the clerk are asked through the row. A round is the series of meetings with
+voters before or after one session.
+"""
 
 from __future__ import annotations
 
@@ -100,7 +106,11 @@ class PetitionReader(FormReader, frozen=True, dict=True):
         }
 
     def _read(self, row: Row, doubles: DuplicateIndex) -> ExistingPetition | None:
-        """Return the petition that a valid row stands for, whether it is new or a duplicate."""
+        """Return the petition that a row stands for, new or duplicate, or None if it is unusable.
+
+        A duplicate row is left out. A new petition gets its missing round and day, and is added to
+        `doubles`.
+        """
         mended = partial(self._was_mended, row, doubles)
         if (values := self.values(row, mended)) is None or self._is_ahead(row, values, mended):
             return None
@@ -142,7 +152,10 @@ class PetitionReader(FormReader, frozen=True, dict=True):
         return result != UNDECIDED
 
     def _was_mended(self, row: Row, doubles: DuplicateIndex, good: Cells) -> bool:
-        """Return whether a faulty row was imported before, corrected. If so, leave it out."""
+        """Return whether a faulty row's `good` cells match a stored petition. If so, leave it out.
+
+        That happens when the clerk corrected the row during an earlier import of the same file.
+        """
         batch = rules.round_of(good["round"], good["batch"]) or self.letterheads[row.id][0]
         there = not row.wanted and doubles.is_stored(traits_of(good | {"round": batch}))
         if there:
@@ -173,7 +186,10 @@ class PetitionReader(FormReader, frozen=True, dict=True):
             row.report("office.import.cell_differs", "state", **facts)
 
     def _place(self, row: Row, values: Cells) -> str:
-        """Return the name of the row's place. If it is unclear, ask without holding the row."""
+        """Return the name of the row's commune, or the cell's text if it cannot be resolved.
+
+        If several communes fit, ask the clerk. The row is imported even without an answer.
+        """
         raw_value: str = values["place"]
         day, district = values["received"], values["district"]
         parts = (raw_value, *raw_value.split(","))
@@ -223,7 +239,7 @@ def _commune_title(commune: Commune, values: Cells) -> str:
 
 
 def _follow(rows: list[Row], sections: Sections) -> None:
-    """Give each row what the headings and the merged cells above it say."""
+    """Fill each row in from the headings and merged cells above it, and leave the headings out."""
     above: Row | None = None
     for row in rows:
         if row.why and row.why != "by_hand":

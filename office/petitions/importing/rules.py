@@ -1,4 +1,8 @@
-"""Levels, statuses, rounds and places as offices write them."""
+"""Parses levels, statuses, rounds and places from the wording in an office's own tables.
+
+A level says which tier of government is competent. A round is the series of meetings with voters
+before or after one session. A place is the voters' commune.
+"""
 
 import re
 from collections.abc import Mapping
@@ -36,7 +40,10 @@ def level_of(written: str) -> str:
 
 
 def infer_status(values: Mapping[str, Any]) -> tuple[State, str]:
-    """Return a row's state and result. Its days and its answer count where no word says more."""
+    """Return a row's state and its result, which may be "".
+
+    The furthest state that the row supports wins. An answer or a date counts like a written status.
+    """
     statuses = [values["result"], values["state"]]
     if result := next((entry for entry in statuses if entry in tuple(Result)), ""):
         return State.EVALUATED, result
@@ -57,13 +64,13 @@ def is_old(state: State, values: Mapping[str, Any], today: date) -> bool:
 
 
 def session_in(written: str) -> int | None:
-    """Return the number of "Kỳ họp thứ chín"."""
+    """Return the session's number in a text such as "Kỳ họp thứ chín", or None."""
     match = search_words(_ROUND, written)
     return parse_numeral(canonical_words(written)[match.end() :]) if match else None
 
 
 def round_in(title: str) -> str:
-    """Return the round that a table's title names, as meetings call it."""
+    """Return the round that a table's title names, as in "Trước Kỳ họp thứ 3", or ""."""
     side, number = search_words("(trước và sau|trước|sau)(?= kỳ)", title), session_in(title)
     return f"{side[0].capitalize() if side else ''} Kỳ họp thứ {number}".strip() if number else ""
 
@@ -78,7 +85,7 @@ def round_of(session: str, batch: str) -> str:
 
 
 def bare_place(written: str) -> str:
-    """Return what "Cử tri xã Ưu Lộc" and "Ưu Lộc" have in common."""
+    """Return a place's normalized name without its prefix: "Cử tri xã Ưu Lộc" equals "Ưu Lộc"."""
     return _KIND.sub("", canonical_words(written))
 
 

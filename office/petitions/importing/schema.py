@@ -1,4 +1,9 @@
-"""The headings under which offices keep petitions."""
+"""The headings under which offices keep petitions.
+
+`_HEADINGS` lists each column's exact headings, and `_HINTS` has patterns for others. `_TICKS`
+matches the headings of columns in which a tick stands for a value. `_PARAGRAPHS` finds petitions in
+running text.
+"""
 
 from hub.catalogue import LANGUAGES, text
 from office.kit.imports.draft import ROWS

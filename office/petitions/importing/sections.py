@@ -1,4 +1,8 @@
-"""Rows that head a part of a table, such as "II. Lĩnh vực y tế", and what they say of that part."""
+"""Rows that head a part of a table, such as "II. Lĩnh vực y tế", and what they say of that part.
+
+A heading sets one field of the rows below it, such as their place, agency ("body") or policy area
+("field"). Its marker is its numbering, such as "II." or "a)".
+"""
 
 from __future__ import annotations
 
@@ -57,6 +61,8 @@ class Sections:
         if len(line) > LONGEST or not (sure or (heading.field and _kind(line))):
             return
         for at, entry in enumerate(self._open):
+            # A heading that sets the same field, or has the same rank, ends that section and all
+            # within it.
             if (entry.field and entry.field == heading.field) or 0 <= entry.rank == heading.rank:
                 del self._open[at:]
                 break
@@ -123,4 +129,5 @@ def _is_name(line: str) -> bool:
 
 
 def _sentence(text: str) -> str:
+    """Capitalize the first letter, and lower the rest if the text is all in capitals."""
     return text.capitalize() if text.isupper() else capfirst(text)

@@ -1,4 +1,8 @@
-"""Gives each field and body one spelling: the office's own, or else the file's commonest."""
+"""Gives each field and body one spelling: the office's own, or else the file's commonest.
+
+Here the names are those of policy areas (the column "field") and of agencies (the column "body") in
+an imported table. A key is a name normalized for comparison.
+"""
 
 from __future__ import annotations
 
@@ -79,6 +83,7 @@ def _unify(rows: list[Row], field: str, known: list[str], key_of: Callable[[str]
     names, written = {key_of(value): value for value in known if value}, _by_name(rows, field)
 
     def rank(name: str) -> tuple[bool, bool, int]:
+        """Sort the best spelling first: unabbreviated, with capitals and diacritics, frequent."""
         shortened = any(value.isupper() and len(value) > 1 for value in name.split())
         return shortened, name.islower() or name.isascii(), -len(written[name])
 

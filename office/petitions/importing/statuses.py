@@ -1,4 +1,8 @@
-"""Tells answers from results in a file, and asks once about each wording that is neither."""
+"""Reads the state and result columns of an imported table of petitions.
+
+A status is a known state or result. Prose in the result column is taken as the agency's answer, and
+the clerk is asked once about each wording that is neither.
+"""
 
 from __future__ import annotations
 
@@ -24,6 +28,7 @@ def settle_statuses(rows: list[Row], today: date) -> None:
     Many offices write the answer's text under "Kết quả giải quyết". That is copied to the answer.
     """
     results = [row for row in rows if _is_given(row, "result")]
+    # The column counts as prose if at least half of its filled cells are sentences.
     prose = 2 * sum(_is_sentence(entry.written("result")) for entry in results) >= len(results)
     for row in results:
         raw_value = row.written("result")
@@ -60,6 +65,7 @@ def _is_sentence(raw_value: str) -> bool:
 
 
 def _copy_to_answer(row: Row) -> None:
+    """Append the result cell to the row's answer, unless the answer already contains it."""
     if row.written("result") not in row.written("answer"):
         row.put("answer", "\n".join([*row.lines("answer"), *row.lines("result")]))
 

@@ -1,4 +1,8 @@
-"""Lays two petitions side by side, with the reasons for and against their being one matter."""
+"""Lays two petitions side by side, with the reasons for and against their being one matter.
+
+A verdict is a person's decision on the pair: merged, a repeat, related or apart. A term is a word
+or phrase, weighted by how much it says about the matter.
+"""
 
 from __future__ import annotations
 
@@ -93,6 +97,7 @@ def _possible_verdicts(first: Petition, other: Petition, decided: str) -> list[s
 
 
 def _place_facts(left: str, right: str, *, same: bool) -> Iterator[Fact]:
+    """Yield one fact: whether the communes are unknown, the same, renamed or different."""
     if not (left and right):
         yield Fact("place_unknown", left, right, differs=True)
     elif same:

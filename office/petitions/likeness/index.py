@@ -1,4 +1,9 @@
-"""Searches the petitions' vectors in memory. Only the model's process imports this."""
+"""Searches the petitions' vectors in memory. Only the model's process imports this.
+
+A vector is the list of numbers in which a language model encodes a text's meaning. A `Reading` is
+an analyzed text, and its `matter` is the part that is encoded, without places and stock phrases. A
+`Place` is a commune of today.
+"""
 
 from __future__ import annotations
 
@@ -120,10 +125,11 @@ class Index:
         here: Place,
         near: ColumnElement[bool],
     ) -> set[int]:
-        """Choose the petitions to score: the closest vectors nearby, anywhere and with a shared
-        name.
+        """Return the ids of the petitions to score.
 
-        Petitions that have no vector yet are chosen by their age and their words.
+        These have the closest vectors: among those from the place (`near`), among all, and among
+        those that share a name with the query. Petitions without a vector are chosen by age and
+        words.
         """
         ranked = np.array(self._ids, int)[np.argsort(-(self._matrix @ query_vector), kind="stable")]
         counted = select(petitions.c.id).where(COUNTED, near)
@@ -141,6 +147,7 @@ class Index:
         return set(map(int, chosen))
 
     def _rows(self, connection: Connection, ids: set[int]) -> list[Candidate]:
+        """Load those of the petitions that are not merged, split or moved, with their vectors."""
         query = select(*petitions.c["id", "text", "commune", "place"], vectors.c.vector)
         query = query.outerjoin_from(petitions, vectors, IS_CURRENT & self._stored)
         return fetch_all(connection, Candidate, query.where(COUNTED, petitions.c.id.in_(ids)))

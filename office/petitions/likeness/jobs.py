@@ -1,4 +1,10 @@
-"""Compares each new or changed petition with the earlier ones, and keeps the pairs to ask about."""
+"""Compares each new or changed petition with the earlier ones, and keeps the pairs to ask about.
+
+A pair is two petitions that may be the same matter, on which a clerk decides. They are compared by
+shared terms (weighted words), and by vectors (a language model's encoding of their meaning) if a
+model is installed. A workspace holds the work of either the council or the National Assembly
+delegation.
+"""
 
 from __future__ import annotations
 
@@ -97,6 +103,8 @@ def _pairs(petition_texts: list[PetitionText], new: Collection[int]) -> Iterator
     index: dict[tuple[str, str], deque[int]] = defaultdict(lambda: deque(maxlen=RECALLED))
     for at, petition_text in enumerate(petition_texts):
         terms = [key for key, weight in petition_text.wording.weights.items() if weight >= USUAL]
+        # Terms are indexed under the petition's place ("" if unknown), under "any", and under
+        # "wide" unless the matter is local. A petition without a place searches "any".
         wide = [] if petition_text.wording.local else ["wide"]
         sought = [petition_text.place.key, "", *wide] if petition_text.place.key else ["any"]
         shared_terms: Counter[int] = Counter()
@@ -194,7 +202,10 @@ def count_new(connection: Connection) -> int:
 
 
 def sweep_by_meaning(office: Engine, settings: Settings) -> None:
-    """Encode a portion of the new petitions. Once all are done, pair those that are not sent."""
+    """Store the vectors of a portion of the new petitions.
+
+    Once all have one, store the likely pairs for a portion of those not yet sent to an agency.
+    """
     if meaning.index_missing(office, settings, ENCODED_A_RUN) == ENCODED_A_RUN:
         return
     query = select(petitions, vectors.c.id.label("vector")).join(vectors, IS_CURRENT)

@@ -1,4 +1,10 @@
-"""Merges and splits petitions, and takes either back. No text is changed by it."""
+"""Merges and splits petitions, and takes either back. No text is changed by it.
+
+A merged petition is answered and counted with its head, the one that it went into. A repeat raises
+an earlier matter again and counts on its own. A verdict is a person's decision on two petitions,
+and `pairs` holds those that only look alike. A round is the series of meetings with voters before
+or after one session.
+"""
 
 from __future__ import annotations
 

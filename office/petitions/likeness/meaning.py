@@ -1,4 +1,8 @@
-"""What pages, jobs and commands ask of the model. Each call may raise `ModelUnavailable`."""
+"""Compares petitions by meaning, by calling a language model that runs in its own process.
+
+A vector is the list of numbers in which a language model encodes a text's meaning. Each call may
+raise `ModelUnavailable`.
+"""
 
 from __future__ import annotations
 
@@ -30,6 +34,7 @@ def has_model(settings: Settings) -> bool:
 
 
 def lacks_vectors(office: Engine, settings: Settings) -> bool:
+    """Return whether any petition has yet to be encoded with the installed model."""
     with office.connect() as connection:
         return bool(vector_store.missing(connection, _model(settings), 1))
 
@@ -104,6 +109,7 @@ def _search(
 
 
 def _compare(model: Path, text: str, texts: dict[int, str], commune_names: Names) -> list[Match]:
+    """Rank `texts` against `text`, leaving out those that name another hamlet, road or site."""
     from office.petitions.likeness.scoring import Reader, best_matches, shortlist
     from office.similarity.vectors import Whitening, load_vectorizer
 

@@ -1,4 +1,7 @@
-"""What a person says of a pair or of a split, and taking it back."""
+"""Applies and undoes a clerk's decisions to merge, link, separate or rejoin petitions.
+
+A revision is one row's values before and after a logged change.
+"""
 
 from __future__ import annotations
 
@@ -47,7 +50,7 @@ def judge(tx: Change, petition: int, other: int, action: str) -> str:
 
 
 def rejoin(tx: Change, petition: int) -> str:
-    """Undo a split, unless another record refers to one of its parts."""
+    """Undo a split and return "rejoined". Refuse if another record refers to one of its parts."""
     try:
         lineage.rejoin(tx, petition)
     except IntegrityError as named_elsewhere:

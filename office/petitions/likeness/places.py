@@ -1,4 +1,8 @@
-"""Says which petitions come from one place, over mergers and changes of name."""
+"""Says which petitions come from one place, over mergers and changes of name.
+
+The gazetteer is the office's list of present and former communes. A plain name is in lower case
+without diacritics. "No place" is a `Place` with an empty key.
+"""
 
 import re
 import unicodedata
@@ -90,7 +94,10 @@ class RegisterPlaces(Places):
         return petitions.c.commune.in_(here.communes) | petitions.c.place.in_(written)
 
     def of_text(self, text: str, commune: int | None = None, place: str = "") -> Place:
-        """Return the given place, or else the one commune that the text calls so: `xã Kim Lư`."""
+        """Return the given place, or else the commune that the text names, as in `xã Kim Lư`.
+
+        If the text names none or several, return no place.
+        """
         if commune or place:
             return self.of(commune, place)
         text = unicodedata.normalize("NFC", text[:READ])

@@ -1,4 +1,10 @@
-"""When two petitions look like one matter, and what a person may say of them."""
+"""When two petitions look like one matter, and what a person may say of them.
+
+A `Wording` is an analyzed text. A term is a word or phrase, weighted by how much it says about the
+matter. `USUAL` is the weight of an ordinary word, and `NAME` that of a proper name. A hamlet's key
+is "#" and its name or number. `named` maps a noun, such as "road", to the names that follow it, and
+`local` says that the text is about its own commune.
+"""
 
 import re
 from enum import StrEnum, auto

@@ -1,4 +1,9 @@
-"""Scores texts by meaning, topic, words and place. Only the model's process imports this."""
+"""Scores texts by meaning, topic, words and place. Only the model's process imports this.
+
+A vector is the list of numbers in which a language model encodes a text's meaning. Its `MEANING`
+slice holds that, and its `TOPIC` slice the text's topics. Whitening removes what all the vectors
+share. A text's `matter` is the text without its places and stock phrases.
+"""
 
 from __future__ import annotations
 
@@ -53,6 +58,7 @@ def shortlist(query: Reading, others: dict[int, Reading]) -> dict[int, Reading]:
     topics = topic_vector(query.matter)
 
     def promise(id: int) -> float:
+        """Return a cheap score from the topics and words that a text shares with the query."""
         shared = float(topics @ topic_vector(others[id].matter))
         return shared + word_cosine(query.wording, others[id].wording)
 

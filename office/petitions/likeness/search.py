@@ -1,4 +1,9 @@
-"""Finds the petitions that share words with a text, fast enough to ask while somebody types."""
+"""Finds the petitions that share words with a text, fast enough to ask while somebody types.
+
+A term is a word or phrase, weighted by how much it says about the matter. A petition is counted
+unless it was merged, split or moved to the register of letters. A `Place` is a commune of today,
+with its former names.
+"""
 
 from __future__ import annotations
 

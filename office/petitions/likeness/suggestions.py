@@ -1,4 +1,8 @@
-"""The similar petitions that a person is shown, each with its reason and its earlier answer."""
+"""The similar petitions that a person is shown, each with its reason and its earlier answer.
+
+A match is a petition's id with a score for its likeness to a text. A workspace holds the work of
+either the council or the National Assembly delegation.
+"""
 
 from __future__ import annotations
 

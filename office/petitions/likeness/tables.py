@@ -1,4 +1,8 @@
-"""People's decisions on pairs of petitions, and the computed data from which pairs are proposed."""
+"""People's decisions on pairs of petitions, and the computed data from which pairs are proposed.
+
+`pairs` holds petitions that look alike, `compared` the text that each had when it was last
+compared, and `vectors` their meaning as a language model encodes it.
+"""
 
 from sqlalchemy import (
     Boolean,

@@ -1,4 +1,9 @@
-"""Extracts a petition's weighted terms, with or without diacritics and in any of their synonyms."""
+"""Extracts a petition's weighted terms, with or without diacritics and in any of their synonyms.
+
+A term is a word or phrase, weighted by how much it says about the matter. Synonyms share a key. A
+hamlet's key starts with "#", and a mention of a commune has one that starts with "@". Marks are
+diacritics, and a `bare` word has none.
+"""
 
 import re
 import unicodedata
@@ -60,7 +65,10 @@ class Wording(msgspec.Struct, frozen=True):
     plain: str  # its words without marks, each between spaces
 
     def said(self, keys: Iterable[str]) -> list[str]:
-        """Return these terms as the text has them, neighbours as one phrase."""
+        """Return the phrases in which the text has these terms.
+
+        Neighbouring terms form one phrase, and a phrase that is part of a longer one is left out.
+        """
         results = list(dict.fromkeys(part for part, marked in self.marked(keys) if marked))
         padded = {part: f" {part.lower()} " for part in results}
         within = {

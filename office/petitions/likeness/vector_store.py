@@ -1,4 +1,8 @@
-"""Which stored vectors are up to date, and how they are written and erased."""
+"""Which stored vectors are up to date, and how they are written and erased.
+
+A vector is the list of numbers in which a language model encodes a text's meaning. It is up to date
+while its petition has the text and place from which it was made.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The pages for the queue of similar petitions, for one pair, and for splitting a petition."""
+"""The pages for the queue of similar petitions, for one pair, and for splitting a petition.
+
+A pair is two petitions that look alike. A clerk merges them, or marks them as a repeat, as related
+or as different.
+"""
 
 from __future__ import annotations
 

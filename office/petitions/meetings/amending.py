@@ -1,4 +1,9 @@
-"""Moves a meeting with voters when the invitation that asks for it is issued."""
+"""Changes a voters' meeting's day, hour or venue through its invitation.
+
+A clerk edits those fields on the invitation's draft. They are stored as requests, and reach the
+meeting only when the invitation is issued. A subject is the key of the row that a paper is about,
+such as `voter-meeting:12`.
+"""
 
 from __future__ import annotations
 
@@ -40,6 +45,7 @@ def load_invitation(request: PageRequest, key: str) -> PaperDraft | None:
         meeting = store.read(connection, parse_id(key))
 
     def reword(values: Mapping[str, str]) -> PaperDraft:
+        """Return the draft as it would read with the requested values."""
         moved = replace(meeting, **_columns(meeting, values))
         return replace(papers.invitation_draft(moved), fields=_fields_of(moved))
 

@@ -1,4 +1,9 @@
-"""The page on which a meeting is typed, and what its script asks. See static/typing.js."""
+"""The page on which a meeting is typed, and what its script asks. See static/typing.js.
+
+A line is one petition as the clerk types it during a meeting with voters. The script gives it a
+key, and a revision number that grows with each edit. A guess is the agency (`body`) and policy area
+(`field`) suggested for it, and a twin is a petition that it likely duplicates.
+"""
 
 from __future__ import annotations
 
@@ -65,7 +70,7 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
 
 
 def save_without_script(request: PageRequest) -> Response:
-    """Take a line from a browser without scripts."""
+    """Save a line from a browser without scripts, and show the typing page again."""
     try:
         meeting = _save(request, _parse_line(request))[0]
     except UserError as error:

@@ -1,4 +1,8 @@
-"""The forms of a meeting and of the counter."""
+"""The forms for a meeting with voters, and for a petition brought to the office's counter.
+
+A group is a group of delegates. A round is the series of meetings with voters before or after one
+session.
+"""
 
 from __future__ import annotations
 
@@ -25,6 +29,8 @@ MOST_VOTERS = 100_000
 
 
 class GroupField(Field):
+    """A choice among the names in its form's `groups`."""
+
     control = "select"
 
     def __init__(self, label: str, **more: Any) -> None:

@@ -1,4 +1,9 @@
-"""Hints for a typed line: who probably answers it, and whether it was raised before."""
+"""Hints for a typed line: who probably answers it, and whether it was raised before.
+
+A line is one petition as the clerk types it during a meeting with voters. A body is an agency that
+answers petitions. A field is a policy area, such as transport. Triage is the later step in which a
+clerk classifies the petition.
+"""
 
 from __future__ import annotations
 
@@ -73,7 +78,11 @@ def twin_of(
 
 
 def caution_of(text: str) -> str:
-    """Return the key of a warning where a text should not stand in a list or in the minutes."""
+    """Return the catalogue key of a warning about a text, or "" if it needs none.
+
+    It warns of a denunciation, a person's name, or a telephone or identity number. None of these
+    should appear in a list or in the minutes.
+    """
     if any(
         phrase_match.meaning == "denunciation"
         for phrase_match in TokenizedText(text).find(cues.LETTER)

@@ -1,4 +1,9 @@
-"""Invites the group's delegates: by e-mail, and on their own page."""
+"""Invites a group's delegates to a meeting with voters: by e-mail, and on their own page.
+
+An invitation gets a new edition whenever its details or its roster (the invited delegates) change.
+`dropped` are those whom the edition before invited and this one does not. A meeting belongs either
+to the council or to the National Assembly delegation (`DELEGATION_WORK`).
+"""
 
 from __future__ import annotations
 
@@ -102,7 +107,11 @@ def _named_leavers(connection: Connection, meeting: VoterMeeting) -> list[str]:
 
 
 def delegates_of(connection: Connection, site: Site, meeting: MeetingWithGroup) -> list[Delegate]:
-    """Return the delegates in office who are of the group, by the session or by a post."""
+    """Return the delegates to invite: the members of the meeting's group on its day.
+
+    A council's delegate is a member if the session's roster says so, or by holding a post in the
+    group.
+    """
     if meeting.workspace == DELEGATION_WORK:
         names = accounts.names(site.auth)
         people = (
@@ -208,7 +217,10 @@ def get_own_meeting(connection: Connection, request: PageRequest) -> MeetingWith
 
 
 def _compose(job: Job, letter: QueuedLetter, language: str) -> Letter | None:
-    """Write a queued invitation, change or cancellation. Return None if it is outdated."""
+    """Write a queued invitation, change or cancellation. Return None if it is outdated.
+
+    The letter's `matter` is the meeting's id, and its `occasion` is the edition.
+    """
     with job.office.connect() as connection:
         meeting, sent = (
             store.read(connection, letter.matter),

@@ -1,4 +1,9 @@
-"""A typed line becomes a petition once, however often and however late it is sent."""
+"""A typed line becomes a petition once, however often and however late it is sent.
+
+A line is one petition as the clerk types it during a meeting with voters. The laptop gives it a
+key, and a revision number that grows with each edit. `sendings` keeps each line's last saved
+revision with a fingerprint (`mark`).
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""The invitation, the minutes and the calendar file of a meeting, as it stands now."""
+"""The invitation, the minutes and the calendar file of a meeting, as it stands now.
+
+A subject is the key of the row that a paper is about, such as `voter-meeting:12`. An edition is a
+version of the paper that was submitted for signing. An `Official` is a document ready to be
+typeset.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""A meeting's stages, its short labels, and whether a typed line needs saving."""
+"""A meeting's stages, its short labels, and whether a typed line needs saving.
+
+A line is one petition as the clerk types it during a meeting with voters. "Untyped" means that a
+meeting's petitions have not been entered yet.
+"""
 
 import re
 from datetime import date, timedelta

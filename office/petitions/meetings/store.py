@@ -1,4 +1,9 @@
-"""Reads and writes meetings, and knows their groups and rounds."""
+"""Reads and writes meetings, and knows their groups and rounds.
+
+A group is the delegates who hold the meeting. A round is the series of meetings with voters before
+or after one session. A workspace holds the work of either the council or the National Assembly
+delegation. The session at hand is the one that the request works in.
+"""
 
 from __future__ import annotations
 
@@ -151,7 +156,7 @@ def move(tx: Change, meeting: VoterMeeting, stage: Stage) -> None:
 
 
 def undo(request: PageRequest) -> None:
-    """Take back the act that the form of the undo strip names."""
+    """Undo the user's action that the form's field `undo` names."""
 
     def work(tx: Change) -> bool:
         for result in undoable_changes(tx.connection, request.form["undo"], request.session.person):

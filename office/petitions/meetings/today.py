@@ -1,4 +1,8 @@
-"""Meetings on "Việc hôm nay": the office types, a commune confirms, a delegate attends."""
+"""The to-dos about meetings with voters, for the page "Việc hôm nay" (today's work).
+
+The host commune confirms a meeting, delegates attend it, and the office types its petitions. A past
+meeting is "untyped" until that is done.
+"""
 
 from __future__ import annotations
 

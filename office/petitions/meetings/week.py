@@ -1,4 +1,9 @@
-"""The calendar of a week by group or by commune, and what a round still lacks."""
+"""The calendar of a week's meetings with voters, by group of delegates or by commune.
+
+A round is the series of meetings with voters before or after one session. The page also lists the
+communes that have no meeting in the round ("missing"), and the past meetings whose petitions are
+not entered yet ("untyped").
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Finds the reports on a round. While petitions stay open, it is reported on again."""
+"""Finds the reports on a round. While petitions stay open, it is reported on again.
+
+A round is the series of meetings with voters before or after one session. A subject is the key
+under which one report is stored, and an edition is a version of it that was submitted for signing.
+A workspace holds the work of either the council or the National Assembly delegation.
+"""
 
 from __future__ import annotations
 
@@ -79,7 +84,10 @@ class Reports:
 
     @property
     def open_subject(self) -> str:
-        """The report that can be edited: the one that came back, or else a new one."""
+        """The subject to edit: the last report's if it is neither being signed nor issued.
+
+        Otherwise it is that of a new report.
+        """
         return self.last.subject if self.last and not self.last.stands else self.next_subject
 
     @property

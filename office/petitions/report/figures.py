@@ -1,4 +1,10 @@
-"""Counts petitions. Every figure keeps the filters of the list that has exactly its rows."""
+"""Counts petitions for the report.
+
+A figure is one count. It is defined by filters of the list of petitions, so that it can link to
+exactly its rows. A dimension is a column to count by. A round is the series of meetings with voters
+before or after one session. A petition is counted unless it was merged, split or moved to the
+register of letters.
+"""
 
 from __future__ import annotations
 
@@ -212,7 +218,7 @@ def usual_round(connection: Connection) -> str | None:
 
 
 def totals(figures: Figures) -> dict[str, Any]:
-    """Return the total, and how it is shared out in five ways, by label."""
+    """Return the total, and the counts by field, level, committee, body and result, by label."""
     shared: dict[str, Counter[str]] = {}
     for dimension in ("field", "level", "committee", "body"):
         lines, shared[f"by_{dimension}"] = figures.by(dimension), Counter()

@@ -1,4 +1,10 @@
-"""Words the report to the session: the clerk's passages around sentences made from the figures."""
+"""Words the report to the session: the clerk's passages around sentences made from the figures.
+
+The figures are counts of petitions, and the facts are the generated sentences and tables. A round
+is the series of meetings with voters before or after one session. A subject is the key under which
+one report is stored, and an edition is a version of it that was submitted for signing. A draft's
+`lacks` is the catalogue key of the reason why it cannot be submitted.
+"""
 
 from __future__ import annotations
 
@@ -136,7 +142,10 @@ def _format_summary(key: str, summary: Mapping[str, int], **more: str) -> str:
 
 
 def _either(sentence: str, summary: Mapping[str, int], *two: str) -> list[str]:
-    """Word a sentence about two figures, leaving out any that is zero."""
+    """Return a list with one sentence about two figures, or an empty list if both are zero.
+
+    If only one is zero, the sentence speaks of the other alone.
+    """
     some = [name for name in two if summary[name]]
     return (
         [_format_summary(f"report.paper_{sentence if some[1:] else some[0] + '_only'}", summary)]

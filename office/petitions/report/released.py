@@ -1,4 +1,8 @@
-"""Serves the addresses, forms and job that the report had before it moved to paperwork."""
+"""Keeps the old URLs, forms and job of the report on petitions working.
+
+The report is now edited on the shared pages of `office.paperwork`, where a subject is the key of
+one report. A round is the series of meetings with voters before or after one session.
+"""
 
 from __future__ import annotations
 

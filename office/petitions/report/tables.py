@@ -1,4 +1,4 @@
-"""The passages that release 0.3 kept for a round's report. They are its proposed text."""
+"""The passages that release 0.3 stored for a report on petitions. New drafts start from them."""
 
 from sqlalchemy import Column, Integer, Table, Text
 

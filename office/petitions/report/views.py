@@ -1,4 +1,8 @@
-"""The figures on a page, each a link to its list, and the report's files."""
+"""The figures on a page, each a link to its list, and the report's files.
+
+A figure is a count of petitions, and a dimension is a column to count by. A round is the series of
+meetings with voters before or after one session.
+"""
 
 from __future__ import annotations
 

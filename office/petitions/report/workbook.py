@@ -1,4 +1,7 @@
-"""Every table of the report as a sheet of one workbook."""
+"""Every table of the report as a sheet of one workbook.
+
+A figure is a count of petitions, and a dimension is a column to count by.
+"""
 
 from __future__ import annotations
 

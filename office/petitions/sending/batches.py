@@ -1,4 +1,8 @@
-"""Finds the petitions that wait for a letter, body by body, and loads submitted letters."""
+"""Finds the petitions that wait for a letter, body by body, and loads submitted letters.
+
+A letter transfers petitions to the body (agency) that must answer them, or urges its answer. It is
+submitted for signing, and then issued. A central body belongs to the national government.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +39,11 @@ class Kind(StrEnum):
 
 
 class Batch(Struct, frozen=True):
-    """The petitions of one body that one letter would name; `first` stands for it in addresses."""
+    """The petitions of one body that one letter would name.
+
+    `first` is their lowest id, which identifies the batch in URLs. `since` is their earliest day of
+    receipt, or their earliest deadline for a letter that urges.
+    """
 
     kind: Kind
     first: int

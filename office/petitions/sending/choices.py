@@ -1,4 +1,10 @@
-"""Keeps which petitions the office has chosen for a letter, from its draft on."""
+"""Keeps which petitions the office has chosen for a letter, from its draft on.
+
+A letter transfers petitions to the body (agency) that must answer them, or urges its answer. Its
+subject is the key under which its paper is stored, and an edition is a version of it that was
+submitted for signing. A workspace holds the work of either the council or the National Assembly
+delegation.
+"""
 
 from __future__ import annotations
 
@@ -45,7 +51,10 @@ class LetterChoice(Struct, frozen=True):
 
 
 def get_choice(connection: Connection, id: int) -> LetterChoice | None:
-    """Return a letter of the current workspace. One of release 0.3 has only its edition."""
+    """Return the choice for a letter of the current workspace, or None.
+
+    Release 0.3 stored no choices, so that of an older letter is rebuilt from its last edition.
+    """
     query = select(choices).filter_by(id=id, workspace=current_workspace())
     if row := connection.execute(query).mappings().first():
         return msgspec.convert(row, LetterChoice)

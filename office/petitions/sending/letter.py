@@ -1,4 +1,8 @@
-"""The page that follows up a submitted letter: its petitions, links and day of receipt."""
+"""The page that follows up a submitted letter: its petitions, links and day of receipt.
+
+A letter transfers petitions to the body (agency) that must answer them, or urges its answer. A link
+is a secret URL with which a body answers without an account.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Passes a merged body's unsettled petitions to its heir. Settled ones keep the old name."""
+"""Passes a merged body's unsettled petitions to its heir. Settled ones keep the old name.
+
+A body is an agency that answers petitions. Its heir is the unit that it was merged into. A petition
+is unsettled until it is evaluated with a result that leaves no work to do.
+"""
 
 from __future__ import annotations
 

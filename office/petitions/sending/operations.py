@@ -1,4 +1,9 @@
-"""What happens to a letter's petitions when it is submitted, issued, delivered or annulled."""
+"""What happens to a letter's petitions when it is submitted, issued, delivered or annulled.
+
+A letter transfers petitions to the body (agency) that must answer them, or urges its answer. A link
+is a secret URL with which a body answers without an account. A mark is a fingerprint of what the
+letter says about a petition.
+"""
 
 from __future__ import annotations
 
@@ -99,7 +104,11 @@ def _send(tx: Change, letter: SubmittedLetter, rows: Sequence[Petition]) -> None
 
 
 def note_delivery(tx: Change, letter: SubmittedLetter, day: date | None, today: date) -> None:
-    """Count the deadlines from the body's receipt. Noting it again corrects the day."""
+    """Save the day on which the body received a letter, and count the deadlines from it.
+
+    Calling it again corrects the day. Raise UserError unless the letter is an issued transfer and
+    the day lies between its issue and today.
+    """
     if letter.kind != Kind.TRANSFER or letter.state != "issued":
         raise UserError("outgoing.moved_on")
     assert letter.day is not None  # an issued letter has one

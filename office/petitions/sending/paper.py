@@ -1,4 +1,9 @@
-"""Words a letter: the office's template, and the petitions in an annex."""
+"""Words a letter: the office's template, and the petitions in an annex.
+
+A letter transfers petitions to the body (agency) that must answer them, or urges its answer. A
+choice is the set of petitions picked for it, and an edition is a version of it that was submitted
+for signing. A round is the series of meetings with voters before or after one session.
+"""
 
 from __future__ import annotations
 
@@ -82,7 +87,7 @@ def load_draft(request: PageRequest, key: str) -> PaperDraft | None:
 
 
 def signers_of_letters(request: PageRequest) -> tuple[Signer, ...]:
-    """Return who may sign, after the signer whom the office's wording names."""
+    """Return who may sign a letter. The signer named in the office's templates is preferred."""
     with request.site.office.connect() as connection:
         words = WORDING.read(connection)
     is_usual = words["capacity"] == say("sending.usual_capacity")
@@ -130,7 +135,10 @@ def word_letter(
 
 
 def _rounds(connection: Connection, rows: Sequence[Petition], today: date) -> list[str]:
-    """Return the petitions' rounds. If one is of an earlier term, sessions get their terms."""
+    """Return the names of the petitions' rounds.
+
+    If any petition dates from an earlier term of the council, each session's name gets its term.
+    """
     terms = [] if for_delegation() else list_terms(connection)
 
     def term_of(day: date) -> str:

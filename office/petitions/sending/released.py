@@ -1,4 +1,7 @@
-"""Serves the address and the form that a letter's page had before it moved to paperwork."""
+"""Keeps the old URL and form of a letter that transfers petitions working.
+
+Such letters are now handled on the shared pages of `office.paperwork`.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +23,7 @@ if TYPE_CHECKING:
 
 
 def file(request: PageRequest) -> Response:
-    """Send a file of this very edition. The paper's page may have gone on to the next."""
+    """Send the PDF or Word file of the submitted letter, even if a later version replaced it."""
     with request.site.office.connect() as connection:
         letter = or_404(batches.find_letter(connection, parse_id(request.path["id"])))
     format = request.path["format"]

@@ -1,4 +1,7 @@
-"""Submits letters as they are proposed, without their page: one, or all in a job."""
+"""Submits letters that transfer petitions for signing, without opening their editing page.
+
+A request submits one letter, and a job submits one for each agency with waiting petitions.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +35,10 @@ if TYPE_CHECKING:
 
 
 class Sender(Struct, frozen=True):
-    """What a letter needs of the session at hand, which a job cannot read by itself."""
+    """The council's name and the signer, which a job cannot read without a request.
+
+    `mark` is the note that papers carry in a rehearsal or demonstration.
+    """
 
     council: str
     mark: str
@@ -80,7 +86,10 @@ def submit_letter(
 
 
 def _submit_all(job: Job[SubmitArgs]) -> Outcome:
-    """Make a letter for each body. What an earlier attempt has submitted no longer waits."""
+    """Submit a letter for each agency, skipping what an earlier attempt has submitted.
+
+    An outdated draft is left for the clerk, and the outcome says so.
+    """
     sender, firsts, today = job.args.sender, job.args.firsts, localtime(job.now).date()
     by, outcome = ActingUser(job.owner or "", job.args.address), "sending.all_submitted"
     for done in range(job.done, len(firsts)):

@@ -1,4 +1,9 @@
-"""The office's own words for its letters, with placeholders in square brackets."""
+"""The office's own words for its letters, with placeholders in square brackets.
+
+A letter transfers petitions to the body (agency) that must answer them, or urges its answer. A
+central body belongs to the national government, and the delegation is the province's National
+Assembly delegation.
+"""
 
 from sqlalchemy import Connection
 
@@ -19,7 +24,7 @@ def addressee_of(connection: Connection, body: str, central: bool) -> str:
 
 
 class WordingForm(Form):
-    """A template that is emptied becomes the usual one again."""
+    """The form for the templates and reminder days. An emptied template returns to the default."""
 
     signer = TextField("sending.field_signer")
     delegation = TextField("sending.field_delegation")

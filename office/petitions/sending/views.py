@@ -1,4 +1,8 @@
-"""What waits to be sent or urged, the making of a letter, and the wording of all."""
+"""The pages that list the petitions waiting for a letter, make a letter, and edit the templates.
+
+A letter transfers petitions to the body (agency) that must answer them, or urges its answer. A
+batch is the petitions that one letter would name. To submit a letter is to hand it in for signing.
+"""
 
 from __future__ import annotations
 

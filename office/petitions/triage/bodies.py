@@ -1,4 +1,8 @@
-"""Finds the body that does today what an earlier decision gave to another."""
+"""Finds the body that does today what an earlier decision gave to another.
+
+A body is an agency that answers petitions. A decision is a clerk's choice of that body. A merged
+body's heir is the unit that it went into. A field is a policy area, such as transport.
+"""
 
 from __future__ import annotations
 
@@ -40,8 +44,9 @@ class CurrentBodies:
         self._heirs = {row.unit: row.heir for row in merged}
 
     def name(self, written: str, unit: int | None = None) -> str:
-        """Return a body's present name after renamings and mergers, or "" if it ended without an
-        heir.
+        """Return a body's present name after renamings and mergers.
+
+        Return "" if it ended without an heir, and the name as written if it is unknown.
         """
         unit = unit or self._unit(written)
         if not unit and (successor := _FORMER_DEPARTMENTS.get(body_key(written))):

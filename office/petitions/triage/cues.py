@@ -1,4 +1,9 @@
-"""Words that point to a level or a body in every province; a council's own are in its fields."""
+"""Words that point to a level or a body in every province; a council's own are in its fields.
+
+A level says which tier of government is competent. A body is an agency that answers petitions. Each
+table pairs a phrase with what it suggests. `LETTER` finds complaints and denunciations, which are
+not petitions. Marks are diacritics.
+"""
 
 from office.petitions.rules import Level
 from office.petitions.triage.phrases import parse_phrases

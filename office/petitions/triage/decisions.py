@@ -1,4 +1,8 @@
-"""The council's earlier decisions, and an index that finds those on the same subject."""
+"""The council's earlier decisions, and an index that finds those on similar petitions.
+
+A decision is how a clerk classified a petition: the competent level of government, the policy area
+(field) and the agency that answers (body). A precedent is a decision on a similar text.
+"""
 
 from __future__ import annotations
 
@@ -72,7 +76,7 @@ def read_decisions(connection: Connection, bodies: CurrentBodies) -> tuple[Decis
 
 
 class DecisionIndex:
-    """Decisions are added in order, so a search sees only those made so far."""
+    """Finds decisions by shared pairs of words. A search sees only those added so far."""
 
     def __init__(self) -> None:
         self._entries: list[tuple[Decision, frozenset[str]]] = []

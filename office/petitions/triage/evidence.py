@@ -1,4 +1,9 @@
-"""Collects what speaks for a competence or a lead body. `rules.py` says what may be shown."""
+"""Collects the evidence for which level of government and which agency should answer a petition.
+
+The lead body is that agency. A field is a policy area, such as transport. A decision is how a clerk
+classified an earlier petition. A precedent is a decision on a similar text, and a copy is one on
+nearly the same words. `rules.py` says which kinds of evidence may be shown.
+"""
 
 from __future__ import annotations
 
@@ -195,7 +200,10 @@ def _agreed(decisions: Sequence[Decision], column: str, at_least: int) -> Eviden
 def _uncontradicted(
     found: dict[Kind, Evidence | None], stated: set[str], copies: list[Decision], column: str
 ) -> dict[Kind, Evidence]:
-    """Drop what the text or the last decision on the same words speaks against."""
+    """Return the evidence that agrees with the text (`stated`) and with the first copy.
+
+    If the copies agree on `column`, that is added as evidence of its own.
+    """
     expected = stated | {getattr(decision, column) for decision in copies[:1]}
     kept = {
         kind: evidence

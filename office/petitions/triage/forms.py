@@ -1,4 +1,9 @@
-"""What a clerk says of a petition: whose it is, that it is a letter, or what is unclear."""
+"""The forms with which a clerk classifies a petition or asks what it means.
+
+A level says which tier of government is competent. A body is an agency that answers petitions. A
+field is a policy area, such as transport. `LETTER` is chosen for a complaint or denunciation, which
+is not a petition.
+"""
 
 from office.kit.forms import ChoiceField, Form, Invalid, LongTextField, TextField
 from office.petitions.rules import Level

@@ -1,4 +1,8 @@
-"""Finds known phrases in what a voter said, and says where they stand."""
+"""Finds known phrases in what a voter said, and says where they stand.
+
+The caller pairs each phrase with a meaning, such as the policy area that it suggests. Marks are
+diacritics.
+"""
 
 import re
 import unicodedata
@@ -39,7 +43,7 @@ class TokenizedText:
         self._plain = set(map(_plain_word, self._places))
 
     def find(self, phrases: Iterable[tuple[str, str]]) -> list[PhraseMatch]:
-        """Return each phrase's places with its meaning; of two that overlap, the longer."""
+        """Return where the phrases occur, with their meanings. Of overlaps, the longer wins."""
         phrase_matches = [
             phrase_match
             for phrase, meaning in phrases
@@ -49,7 +53,7 @@ class TokenizedText:
         return _without_overlaps(phrase_matches)
 
     def pairs(self) -> frozenset[tuple[str, str]]:
-        """Return neighbouring words without marks. Names and figures say nothing of the subject."""
+        """Return the pairs of neighbouring words without marks, leaving out names and numbers."""
         words = [
             "" if self._is_name(at) or key.isdecimal() else _plain_word(key)
             for at, key in enumerate(self._keys)
@@ -96,7 +100,11 @@ def _plain_words(phrase: str) -> frozenset[str]:
 
 @lru_cache(maxsize=4096)
 def _spellings(phrase: str, *, bare: bool) -> list[set[str]]:
-    """Return how each word may be written. One syllable without its marks could be any word."""
+    """Return the accepted spellings of each word of a phrase.
+
+    In a `bare` text, the words may lack their marks. A phrase of one syllable may not, since it
+    could then be any word.
+    """
     keys = canonical_words(phrase).split()
     return [{key, normalize_text(key)} if bare and keys[1:] else {key} for key in keys]
 

@@ -1,4 +1,10 @@
-"""Checks the suggestions on the council's own decisions, each predicted from those before it."""
+"""Checks the suggestions on the council's own decisions, each predicted from those before it.
+
+A decision is the level of government and the agency (lead body) that a clerk chose for a petition.
+A kind of evidence is one way to suggest who should answer a petition, such as by keywords or by
+similar petitions. A trial notes which kinds were right about one decision, and a track record sums
+up a kind's trials. Decisions on nearly the same text share a `wording` number.
+"""
 
 from __future__ import annotations
 
@@ -140,4 +146,5 @@ def _outcome(trial: Trial, records: Records) -> bool | None:
 
 
 def _tally(outcomes: list[bool | None]) -> Tally:
+    """Count the cases, those with a suggestion (not None), and those where it was right."""
     return Tally(len(outcomes), len(outcomes) - outcomes.count(None), outcomes.count(True))

@@ -1,4 +1,9 @@
-"""Decides which kinds of evidence have been right often enough to be shown."""
+"""Decides which kinds of evidence have been right often enough to be shown.
+
+A kind of evidence is one way to suggest who should answer a petition, such as by keywords or by
+similar petitions. Each is tested by replaying the council's earlier decisions. A `presumed` kind is
+shown until it fails; any other must first be proven.
+"""
 
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
@@ -54,7 +59,10 @@ class TrackRecord(NamedTuple):
 
 
 def judge(outcomes: Sequence[bool], *, presumed: bool) -> TrackRecord:
-    """Judge outcomes, the latest first. A single miss fails nothing."""
+    """Return the track record of a series of right and wrong outcomes, given the latest first.
+
+    A single miss never makes it fail.
+    """
     right, cases = sum(outcomes), len(outcomes)
     below = 100 * right < REQUIRED_PERCENT * cases and cases - right > 1
     if below or outcomes[:RECENT_CASES].count(False) > MAX_RECENT_MISSES:

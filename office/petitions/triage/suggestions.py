@@ -1,4 +1,9 @@
-"""Suggests who is competent for a petition, where the evidence has a good record."""
+"""Suggests the level of government, the agency and the policy area (field) for a petition.
+
+The lead body is the agency that should answer. A kind of evidence is one way to suggest who should
+answer a petition, such as by keywords or by similar petitions. A kind is used only if its record on
+the council's earlier decisions is good. A precedent is such a decision on a similar text.
+"""
 
 from __future__ import annotations
 
@@ -72,6 +77,7 @@ class Guesser:
 
     @cached_property
     def replay(self) -> Replay:
+        """The track record of each kind of evidence on the earlier decisions."""
         return replay(self._vocabulary, self._decisions)
 
     def guess(
@@ -136,6 +142,7 @@ class Guesser:
 
     @cached_property
     def _vocabulary(self) -> Vocabulary:
+        """The phrases that point to the council's fields and bodies, and each field's body."""
         subjects, current = self.directory.fields.values(), self._bodies.name
         keywords = [
             (word, subject.name) for subject in subjects for word in parse_phrases(subject.keywords)

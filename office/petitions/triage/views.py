@@ -1,4 +1,9 @@
-"""One petition at a time: the guess with its reasons, and the clerk's decision."""
+"""The pages on which a clerk classifies petitions, one at a time.
+
+The clerk chooses the competent level of government, the policy area (field) and the agency that
+answers (body). The guess is the program's suggestion for these. `LETTER` is chosen for a complaint
+or denunciation, which belongs in another register.
+"""
 
 from __future__ import annotations
 
@@ -128,7 +133,10 @@ def undo(request: PageRequest) -> Response:
 
 
 def _decision(connection: Connection, request: PageRequest, action: str) -> Revision | None:
-    """Return the visitor's act if it classified one petition, did no more, and still stands."""
+    """Return the logged change of the user's action if it only classified one petition.
+
+    Return None for any other action, and for one that cannot be undone.
+    """
     result = undoable_changes(connection, action, request.session.person)
     done = revisions(connection, result[0]) if result else []
     if len(done) != 1 or done[0].table != petitions.name:
@@ -250,9 +258,7 @@ def _field_bodies(guesser: Guesser, field: str, declining: set[str]) -> dict[Lev
 def _page_context(
     connection: Connection, request: PageRequest, petition: Petition
 ) -> dict[str, object]:
-    """Return the rest of the page: the progress, a likely duplicate, the question and the
-    deadlines.
-    """
+    """Return the queue's progress, a likely duplicate, the office's question and the deadlines."""
     deadlines, today, language = (
         Deadlines(connection),
         localtime(request.now).date(),
