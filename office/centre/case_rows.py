@@ -1,4 +1,8 @@
-"""Describes a case of any kind for a list: its code, title, latest news and page."""
+"""Describes a case of any kind for a list: its code, title, latest news and page.
+
+A case is one item of any kind of work, such as a petition, a letter or a task. A line is its row in
+a list. The wall is the command centre's large screen.
+"""
 
 from __future__ import annotations
 

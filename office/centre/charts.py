@@ -1,4 +1,7 @@
-"""Lays out the monthly chart for the centre, its wall and the report, and says what it shows."""
+"""Lays out the chart of cases received and done each month, and sums it up in words.
+
+The command centre's page, its large screen and the periodic report all draw this chart.
+"""
 
 from __future__ import annotations
 
@@ -81,6 +84,7 @@ def _grid_step(highest: int) -> int:
 
 
 def _direction(month: Month) -> str:
+    """Return "better" if more was done than received, "worse" if less, or else "level"."""
     if month.done == month.received:
         return "level"
     return "better" if month.done > month.received else "worse"

@@ -1,4 +1,8 @@
-"""Loads the totals that the communes have shared. One that was not shared never counts as 0."""
+"""Loads the totals that the communes have shared. One that was not shared never counts as 0.
+
+The totals are counts of sessions, resolutions, petitions and overdue work, which each commune's
+council may choose to send to the province.
+"""
 
 from __future__ import annotations
 
@@ -59,6 +63,7 @@ def has_communes(request: PageRequest) -> bool:
 
 
 def shared_totals(request: PageRequest) -> SharedTotals:
+    """Return a line for each commune, and for each total the values that were shared."""
     year = request.today.year
     with request.site.office.connect() as connection:
         shared = {each.code: each for each in fetch_all(connection, ReceivedTotals, select(totals))}

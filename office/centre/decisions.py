@@ -1,4 +1,9 @@
-"""Finds the cases that wait for a decision today, worded so that the wall may show them."""
+"""Finds the cases that wait for a decision today, worded so that the wall may show them.
+
+A case is one item of any kind of work, such as a petition, a letter or a task. Its step is the
+action that it waits for next. The wall is the command centre's large screen, which shows figures on
+all work.
+"""
 
 from __future__ import annotations
 
@@ -90,6 +95,7 @@ def decisions(connection: Connection, today: date) -> list[Decision]:
 
 
 def _waiting(figures: Figures, work: Work) -> Iterator[Decision]:
+    """Yield a decision for each step in `DECIDED_BY` that open cases of one kind wait for."""
     today = figures.today
     shape, step = shape_of(work, today), step_of(work, today).label("step")
     counted = figures.cases(work, None, Category.OPEN, step, func.count(), func.min(shape.due))

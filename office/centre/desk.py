@@ -1,4 +1,9 @@
-"""The centre's page: an overview for leaders, or a period's table for preparing a report."""
+"""The centre's page: an overview for leaders, or a period's table for preparing a report.
+
+The command centre counts cases: items of any kind of work, such as petitions, letters or tasks.
+Every figure links to the list of the cases that it counts. An unproven case was closed without
+evidence. "Older" cases have been overdue since before the period.
+"""
 
 from __future__ import annotations
 
@@ -91,7 +96,10 @@ class PeriodTable:
             yield Check("done", t("centre.check_sum"), [(t("centre.summed", count=due), "")])
 
     def points(self, work: Work, other: Period) -> int | None:
-        """Return the points gained over an earlier period, or None until this one is over."""
+        """Return by how many percentage points the share done on time exceeds an earlier period's.
+
+        Return None until this period is over, or if either period has too few cases.
+        """
         if not self.period.is_over(self.choice.today):
             return None
         return self.totals[work].points_over(self.earlier[other][work])
@@ -134,6 +142,7 @@ def page(request: PageRequest) -> Response:
 
 
 def _overview(request: PageRequest) -> Response:
+    """Show what is overdue now, the monthly chart, and the decisions that wait."""
     with request.site.office.connect() as connection:
         choice = PageScope(connection, request)
         overview = count_overview(choice.figures)
@@ -161,6 +170,7 @@ def _overview(request: PageRequest) -> Response:
 
 
 def _table(request: PageRequest) -> Response:
+    """Show a period's figures. `?with=` chooses the period to compare, and `?show=` a section."""
     period = parse_period(request.query.get("period", ""), request.today)
     against, show = request.query.get("with", ""), request.query.get("show", "")
     with request.site.office.connect() as connection:

@@ -1,4 +1,8 @@
-"""Exports a list with its raw days and flags, or the period's table, as CSV or XLSX."""
+"""Exports a list of cases, or a period's table of figures, as CSV or XLSX.
+
+A case is one item of any kind of work, such as a petition, a letter or a task. A body is the
+authority that is responsible for a case.
+"""
 
 from __future__ import annotations
 
@@ -58,6 +62,7 @@ def export_list(request: PageRequest) -> Response:
 
 
 def export_table(request: PageRequest) -> Response:
+    """Send a period's figures by kind of work. An XLSX file also has them by body."""
     kind, t = _kind(request), partial(text, request.user.language)
     period = parse_period(request.query.get("period", ""), request.today)
     with request.site.office.connect() as connection:
@@ -81,18 +86,20 @@ def export_table(request: PageRequest) -> Response:
 
 
 def _kind(request: PageRequest) -> str:
+    """Return the requested file format, "csv" or "xlsx", or raise NotFound."""
     if (kind := request.query.get("kind", "csv")) not in ("csv", "xlsx"):
         raise NotFound
     return kind
 
 
 def _note(request: PageRequest, choice: PageScope, *parts: str) -> str:
-    """Return a workbook's subtitle: the given parts, the time and the paper's mark."""
+    """Return a workbook's subtitle: the parts, the time, and any label of a demonstration."""
     mark = paper_mark(request.site.at_hand(), choice.language)
     return " · ".join(filter(None, (*parts, choice.as_of, mark)))
 
 
 def _figures(counts: Mapping[Any, Count], named: Any) -> Iterator[list[Any]]:
+    """Yield a row for each count: its label from `named(key)`, its figures and its percentage."""
     return ([named(key), *count, count.percent] for key, count in counts.items())
 
 

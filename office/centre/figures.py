@@ -1,4 +1,10 @@
-"""Counts all kinds of work by one rule, for the desk, lists, wall, report and data API."""
+"""Counts all kinds of work by one rule, for the desk, lists, wall, report and data API.
+
+A case is one item of any kind of work, such as a petition, a letter or a task. A figure is the
+number of cases in one category, such as late. A body is the authority that holds a case, and so is
+responsible for it. A scope is one commune, one body or the whole province. A shape is the set of
+SQL columns that describes one kind of work.
+"""
 
 from __future__ import annotations
 
@@ -46,6 +52,7 @@ def category_conditions(shape: Shape, today: date) -> dict[Category, ColumnEleme
 
 @lru_cache(maxsize=2 * len(Work))
 def _classes(work: Work, today: date) -> dict[Category, ColumnElement[bool]]:
+    """Return `category_conditions` for one kind of work, cached."""
     return category_conditions(shape_of(work, today), today)
 
 
@@ -167,10 +174,10 @@ class Figures:
         *what: Any,
         held: Period | None = None,
     ) -> Select[Any]:
-        """Select columns from exactly the cases behind a figure. Without a period, from all
-        periods.
+        """Select the columns `what` from exactly the cases that a figure counts.
 
-        Cases of all periods belong to the body that holds them now, or did at the end of `held`.
+        Without a period, select from all periods. A case then belongs to the body that holds it
+        now, or that held it at the end of `held`.
         """
         shape = shape_of(work, self.today)
         query, day = _select(work, self.today, self.scope, period or held, *what), shape.received_on
@@ -180,6 +187,7 @@ class Figures:
         return query.where(day.between(*period.days) if period else day.is_not(None))
 
     def _ranked(self, work: Work, period: Period, by: str) -> dict[Any, Count]:
+        """Return the counts grouped `by` "body" or "commune", the most overdue first."""
         result = self._count(work, period, by).items()
         ranked = sorted(result, key=lambda entry: (-entry[1].overdue, -entry[1].due, str(entry[0])))
         return {key: count for (key,), count in ranked}

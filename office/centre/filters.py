@@ -1,4 +1,8 @@
-"""Reads the scope that a page is asked for, and lists the scopes and periods that it offers."""
+"""Reads the scope that a page is asked for, and lists the scopes and periods that it offers.
+
+A scope is the part of the work that the command centre counts: that of one commune, of one body (a
+responsible authority), or of the whole province.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Finds which body held a case at the end of a past period, from the change log."""
+"""Finds which body held a case at the end of a past period, from the change log.
+
+A case is one item of any kind of work, such as a petition, a letter or a task. A body holds a case
+while it is the authority responsible for it. A hand-over is a change of that body.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +38,7 @@ TABLES = {Work.FEEDBACK: cases, Work.PETITIONS: petitions, Work.LETTERS: letters
 
 
 class JsonText(FunctionElement[str]):
-    """One text of a row that the log keeps as JSON."""
+    """The SQL for one text field of a row that the change log stores as JSON."""
 
     type = Text()
     inherit_cache = True
@@ -102,6 +106,7 @@ def handovers_since(connection: Connection, work: Work, moment: int) -> list[Han
 
 
 def _read(connection: Connection, work: Work, which: ColumnElement[bool]) -> list[Handover]:
+    """Return the hand-overs that match a condition. Work that is never handed over has none."""
     if work not in TABLES:
         return []
     query = _select_handovers(work, cast(changed_rows.c.row_id, Integer), _DAY, _FORMER, _NEXT)

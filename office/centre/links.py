@@ -1,4 +1,4 @@
-"""The addresses of the centre, and of the list behind a figure."""
+"""The URLs of the command centre, and of the list of cases that each of its figures counts."""
 
 from urllib.parse import urlencode
 

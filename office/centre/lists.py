@@ -1,4 +1,9 @@
-"""The list behind a figure. Its title repeats the figure."""
+"""Lists the cases that one of the command centre's figures counts, under that figure.
+
+A case is one item of any kind of work, such as a petition, a letter or a task. A body is the
+authority that is responsible for a case. The filter `step` is the action that a case waits for, and
+`word` is its reporter's verdict: a rating, or reopening it.
+"""
 
 from __future__ import annotations
 
@@ -34,6 +39,7 @@ SURVEYED = 3000  # cases, up to which a filter offers only what occurs among the
 
 
 def page(request: PageRequest) -> Response:
+    """Show one page of the list that the URL selects, or a longer one for `?print`."""
     printing = "print" in request.query
     most = PRINTED if printing else A_PAGE
     with request.site.office.connect() as connection:

@@ -1,6 +1,10 @@
 """Records the original deadlines and closing days that their own modules do not keep.
 
 They are read from the change log and from the sessions' journals.
+
+The command centre needs them to judge whether work was on time. They go into the table `days`,
+where `subject` is a table's name or a kind of session document, and `item` is a row of that table
+or a session's number.
 """
 
 from __future__ import annotations
@@ -119,6 +123,10 @@ def _opening(meeting: Meeting) -> date | None:
 def _deadlines(
     connection: Connection, journals: Connection, session: int
 ) -> dict[str, date | None]:
+    """Return when a session's papers and verification reports are due, by subject.
+
+    Both are None for a meeting that is no real session of the council, or has no day yet.
+    """
     meeting = sketch_in(read_outline_rows(journals, session))
     if meeting is None or (opening := _opening(meeting)) is None:
         return dict.fromkeys((PAPERS, VERIFICATIONS))

@@ -1,4 +1,7 @@
-"""The period that is counted, and the scope: a commune, a body or the whole province."""
+"""The period that is counted, and the scope: a commune, a body or the whole province.
+
+A body is an authority that is responsible for some of the counted work.
+"""
 
 import re
 from datetime import date, timedelta

@@ -1,4 +1,8 @@
-"""Counts the reporters' ratings of each body. A body with few ratings gets no rank."""
+"""Counts the reporters' ratings of each body. A body with few ratings gets no rank.
+
+A reporter is a citizen who sent feedback, and who may rate its handling with one to five stars or
+reopen it. A body is the authority that handled it.
+"""
 
 from __future__ import annotations
 
@@ -40,6 +44,6 @@ def ratings(figures: Figures, period: Period) -> dict[str, Stars]:
 
 
 def redirect_to_desk(request: PageRequest) -> Response:
-    """Open the whole year by default, since a month seldom has enough ratings for a rank."""
+    """Redirect to this year's ratings, since a month seldom has enough for a rank."""
     desk = link(DESK, period=Period.around(request.today, YEAR), workspace=COUNCIL_WORK)
     return redirect_to(f"{desk}&show=ratings#ratings")(request)

@@ -1,4 +1,9 @@
-"""The kinds of work, the classes into which their cases fall, and what a count may claim."""
+"""The kinds of work, the classes into which their cases fall, and what a count may claim.
+
+A case is one item of any kind of work, such as a petition, a letter or a task. A body is the
+authority that is responsible for a case. The four classes of a due case are on time, unproven
+(closed without evidence), late and overdue.
+"""
 
 from collections.abc import Iterable
 from datetime import date
@@ -37,6 +42,8 @@ CLASSES = (Category.ON_TIME, Category.UNPROVEN, Category.LATE, Category.OVERDUE)
 
 
 class Count(NamedTuple):
+    """How many cases of a period fall into each `Category`."""
+
     received: int = 0
     due: int = 0
     on_time: int = 0
@@ -76,7 +83,10 @@ class Count(NamedTuple):
         return None if own is None or others is None else own - others
 
     def _share(self, whole: int) -> int | None:
-        """Return the share done on time. It is rounded half up, but only to "all" if all are."""
+        """Return the share done on time out of `whole`, or None for too few cases.
+
+        It is rounded half up, but never up to `whole` while any case was not on time.
+        """
         if self.due < FEWEST:
             return None
         rounded = (2 * whole * self.on_time + self.due) // (2 * self.due)

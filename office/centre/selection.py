@@ -1,4 +1,9 @@
-"""Selects the cases that a list's URL names, in the order that it asks for."""
+"""Selects the cases that a list's URL names, in the order that it asks for.
+
+A case is one item of any kind of work, such as a petition, a letter or a task. A body is the
+authority that is responsible for a case. `held` is the period at whose end each case's body is
+taken. The filter `step` is the action that a case waits for, and `word` is its reporter's verdict.
+"""
 
 from __future__ import annotations
 
@@ -70,9 +75,11 @@ class Selection:
         return link(path, **basic | narrowed | held | changed)
 
     def unfiltered(self, work: Work, *what: Any) -> Select[Any]:
+        """Select columns from one kind's cases, without the list's filters."""
         return self.figures.cases(work, self.period, self.category, *what, held=self.held)
 
     def filtered(self, work: Work, *what: Any) -> Select[Any]:
+        """Select columns from one kind's cases that pass the list's filters."""
         return self.unfiltered(work, *what).where(*self._conditions[work].values())
 
     def whole(self) -> int:

@@ -1,4 +1,10 @@
-"""Maps each kind of work to the same SQL columns. All differences between the modules are here."""
+"""Maps each kind of work to the same SQL columns. All differences between the modules are here.
+
+A case is one item of any kind of work, such as a petition, a letter or a task. Its `body` is the
+authority responsible for it. It is `proven` if there is evidence that it was done, and `extended`
+if it was given more time. `stopped_on` is the day on which its deadline's clock was stopped, and
+`counted` says whether it enters the figures at all.
+"""
 
 from __future__ import annotations
 
@@ -124,9 +130,10 @@ def _petitions() -> Shape:
 
 
 def _letters() -> Shape:
-    """Describe letters. The title is the class: neither writer nor content leaves the register.
+    """Describe letters. The title is the letter's kind, so that no writer or content is shown.
 
-    The office's deadline counts until a transfer keeps it. From then on the body's first one does.
+    The deadline is the Office's own, until the Office transfers the letter in time. From then on it
+    is the body's first deadline. If the Office was late, its own deadline stays.
     """
     letter, action, state = letters.c, letter_rules.Act, letter_rules.State
 

@@ -1,4 +1,7 @@
-"""The keys for which somebody answers. They end with that person unless they are handed over."""
+"""Hands over or revokes the API keys of a person who leaves.
+
+Each key has an owner who is responsible for it. It ends with that person unless it is handed over.
+"""
 
 from collections.abc import Iterator
 
@@ -17,6 +20,7 @@ class _HeldKey(ApiKey, frozen=True):
 
 
 def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
+    """Yield a departing person's unrevoked keys, with whether each is lost and who may take it."""
     if departure.work_only:
         return
     may_hand_over = departure.request.user.may(keys.KEEP.allowed)

@@ -1,4 +1,4 @@
-"""Makes a key and finds it again."""
+"""Makes and checks the API keys with which other systems call the portal."""
 
 from __future__ import annotations
 
@@ -33,6 +33,7 @@ ENDING = 4  # characters by which a person tells keys apart
 USUAL_AN_HOUR, MOST_AN_HOUR = 600, 100_000
 KEEP = Policy(all=ADMINISTRATOR | {PostRole.OFFICE_HEAD})
 
+# The person who made a key: the actor of its first entry in the change log.
 MAKER = (
     select(changes.c.actor)
     .join_from(changed_rows, changes)
@@ -70,7 +71,10 @@ def holder() -> ColumnElement[str]:
 
 
 def unit_of(actor: Actor) -> int | None:
-    """Return the Office, if only a post as its head lets somebody keep keys."""
+    """Return the Office's unit id if somebody may manage keys only as its head, or else None.
+
+    The keys of such an owner lapse when that post ends.
+    """
     heads = (
         held.unit for held in actor.posts if held.role in KEEP.all and held.holder == actor.person
     )

@@ -1,4 +1,4 @@
-"""Only the digest of a key is kept. A revoked key stays, so that the list tells the past."""
+"""The table of API keys. Only a digest of each is stored, and a revoked key stays listed."""
 
 from datetime import date
 

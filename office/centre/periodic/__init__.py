@@ -1,1 +1,1 @@
-"""The report of a month, a quarter or a year: frozen, printed, and sent on its day."""
+"""The report of a month, a quarter or a year: counted once, printed, and mailed on its day."""

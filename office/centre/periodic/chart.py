@@ -1,4 +1,8 @@
-"""Draws a report's charts in black on white, so that a copy keeps them."""
+"""Draws a report's charts in black on white, so that they survive photocopying.
+
+A debt is the number of overdue cases of one body, a responsible authority. The four classes of a
+due case are on time, unproven (closed without evidence), late and overdue.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +23,7 @@ SCALE_X, SCALE_Y, DOT = WIDTH / charts.WIDTH, 1.6, 9
 
 
 def debts_png(caption: str, debts: list[Debt]) -> bytes:
-    """Draw one bar for each body."""
+    """Draw a bar for each body, as long as its number of overdue cases."""
     rows = tuple((debt.name, debt.cases, str(debt.cases)) for debt in debts)
     bars = Image.open(io.BytesIO(png_of(Chart("", caption, rows))))
     picture = _captioned(caption, bars.height)
@@ -55,6 +59,7 @@ def trend_png(caption: str, trend: charts.Trend, names: dict[str, str]) -> bytes
 
 
 def _captioned(caption: str, height: int) -> Image.Image:
+    """Return a blank picture with a caption, and `height` pixels of room below it."""
     picture = Image.new("L", (WIDTH, ROW + height), WHITE)
     ImageDraw.Draw(picture).text((0, HIGH), caption, BLACK, font(TEXT), "ls")
     return picture
@@ -66,7 +71,10 @@ def _as_png(picture: Image.Image) -> bytes:
 
 
 def shares_png(caption: str, bars: list[tuple[str, Count, str]], legend: list[str]) -> bytes:
-    """Draw the four classes of each kind of work, as reports of the first edition have them."""
+    """Draw a bar for each kind of work, divided into the four classes.
+
+    Only reports that were stored in the first layout (edition 1) have this chart.
+    """
     picture = Image.new("L", (WIDTH, ROW * (len(bars) + 2) + 14), WHITE)
     pen = ImageDraw.Draw(picture)
     pen.text((0, HIGH), caption, BLACK, font(TEXT), "ls")

@@ -1,4 +1,10 @@
-"""Finds why the figures of a period differ from those that an earlier report froze."""
+"""Finds why the figures of a period differ from those that an earlier report froze.
+
+A report is frozen when its figures are counted once and stored, never to change. A case is one item
+of any kind of work, such as a petition, a letter or a task. The four classes of a due case are on
+time, unproven (closed without evidence), late and overdue. A reason is the end of a catalogue key
+`periodic.why_…`.
+"""
 
 from __future__ import annotations
 
@@ -50,7 +56,11 @@ def cases_behind(figures: Figures, work: Work, period: Period) -> Cases:
 def explain(
     figures: Figures, work: Work, period: Period, then: Cases, now: Cases, frozen_at: int
 ) -> list[Difference]:
-    """Give one reason for each case that counts differently now."""
+    """Return how many cases count differently now, for each reason.
+
+    `then` and `now` are the ids behind each figure, in the report and today. Each case gets one
+    reason.
+    """
     old, new = _figure_of_each(then), _figure_of_each(now)
     changed = [id for id in old | new if old.get(id) != new.get(id)]
     gone = dict(_why_gone(figures, work, {id: old[id] for id in changed if id not in new}))

@@ -1,4 +1,4 @@
-"""Offers a frozen report for signing."""
+"""Supplies a stored periodic report to `paperwork`, as a paper that can be signed."""
 
 from sqlalchemy import select
 
@@ -18,6 +18,7 @@ KIND = "centre-report"
 
 
 def load_report(request: PageRequest, key: str) -> PaperDraft | None:
+    """Return the draft of the report whose id is `key`, or None if the user cannot have it."""
     id = parse_id(key)
     with request.site.office.connect() as connection:
         stored = connection.scalar(select(reports.c.frozen).filter_by(id=id))

@@ -1,6 +1,8 @@
-"""Words the reports that were frozen before they ranked bodies by all that these owe.
+"""Words the paragraph on overdue work for reports that were stored in the first layout.
 
-A frozen report must print the same for ever, so nothing here is ever corrected.
+Those reports rank pairs of a body (a responsible authority) and a kind of work; later ones rank
+bodies by all their overdue cases. A stored ("frozen") report must print the same for ever, so
+nothing here is ever corrected.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Sends the report of a period that has ended, on its day, to each address once."""
+"""Sends the report of a period that has ended, on its day, to each address once.
+
+The plan lists the addresses, and says how many days after the end of a month, a quarter or a year
+its report goes out.
+"""
 
 from __future__ import annotations
 
@@ -118,6 +122,7 @@ def _queue_mails(job: Job, plan: MailingPlan, period: Period) -> None:
 
 
 def _send_waiting(job: Job[SendArgs]) -> None:
+    """Send the job's mail, unless it has been sent already."""
     query = select(mails, reports.c.frozen).join(reports).where(mails.c.id == job.args.mail)
     with job.office.connect() as connection:
         unsent = fetch_all(connection, _MailWithReport, query.where(mails.c.sent_at.is_(None)))
@@ -125,6 +130,10 @@ def _send_waiting(job: Job[SendArgs]) -> None:
 
 
 def _send(job: Job, mail: _MailWithReport) -> None:
+    """Mail a report in all its formats, and note that it went.
+
+    Refuse the address of a closed account.
+    """
     with job.office.connect() as connection:
         if is_closed_address(connection, mail.address):
             raise UserError("notices.account_closed")

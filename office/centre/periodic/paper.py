@@ -1,4 +1,10 @@
-"""Writes a frozen report as an official paper and as a workbook, always in Vietnamese."""
+"""Writes a frozen report as an official paper and as a workbook, always in Vietnamese.
+
+A report is frozen when its figures are counted once and stored, never to change. Its `edition` is
+the version of the wording with which it must always print. A case is one item of any kind of work,
+such as a petition, a letter or a task. A body is the authority responsible for a case, and "owes"
+it while it is overdue. A share is the percentage of due cases that were done on time.
+"""
 
 from __future__ import annotations
 
@@ -108,6 +114,7 @@ def _stated(count: Count) -> str:
 
 
 def _table(frozen: FrozenReport, whole: Count) -> Table:
+    """Return the table of figures by kind of work, with the total `whole` in bold."""
     # Shares of different kinds of work say nothing about each other.
     alike = all(bool(line.count.due) == bool(line.year_before.due) for line in frozen.lines)
     before = sum_of([line.year_before for line in frozen.lines if alike or frozen.edition == 1])
@@ -129,6 +136,7 @@ def _table(frozen: FrozenReport, whole: Count) -> Table:
 
 
 def _body(frozen: FrozenReport, charts: Mapping[str, bytes]) -> Iterator[Block]:
+    """Yield the report's main text: results, overdue work, the comment and the method."""
     pictures = {
         name: [Picture(charts.get(name, b""), caption)]
         for name, caption in charts_in(frozen).items()
@@ -159,6 +167,7 @@ def _body(frozen: FrozenReport, charts: Mapping[str, bytes]) -> Iterator[Block]:
 
 
 def _part(place: int, name: str, content: str) -> Paragraph:
+    """Return a paragraph that begins with a numbered heading in bold."""
     heading = f"{place}. {_say(f'periodic.part_{name}')}."
     return Paragraph(f"{heading} {content}", bold=(heading,))
 
@@ -219,10 +228,12 @@ def _comparison(frozen: FrozenReport) -> list[str]:
 
 
 def _tenths(count: int) -> str:
+    """Format a number of tenths with a decimal comma: 875 is "87,5"."""
     return f"{count // 10},{count % 10}"
 
 
 def _row(label: str, count: Count, before: Count) -> tuple[str, ...]:
+    """Return a row's cells. The late cases that were given more time stand in brackets."""
     cells = {column: _figure(getattr(count, column)) for column in _COLUMNS}
     cells["late"] += f" ({_figure(count.extended)})" if count.late else ""
     return label, *cells.values(), _stated(count), _stated(before)
@@ -256,6 +267,7 @@ def _holder(overdue: OverdueCase) -> str:
         return body
     given = handover.former == overdue.body
     other = handover.next if given else handover.former
+    # Whether the listed body passed the case on or received it, and from or to whom, if anybody.
     key = ("given" if other else "returned") if given else ("taken" if other else "routed")
     return _say(f"periodic.handover_{key}", body=body, other=other, day=format_value(handover.day))
 
@@ -276,6 +288,7 @@ def _method(frozen: FrozenReport) -> str:
 
 
 def _annexes(frozen: FrozenReport) -> Iterator[Annex]:
+    """Yield the annex that ranks the bodies and lists the overdue cases, if there are any."""
     heads, blocks = [_say("periodic.place"), *_overdue_heads()[1:]], list["Block"]()
     if debts := frozen.debts:
         ranking = tuple(
@@ -310,6 +323,7 @@ def _overdue_heads() -> list[str]:
 
 
 def sheets_of(frozen: FrozenReport) -> Sheets:
+    """Return the workbook's sheets by name, each as its headings and rows."""
     counts = [_say(f"centre.klass_{field}") for field in Count._fields]
     work, tables = _say("periodic.work"), dict[str, list[list[Any]]]()
     for line in frozen.lines:

@@ -1,4 +1,9 @@
-"""Takes the figures of a period once. Every file of a report is drawn from these alone."""
+"""Takes the figures of a period once. Every file of a report is drawn from these alone.
+
+The stored figures are a "frozen" report. A case is one item of any kind of work, such as a
+petition, a letter or a task. A body is the authority responsible for it, and its debts are its
+overdue cases. A scope is one commune, one body or the whole province.
+"""
 
 from __future__ import annotations
 
@@ -48,6 +53,8 @@ class OverdueCase(Struct, frozen=True, omit_defaults=True):
 
 # Defaults are not encoded, so a new field leaves the codes of older reports as they are.
 class ReportRow(Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """The figures of one kind of work in a report."""
+
     work: Work
     count: Count
     year_before: Count
@@ -68,6 +75,8 @@ class Revised(Struct, frozen=True):
 
 
 class Letterhead(Struct, frozen=True):
+    """The council's name, and the label that its papers bear in a demonstration or rehearsal."""
+
     council: str
     mark: str
 
@@ -111,6 +120,7 @@ class FrozenReport(Struct, frozen=True, kw_only=True, omit_defaults=True):
 
     @property
     def code(self) -> str:
+        """The check code that is printed on the report: the start of its SHA-256 digest."""
         digest = sha256(json.encode(self)).hexdigest()
         return f"{digest[:4]} {digest[4:8]}"
 

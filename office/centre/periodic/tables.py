@@ -1,4 +1,7 @@
-"""The tables of frozen reports, of the plan by which they are mailed, and of those mails."""
+"""The tables of frozen reports, of the plan by which they are mailed, and of those mails.
+
+A report is frozen when its figures are counted once and stored, never to change.
+"""
 
 from datetime import date
 

@@ -41,6 +41,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _is_prepared(connection: Connection, period: Period) -> bool:
+    """Return whether the period's report for the whole province was made after it ended."""
     latest = connection.scalar(
         select(func.max(reports.c.at)).filter_by(period=str(period), scope="")
     )

@@ -1,4 +1,7 @@
-"""The list of reports with their plan, one report, and its files."""
+"""The pages of the periodic reports: their list, their mailing plan, one report, and its files.
+
+A report is frozen when its figures are counted once and stored, never to change.
+"""
 
 from __future__ import annotations
 
@@ -49,6 +52,8 @@ LATEST_DAY, MOST_ADDRESSES = 28, 20
 
 
 class DayField(NumberField):
+    """How many days after the end of a period its report is mailed."""
+
     width = 2
 
     def parse(self, raw_value: str) -> int:
@@ -58,6 +63,8 @@ class DayField(NumberField):
 
 
 class AddressesField(EmailField):
+    """Several e-mail addresses, stored one to a line and without repeats."""
+
     control, longest, width = "textarea", 2000, 6
 
     def parse(self, raw_value: str) -> str:
@@ -154,6 +161,7 @@ def as_file(request: PageRequest) -> Response:
 
 
 def set_plan(request: PageRequest) -> Response:
+    """Save a new mailing plan, which replaces the last one, or show the form's errors."""
     head = letterhead(request.site)
 
     def save(tx: Change, form: PlanForm) -> int:
@@ -165,6 +173,7 @@ def set_plan(request: PageRequest) -> Response:
 
 
 def _plan_form(request: PageRequest, connection: Connection) -> PlanForm:
+    """Return the plan's form. Addresses are required once any report has a day."""
     plan = mail.plan_of(connection)
     form = PlanForm(request.user.language, request.form or None, plan.as_dict() if plan else None)
     form.addresses.required = any(form.data[kind] for kind in mail.KINDS)

@@ -1,4 +1,8 @@
-"""Counts the four shared totals, for the page that shows them and the job that sends them."""
+"""Counts the four shared totals, for the page that shows them and the job that sends them.
+
+The totals are four counts that a commune's council may share with its superior, the province's
+council: sessions, resolutions, petitions and overdue work.
+"""
 
 from __future__ import annotations
 
@@ -50,6 +54,7 @@ def _sessions(settings: Settings, year: int) -> int:
 
 
 def _was_held(meeting: Meeting, year: int) -> bool:
+    """Return whether a real session has begun, and its first day lies in a year."""
     if meeting.deleted or meeting.mark is Mark.REHEARSAL or not outline_of(meeting).begun:
         return False
     return any(event.day.year == year for event in events_of(meeting)[:1])

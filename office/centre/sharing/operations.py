@@ -1,4 +1,8 @@
-"""Keeps a commune's consent, and sends its totals when they differ from those last sent."""
+"""Keeps a commune's consent, and sends its totals when they differ from those last sent.
+
+The totals are four counts that a commune's council may share with its superior, the province's
+council: sessions, resolutions, petitions and overdue work.
+"""
 
 from __future__ import annotations
 
@@ -54,6 +58,7 @@ def shared_names(connection: Connection) -> list[str]:
 
 
 def last_sent(connection: Connection) -> Sent | None:
+    """Return the newest totals in the outbox with their package, or None if there are none."""
     from office.exchange.edxml.reader import read
 
     newest = select(outbox).where(IS_TOTALS).order_by(outbox.c.id.desc()).limit(1)
@@ -73,6 +78,7 @@ def share(tx: Change, own_id: str, names: Collection[str], counted: Mapping[str,
 
 
 def _send_if_changed(tx: Change, own_id: str, counted: Mapping[str, int]) -> None:
+    """Queue the agreed totals for the superior, unless it has them or will get them."""
     superior, last = superior_of(tx.connection), last_sent(tx.connection)
     shared = {name: counted[name] for name in shared_names(tx.connection)}
     today = localtime(tx.now).date()

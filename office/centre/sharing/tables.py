@@ -1,4 +1,7 @@
-"""A commune's consent, in at most one row. The change log says who gave it."""
+"""A commune's consent to share its totals with the province, in at most one row.
+
+The change log says who gave it.
+"""
 
 from sqlalchemy import Column, Integer, Table
 

@@ -1,4 +1,8 @@
-"""The page on which a commune chooses the totals that its province gets."""
+"""The page on which a commune chooses the totals that its province gets.
+
+The totals are four counts that a commune's council may share with its superior, the province's
+council: sessions, resolutions, petitions and overdue work.
+"""
 
 from __future__ import annotations
 
@@ -21,6 +25,7 @@ PATH = "/office/sharing"
 
 
 def is_offered(request: PageRequest) -> bool:
+    """Return whether the menu shows the page: only in a commune that can reach a superior."""
     if not (current_profile().is_commune and request.site.auth.settings.exchanges):
         return False
     with request.site.office.connect() as connection:
@@ -45,6 +50,7 @@ def page(request: PageRequest) -> Response:
 
 
 def save(request: PageRequest) -> Response:
+    """Share the ticked totals from now on, or none if the consent is withdrawn."""
     settings = request.site.auth.settings
     if not settings.exchanges:
         return request.redirect(PATH)

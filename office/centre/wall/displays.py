@@ -1,4 +1,8 @@
-"""Which of the hall's displays may show the wall. A technician says so for each."""
+"""Which of the hall's displays may show the wall. A technician says so for each.
+
+The wall is the command centre's large screen, which shows figures on all work. A display is a
+screen that is paired with the hub, and has no person signed in.
+"""
 
 from __future__ import annotations
 

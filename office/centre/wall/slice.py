@@ -1,4 +1,7 @@
-"""Registers the wall for leaders and staff, and for the displays that are allowed it."""
+"""Registers the wall for leaders and staff, and for the displays that are allowed it.
+
+The wall is the command centre's large screen, which shows figures on all work.
+"""
 
 from functools import partial
 
@@ -17,6 +20,7 @@ from office.kit.slice import Area, Entry, Page, Slice
 
 
 def _wall(path: str, allowed: Allowed, doors: tuple[Door, ...]) -> list[Page]:
+    """Return the wall's pages under one path: the figures, a list, and the socket of changes."""
     changes = changes_page(f"{path}/changes", allowed, tables="")
     assert changes.socket
     return [

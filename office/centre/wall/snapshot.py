@@ -1,4 +1,9 @@
-"""Takes the wall's figures once for all walls, and seldom enough that the hall never feels it."""
+"""Counts the wall's figures once for all screens, and seldom enough not to slow a sitting.
+
+The wall is the command centre's large screen, which shows figures on all work. A board is
+everything that it shows. After each count the hub must rest in proportion to the time that the
+count took.
+"""
 
 from __future__ import annotations
 
@@ -71,6 +76,7 @@ class BoardCache:
         self._last: BoardSnapshot | None = None
 
     def latest(self, site: Site) -> BoardSnapshot:
+        """Return the figures, renewed if it is time. Refuse if the first count takes too long."""
         wait = SOONEST
         if self._lock.acquire(timeout=0 if self._last else FIRST_WAIT_SECONDS):
             try:
@@ -103,4 +109,5 @@ _caches: WeakKeyDictionary[Engine, BoardCache] = WeakKeyDictionary()
 
 
 def latest(site: Site) -> BoardSnapshot:
+    """Return the latest figures of this site, counted again first if that is due."""
     return _caches.setdefault(site.office, BoardCache()).latest(site)

@@ -1,4 +1,4 @@
-"""The paired displays that may show the wall."""
+"""The paired displays that may show the command centre's large screen, the wall."""
 
 from sqlalchemy import Column, Table, Text
 

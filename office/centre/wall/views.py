@@ -1,4 +1,8 @@
-"""The wall and its lists, at one address for people and at another for displays."""
+"""The wall and its lists, at one address for people and at another for displays.
+
+The wall is the command centre's large screen, which shows figures on all work. A display is a
+paired screen with no person signed in. The desk is the centre's ordinary page.
+"""
 
 from __future__ import annotations
 
@@ -40,6 +44,7 @@ ROWS = 8
 
 
 def wall(request: PageRequest) -> Response:
+    """Show the figures, or with `?decisions` the cases that wait for a decision."""
     if not may_show(request.site, request.session):
         return _render_page(request, "refused", 403)
     board, at, *_, wait = latest(request.site)
@@ -65,6 +70,7 @@ def wall(request: PageRequest) -> Response:
 
 
 def cases(request: PageRequest) -> Response:
+    """Show a page of the cases that one of the wall's figures counts."""
     if not may_show(request.site, request.session):
         return _render_page(request, "refused", 403)
     with request.site.office.connect() as connection:
