@@ -1,4 +1,8 @@
-"""Finds the clauses of a resolution that repeat a promise, so that no task is given twice."""
+"""Finds the clauses of a resolution that repeat a promise, so that no task is given twice.
+
+A promise is one that a body (agency) made during questioning. A passage is a piece of text from
+which a clerk can give tasks.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Lists threads: those of questions and promises, and petitions that have tasks or feedback."""
+"""Lists threads: those of questions and promises, and petitions that have tasks or feedback.
+
+A thread is one matter, followed from petition through question, promise and resolution to tasks.
+Each of those is a step. A spoken thread has a question or a promise, and a lone one has neither.
+`unheard` includes the questions that were handed in but not asked in the hall. A verdict says
+whether a promise was kept.
+"""
 
 from __future__ import annotations
 
@@ -82,6 +88,7 @@ def list_threads(connection: Connection, request: PageRequest, wanted: ThreadFil
     sign = -1 if wanted.newest else 1
     # Three numbers a row: only those of the page are read in full.
     order = [
+        # Rank, day of the last event, then the thread's key or the lone petition's id.
         (at, sign * moved.toordinal(), "", id)
         for id, at, moved in connection.execute(lone)
         if id not in tied and wanted.having in ("", "task") and not wanted.verdict

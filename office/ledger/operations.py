@@ -1,4 +1,9 @@
-"""Handles the ledger's forms: linking, unlinking, feedback, returning an answer, and undoing."""
+"""Handles the ledger's forms: linking, unlinking, feedback, returning an answer, and undoing.
+
+A link ties a question to a petition, or a promise to a resolution's article: "tied" accepts one and
+"untied" refuses it. "heard" saves what voters say about a task. If they deny that work is done,
+"returned" sends a petition's answer back to its agency, and "reopened" a task.
+"""
 
 from __future__ import annotations
 

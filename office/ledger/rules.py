@@ -1,4 +1,9 @@
-"""The verdict on a promise, and how far a thread has really come."""
+"""The verdict on a promise, and how far a thread has really come.
+
+A thread is one matter, followed from petition through question, promise and resolution to tasks.
+The last step is what the voters say: a `word`, which is done or not done. A verdict says whether a
+promise was kept.
+"""
 
 from __future__ import annotations
 
@@ -287,7 +292,7 @@ class Thread(Struct):
 
 
 def marks(thread: Thread, today: date) -> list[Mark]:
-    """Return a mark for each of `STEPS`. The line is solid only where something happened."""
+    """Return how to draw each of `STEPS` for a thread. A step is `DONE` only if it took place."""
     asked = any(row.confirmation for row in thread.petitions) or any(
         work.saying(word) for work in thread.tasks for word in Confirmation
     )

@@ -1,4 +1,8 @@
-"""What the bodies of some threads report, and what their voters say, to be read side by side."""
+"""Loads what agencies report and what voters say about some threads, to show side by side.
+
+A thread is one matter, followed from petition through question, promise and resolution to tasks. A
+voice is a commune's reply on whether a petition is done.
+"""
 
 from __future__ import annotations
 

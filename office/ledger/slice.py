@@ -1,4 +1,7 @@
-"""Registers the picture of the threads and the pages that tie them."""
+"""Registers the ledger's pages, and lists what is still owed at the end of a term.
+
+A thread is one matter, followed from petition through question, promise and resolution to tasks.
+"""
 
 from typing import NamedTuple
 

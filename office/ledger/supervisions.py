@@ -1,4 +1,8 @@
-"""Reads supervisions with their resolution, conclusion and tasks."""
+"""Reads supervisions with their resolution, conclusion and tasks.
+
+A supervision is the council's inquiry into a topic. Its conclusion is the paper that it issues,
+from which tasks are given.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Copies questions and promises from the journals, so that no page has to open a session."""
+"""Copies questions and promises from the journals, so that no page has to open a session.
+
+A journal is a session's log of events, and its head is the last event's number. `watched` notes how
+far each was copied. A proposal is a suggested link from a question to a petition, or from a promise
+to a resolution's article.
+"""
 
 from __future__ import annotations
 
@@ -95,6 +100,7 @@ def _copy(office: Engine, settings: Settings, session: int, head: int, secrets: 
     try:
         export = strictly_open_account(settings, office, session).export
     except UserError as refused:
+        # Unless the record is only busy, drop the copy: what is public can no longer be told.
         if refused.reason != "record.in_a_moment":  # a record that does not fit tells nothing
             with write(office) as connection:
                 _forget(connection, session)

@@ -1,6 +1,10 @@
 """The links that people have judged, and a copy of the journals' public questions and promises.
 
 A question or promise is named `session:id`. The copy is not logged, so that it can be erased.
+
+A journal is a session's log of events. A link ties a question to a petition, or a promise to a
+resolution's article. A proposal is a link that the program suggests. `watched` notes how far each
+journal has been copied.
 """
 
 from datetime import date

@@ -1,4 +1,10 @@
-"""Connects the ledger to tasks: promises as their source, and the threads that led to one."""
+"""Connects the ledger to tasks: promises as their source, and the threads that led to one.
+
+The ledger is the office's copy of the public questions and promises of each session. A thread is
+one matter, followed from petition through question, promise and resolution to tasks. A subject is
+the key of what a task was given for, such as `petition:12`. A passage is a piece of text from which
+a clerk can give tasks.
+"""
 
 from __future__ import annotations
 
@@ -48,7 +54,10 @@ class Step(NamedTuple):
 
 
 def promise_passages(connection: Connection, key: str, actor: Actor | None) -> list[Passage]:
-    """Return a promise, or all of a session, as sources of tasks. None is of a closed sitting."""
+    """Return passages for the promise `session:id`, or for all promises if `key` is a session.
+
+    Promises of a closed sitting are never among them.
+    """
     if ":" in key:
         return list(
             map(_passage, fetch_all(connection, Promise, select(promises).filter_by(id=key)))

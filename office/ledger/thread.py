@@ -2,6 +2,10 @@
 
 The caller checks that its visitor may read petitions. Nothing here comes from a closed sitting or
 is a state secret.
+
+A thread is one matter, followed from petition through question, promise and resolution to tasks. A
+head is a petition into which others may have been merged. A subject is the key of what a task was
+given for, such as `petition:12`.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Loads promises with their verdicts, and puts a verdict into words."""
+"""Loads promises with their verdicts, and puts a verdict into words.
+
+A verdict says whether a promise made during questioning was kept, judged by its tasks.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""The pages for the overview of all threads, for one thread, and for the proposed links."""
+"""The pages for the overview of all threads, for one thread, and for the proposed links.
+
+A thread is one matter, followed from petition through question, promise and resolution to tasks. A
+link ties a question to a petition, or a promise to a resolution's article. A petition or task is
+disputed if it counts as done and voters deny that.
+"""
 
 from __future__ import annotations
 
@@ -152,7 +157,7 @@ def _path_of(thread: Thread) -> str:
 
 
 def _dispute(request: PageRequest, results: list[Thread]) -> ThreadPetition | None:
-    """Return the first petition here that this visitor can give back."""
+    """Return the first disputed petition whose answer the user may send back, or None."""
     actor, disputed = actor_of(request), (row for thread in results for row in thread.disputed)
     return next((row for row in disputed if may(actor, EVALUATE, row)), None)
 

@@ -1,4 +1,8 @@
-"""Records what voters say about a task, and returns a task that they deny to its body."""
+"""Records what voters say about a task, and returns a task that they deny to its body.
+
+The body is the agency that has the task. A place is where the voters live, and its `word` is done
+or not done. A task is disputed if it counts as done and voters deny that.
+"""
 
 from __future__ import annotations
 

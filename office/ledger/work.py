@@ -1,4 +1,8 @@
-"""The tasks of a thread: what their bodies report, and what voters say of them."""
+"""Loads tasks for the ledger, with their agencies' reports and what voters say of them.
+
+A subject is the key of what a task was given for, such as `petition:12`. `words` holds each place's
+feedback, whose `word` is done or not done.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Writes the report as an official paper, which is always in Vietnamese."""
+"""Writes the report as an official paper, which is always in Vietnamese.
+
+The report tells a session what became of earlier promises, of owed written answers and of
+supervisions' conclusions. A verdict says whether a promise was kept.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +31,11 @@ def say(key: str, **values: object) -> str:
 
 
 def build_paper(request: PageRequest, report: FollowUpReport, *, unheard: bool) -> Official:
-    """Lay out the report. `unheard` also shows asker and topic of forms not asked in the hall."""
+    """Lay out the report.
+
+    A question that was handed in but not asked in the hall shows its asker and topic only with
+    `unheard`.
+    """
     names = session_names(request)
     session = names.pop(report.session, "")  # rows name only other sessions than the title
     council = request.site.council()

@@ -1,4 +1,8 @@
-"""Chooses what a report covers, and finds its copy in a session's dossier."""
+"""Chooses what a report covers, and finds its copy in a session's dossier.
+
+The report tells a session what became of earlier promises, of owed written answers and of
+supervisions' conclusions. A dossier holds the documents of an agenda item.
+"""
 
 from __future__ import annotations
 
@@ -69,7 +73,11 @@ def held_before(schedule: Schedule, session: int) -> list[int]:
 def session_report(
     connection: Connection, today: date, schedule: Schedule, session: int
 ) -> FollowUpReport:
-    """Return all that was not settled before the council's last questioning."""
+    """Return the report to a session.
+
+    It has the promises of the last questioning, the answers still owed, and the earlier promises
+    and conclusions that were not yet settled when that questioning began.
+    """
     earlier = held_before(schedule, session)
     whole = ledger_report(connection, today)
     last, since = _last_questioning(

@@ -1,4 +1,7 @@
-"""The reports that were filed in a dossier. This is bookkeeping, so it is not logged."""
+"""The follow-up reports that were filed among a session's documents.
+
+A rendition is the filed document's stored file. This is bookkeeping, so it is not logged.
+"""
 
 from sqlalchemy import JSON, Column, Integer, Table, Text
 

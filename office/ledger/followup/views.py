@@ -1,4 +1,8 @@
-"""The report's page and files, and where a session's preparation offers it."""
+"""The report's page and files, and where a session's preparation offers it.
+
+The report tells a session what became of earlier promises, of owed written answers and of
+supervisions' conclusions. To file it is to add it to its agenda item's documents (the dossier).
+"""
 
 from __future__ import annotations
 
@@ -120,7 +124,11 @@ def _respond(
 
 
 def offer(request: PageRequest, subject: str) -> dict[str, object] | None:
-    """Return the section for the pages of a council session that has not closed."""
+    """Return the report's link and counts for the preparation page of `subject` (`session:3`).
+
+    Return None if the report is empty, the session is closed or not the council's, or the user
+    neither organizes nor chairs it.
+    """
     session = int(subject.removeprefix("session:"))
     schedule = request.site.sessions.schedule()
     if session not in schedule.plenary or schedule.timing[session] is Timing.CLOSED:
