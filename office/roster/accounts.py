@@ -1,4 +1,9 @@
-"""Keep the delegates' accounts in step with the roster."""
+"""Keep the delegates' accounts in step with the roster.
+
+The roster is the dated list of the council's delegates. A mandate is one person's time in office as
+a delegate within one term. `JOBS` are the roles of staff, and an account's `standing` roles are
+those that it has outside any session.
+"""
 
 from collections.abc import Callable, Collection
 from typing import TypeVar
@@ -63,7 +68,11 @@ def known_names(connection: Connection, names: dict[str, str]) -> dict[str, str]
 
 
 def closable(request: PageRequest) -> dict[str, str]:
-    """Return the open accounts, with their names, that no job or opened session needs."""
+    """Return the names, by person, of the open accounts that could be closed.
+
+    Left out are the user's own, those with a staff role, and those with a role in a session that
+    has begun and is not over.
+    """
     schedule = request.site.sessions.schedule()
     needed = {request.session.person}
     for number, outline in schedule.outlines.items():

@@ -1,4 +1,9 @@
-"""The bodies that a council of each level usually has, and who probably heads them."""
+"""The bodies that a council of each level usually has, and who probably heads them.
+
+A body is an organ such as a committee, the Office or the People's Committee. A title is the free
+text, shown beside a name, that lists a person's posts. A head is proposed when a delegate's title
+names a post that nobody has been given.
+"""
 
 import re
 from datetime import date

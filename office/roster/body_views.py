@@ -1,4 +1,9 @@
-"""The list of bodies with their heads, and the bodies and heads that are proposed."""
+"""The list of bodies with their heads, and the bodies and heads that are proposed.
+
+A body is an organ such as a committee or the Office. Proposed bodies are the usual ones that this
+council lacks. A proposed head is a delegate whose free-text title says that they lead a body, while
+the recorded posts do not.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -34,6 +39,7 @@ from office.units.register import UNITS
 
 
 def index(request: PageRequest) -> Response:
+    """List the bodies with their posts, and show the proposals to those who keep the roster."""
     keeps = request.user.may(KEEPERS)
     query = select(post).join(unit).where(post_in_force(request.today), UNITS.visible(request))
     posts = defaultdict(list)

@@ -1,4 +1,9 @@
-"""The forms for one delegate: joining, changes from a day on, posts, and leaving."""
+"""The forms for one delegate: joining, changes from a day on, posts, and leaving.
+
+A mandate is one person's time in office as a delegate within one term. A post is a position that
+somebody holds in a body, such as a committee. A group is the delegates who were elected in the same
+area.
+"""
 
 from collections.abc import Callable, Mapping
 from datetime import date
@@ -85,9 +90,9 @@ def join(request: PageRequest) -> Response:
 def _offer_namesakes(
     form: DelegateForm, names: Mapping[str, str], ever: Mapping[str, tuple[Term, Delegate]]
 ) -> bool:
-    """Let the form ask which of the namesakes is meant, if there are any.
+    """Offer the known people of the typed name as choices, or drop that field if there are none.
 
-    Return whether all of them have another date of birth.
+    Return True if there are some and all of them have another date of birth.
     """
     born = str(form.born.data or "")
     choices = {}
@@ -220,6 +225,7 @@ def move(request: PageRequest) -> Response:
 
 
 def end_post(request: PageRequest) -> Response:
+    """Show the form that ends one of a delegate's posts, or end it from the chosen day."""
     form = EndForm(request.user.language, request.form or None)
     with request.site.office.connect() as connection:
         mandate = get_mandate(connection, request)

@@ -1,4 +1,8 @@
-"""The forms of a term, a delegate, a post, a departure and a suspension."""
+"""The forms of a term, a delegate, a post, a departure and a suspension.
+
+`OfferedField` is a choice whose options the view fills in. A suspension's `paper` is the decision
+that orders it, and `back_paper` the one that reinstates the delegate.
+"""
 
 import re
 from datetime import date
@@ -98,6 +102,8 @@ class EndForm(DatedForm):
 
 
 class PartingForm(Form):
+    """The day from which one person's id was in fact used by somebody else."""
+
     day = DateField("roster.part_day", required=True, width=6)
 
 

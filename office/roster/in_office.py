@@ -1,4 +1,9 @@
-"""Corrects a copied list of people, such as a session's, by the roster and posts of a day."""
+"""Corrects a copied list of people, such as a session's, by the roster and posts of a day.
+
+The roster is the dated list of the council's delegates. A mandate is one person's time in office as
+a delegate within one term. `WITHHELD` are the roles that a suspended delegate loses, and `DUTIES`
+the staff roles that end with a person's last post.
+"""
 
 import logging
 from collections.abc import Collection
@@ -33,8 +38,9 @@ class Mandates:
     def former(self, listed: Collection[str], day: date) -> set[str]:
         """Return those of a list of delegates who are out of office or suspended on a day.
 
-        Somebody whom the roster never names counts only if it names most of the list, because it
-        may still be being typed in. A day without any delegate says nothing.
+        Somebody whom the roster never names counts as out of office only if the roster has most of
+        the list, because it may still be being typed in. Return nobody if the roster has no
+        delegate on that day.
         """
         serving = {person for person, first, last in self._spans if first <= day <= last}
         gone = {person for person, _, last in self._spans if last < day}
@@ -64,7 +70,7 @@ def is_suspended(office: Engine, person: str, now: int) -> bool:
 def former_delegates(connection: Connection, day: date) -> dict[str, date]:
     """Return the last day in office of those who are no delegates on a day, nor will be later.
 
-    A day without any delegate says nothing: its list has yet to be entered.
+    Return nobody if there is no delegate at all on that day: its list has yet to be entered.
     """
     if connection.scalar(select(mandates.c.id).where(covers(mandates, day)).limit(1)) is None:
         return {}

@@ -1,4 +1,9 @@
-"""Finds the posts in the People's Committee and its departments that a wording names."""
+"""Finds the posts in the People's Committee and its departments that a wording names.
+
+A wording is a post as somebody wrote it, such as `Chủ tịch UBND xã Tân Phú`; its place is the
+ending `xã Tân Phú`. An officer is the record of one person's time in such a post. A clause is the
+part of a person's free-text title that names one post.
+"""
 
 import re
 from collections.abc import Iterable
@@ -42,7 +47,11 @@ def has_one_holder(officer: Officer) -> bool:
 
 
 def has_lost(person: str, holders: Iterable[Officer]) -> bool:
-    """Return whether a post is no longer a person's, going by all who hold or held it."""
+    """Return whether a post is no longer a person's, going by all who hold or held it.
+
+    It is lost if all their own times in it have ended. If they have none on record, it is lost if
+    it has a single holder and somebody else holds it now.
+    """
     holders = list(holders)
     if own := [officer for officer in holders if officer.person == person]:
         return all(officer.ended for officer in own)

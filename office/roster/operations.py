@@ -1,4 +1,9 @@
-"""Write terms and mandates. A change applies from a day, and leaves the days before it alone."""
+"""Write terms and mandates. A change applies from a day, and leaves the days before it alone.
+
+A mandate is one person's time in office as a delegate within one term. Its details are dated facts,
+such as the delegate's free-text title. A post is a position in a unit, such as a committee or a
+group of delegates.
+"""
 
 from collections.abc import Iterable
 from datetime import date, timedelta
@@ -209,6 +214,7 @@ def _mandate_on(tx: Change, person: str, day: date) -> Mandate:
 
 
 def _set_detail(tx: Change, mandate: int, field: str, value: str, day: date) -> None:
+    """Give one of a mandate's details a value from a day on."""
     key = {"mandate": mandate, "field": field, "first_day": day}
     tx.update_or_insert(details, key, value=value)
 

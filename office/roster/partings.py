@@ -1,4 +1,7 @@
-"""Loads the records of two people who were mistaken for one and have been parted."""
+"""Loads the records of two people who were mistaken for one and have been parted.
+
+To part them is to give the later of the two an id of their own.
+"""
 
 from datetime import date
 from typing import NamedTuple

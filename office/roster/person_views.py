@@ -1,4 +1,9 @@
-"""One person's page: mandate, posts, contact details, card and account."""
+"""One person's page: mandate, posts, contact details, card and account.
+
+A mandate is one person's time in office as a delegate within one term. The card is the one with
+which a delegate signs in. A protected person is a member of staff or an official whose address only
+they or an administrator may change.
+"""
 
 import logging
 from typing import Any
@@ -33,7 +38,10 @@ log = logging.getLogger(__name__)
 def detail(
     request: PageRequest, rejected_move: MoveForm | None = None, error: UserError | None = None
 ) -> Response:
-    """Show a person, and save their contact details."""
+    """Show a person's page, or save their contact details.
+
+    `rejected_move` is a refused form for moving them between committees, to show with `error`.
+    """
     person = request.path["person"]
     try:
         with request.site.office.connect() as connection:

@@ -1,4 +1,9 @@
-"""Loads who is on the council, or in one of its bodies, on a day."""
+"""Loads who is on the council, or in one of its bodies, on a day.
+
+The roster is the dated list of the council's delegates. A mandate is one person's time in office as
+a delegate within one term. A body is an organ such as a committee, stored as a unit, and a post is
+a position in one.
+"""
 
 from collections import defaultdict
 from collections.abc import Mapping
@@ -168,6 +173,7 @@ def delegates_on(connection: Connection, day: date) -> dict[str, Delegate]:
         )
         # A title that was typed after a post had ended is meant as it stands.
         typed = titled.get(mandate.id, day)
+        # So drop only the posts that lasted until the eve of that day, or longer.
         since = max(typed.toordinal() - 1, mandate.first_day.toordinal())
         former = [held for last, held in ended[mandate.person] if last.toordinal() >= since]
         delegates[mandate.person] = replace(delegate, title=current_title(delegate, former))

@@ -1,4 +1,8 @@
-"""The roster on one day, and how two lists of delegates differ."""
+"""The roster on one day, and how two lists of delegates differ.
+
+The roster is the dated list of the council's delegates. A post is a position that somebody holds in
+a body, such as a committee. A group is the delegates who were elected in the same area.
+"""
 
 import re
 from collections.abc import Collection, Iterable, Mapping
@@ -145,6 +149,7 @@ def compare(before: Iterable[Delegate], after: Iterable[Delegate]) -> Difference
 
 
 def with_positions(delegate: Delegate, positions: Iterable[Position]) -> Delegate:
+    """Return a delegate with exactly these posts, sorted and without repeats."""
     return replace(delegate, positions=tuple(sorted(set(positions))))
 
 
@@ -195,9 +200,10 @@ def parse_group(name: str) -> tuple[int | None, str]:
 
 
 def find_group(name: str, known: Iterable[str], *, redrawn: bool = False) -> str:
-    """Return the known group that a name means, or the name itself.
+    """Return the known group that a name means, or else the name itself.
 
-    The number decides. If groups were `redrawn`, two names must not state different places.
+    A group with the same number and place is preferred, then one with the same number. If the
+    groups were `redrawn`, the number is not enough when both names state a place.
     """
     number, place = parse_group(name)
     parsed = {other: parse_group(other) for other in known}
@@ -220,9 +226,9 @@ def is_same_term(label: str, other: str) -> bool:
 
 
 def first_term(label: str, today: date) -> Term:
-    """Return an unsaved term from its label.
+    """Return an unsaved term from its label, such as `XI (2026-2031)`.
 
-    It begins in its first year, or this one if earlier.
+    It begins on 1 January of its first year, or of this year if that is earlier or none is stated.
     """
     name, years = parse_term(label)
     return Term(0, name, years, date(min(int(years[:4] or today.year), today.year), 1, 1))

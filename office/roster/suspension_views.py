@@ -1,4 +1,8 @@
-"""Suspend a delegate, reinstate them, and correct or delete a suspension."""
+"""Suspend a delegate, reinstate them, and correct or delete a suspension.
+
+A suspended delegate keeps their mandate (their time in office) but may not act. A `paper` is the
+decision that suspends or reinstates them.
+"""
 
 from datetime import date
 

@@ -1,6 +1,9 @@
 """Who stays and who leaves as the newest term begins, and what each of them must hand over.
 
 Nothing is stored, so the answer follows every correction of the list.
+
+A leaver is a delegate of the old term who is not in the new one. A departure describes what a
+person loses from a day on, and the listings are the work that they hold.
 """
 
 import json
@@ -73,6 +76,7 @@ class DepartingDelegate(NamedTuple):
 
 
 def term_change(connection: Connection, today: date) -> TermChange | None:
+    """Return the newest term with its old and new delegates, or None if there is no term."""
     term = next(iter(queries.list_terms(connection)), None)
     if term is None:
         return None
@@ -116,6 +120,8 @@ def list_holders(
         last_day = since if person in moved else ended.get(person)
         departure = _departure(connection, request, person, last_day, leaving)
         departure = replace(departure, names=names)
+        # The status says why the account stays open, unless it is "open" (it can be closed) or
+        # "closed": the person is re-elected, still serves, still leads, or is needed otherwise.
         if person in moved:
             status = "stays"
         elif person in closable or person not in is_open:

@@ -21,6 +21,7 @@ FIELDS = 5000
 
 
 def page(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show the leavers with the work that each holds, and the choices of who takes it over."""
     with request.site.office.connect() as connection:
         change = term_change(connection, request.today)
         if change is None:

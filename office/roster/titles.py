@@ -1,4 +1,9 @@
-"""Reads the posts that a delegate's title names, and rewords it when they have changed."""
+"""Reads the posts that a delegate's title names, and rewords it when they have changed.
+
+A title is the free text, shown beside a name, that lists a person's posts. A clause is the part of
+it that names one post. `bodies` maps the name of each of the council's bodies to its kind. An
+officer is a post in the People's Committee or one of its departments, with its holder.
+"""
 
 import re
 from collections.abc import Collection, Iterator, Mapping
@@ -61,7 +66,7 @@ def split_title(title: str) -> list[str]:
 
 
 def _is_shown(officer: Officer) -> bool:
-    """Return whether a post is elected or leads a department. The others are their staff's."""
+    """Return whether a post belongs in a title: it is elected, or leads a department."""
     if officer.kind == "department":
         return officer.rank == "head"
     return office_of(officer.wording) is not Office.OTHER
@@ -104,7 +109,10 @@ def current_title(delegate: Delegate, ended: Collection[Position]) -> str:
 
 
 def _named(delegate: Delegate, bodies: Mapping[str, str]) -> tuple[str, str]:
-    """Return the key of the post that one clause names. A chair's title is its own key."""
+    """Return the key of the post that `delegate.title`, here a single clause, names.
+
+    A clause that names no known post is keyed as one in the Standing Committee, as a chair's is.
+    """
     post = next(positions_in(delegate, bodies, ""), None)
     return _key(post.kind, _wording(post)) if post else _key("standing", delegate.title)
 

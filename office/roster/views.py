@@ -102,6 +102,7 @@ def index(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def add_staff(request: PageRequest) -> Response:
+    """Create a staff account and go to its page, or show the list again with the error."""
     try:
         return request.redirect(f"/office/people/{create_account(request)}")
     except UserError as error:
@@ -109,6 +110,7 @@ def add_staff(request: PageRequest) -> Response:
 
 
 def _term_context(request: PageRequest) -> dict[str, Any]:
+    """Return the template values of the term around the requested day."""
     day = requested_day(request)
     with request.site.office.connect() as connection:
         term = queries.nearest_term(connection, day)
@@ -124,7 +126,10 @@ def _term_context(request: PageRequest) -> dict[str, Any]:
 
 
 def _moves(connection: Connection, term: Term) -> list[tuple[date, str, int, str]]:
-    """Return who joined or left during a term, the latest first."""
+    """Return who joined or left during a term, the latest first.
+
+    Each is a tuple of the day, the catalogue key, the mandate's id and the name.
+    """
     moves = []
     for mandate in queries.list_mandates(connection, mandates.c.term == term.id):
         if mandate.first_day > term.first_day:
@@ -169,7 +174,10 @@ def _get_term(connection: Connection, request: PageRequest) -> Term:
 
 
 def close(request: PageRequest) -> Response:
-    """Close leavers' accounts for a form of an earlier version. The hand-over does it now."""
+    """Close the ticked accounts of former delegates.
+
+    This only serves a form that an earlier version showed. The hand-over page does it now.
+    """
     left_open = close_leavers(request, request.form_lists.get("close", []))
     return to_roster(request, request.today, left_open=left_open)
 
