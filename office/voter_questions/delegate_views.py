@@ -1,4 +1,8 @@
-"""The questions that the secretariat has passed to a delegate, or to the chair."""
+"""The questions that the secretariat has passed to a delegate, or to the chair.
+
+They come from voters. A group is a set of questions that are handled as one. The desk is the
+console from which the chair runs a sitting.
+"""
 
 from __future__ import annotations
 

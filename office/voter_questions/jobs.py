@@ -1,4 +1,7 @@
-"""Closes the queue of a session that has ended, and erases what outlived its submission."""
+"""Closes the queue of voters' questions when its session ends, and erases leftovers daily.
+
+Leftovers are texts that remain after the voter's submission has been erased.
+"""
 
 from datetime import timedelta
 

@@ -1,4 +1,9 @@
-"""Adds questions to the queue, and records what the secretariat decides."""
+"""Adds questions to the queue, and records what the secretariat decides.
+
+A group is a set of voters' questions that the secretariat handles as one, under one wording. A
+question has the id of its submission, which holds what the voter sent. The submission's track is
+the procedure that handles it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Reads which session takes questions, and the groups of questions in its queue."""
+"""Reads which session takes questions, and the groups of questions in its queue.
+
+The questions come from voters. A submission is what a citizen sent through the portal, stored
+sealed (encrypted). Its track is the procedure that handles it. `seal` is the key that decrypts it.
+"""
 
 from __future__ import annotations
 

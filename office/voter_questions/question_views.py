@@ -1,4 +1,7 @@
-"""The page on which the secretariat edits a question and decides on it."""
+"""The page on which the secretariat edits a question and decides on it.
+
+A group is a set of voters' questions that the secretariat handles as one, under one wording.
+"""
 
 from __future__ import annotations
 

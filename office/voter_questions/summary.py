@@ -1,4 +1,7 @@
-"""The printed summary of voters' questions. It has only what the secretariat has passed on."""
+"""The printed summary of voters' questions. It has only what the secretariat has passed on.
+
+A group is a set of voters' questions that the secretariat handles as one, under one wording.
+"""
 
 from __future__ import annotations
 

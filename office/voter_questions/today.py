@@ -1,4 +1,8 @@
-"""To-dos: unread questions and written answers for the secretariat, and a delegate's own."""
+"""To-dos about voters' questions.
+
+The secretariat gets them for unread questions and owed written answers, and a delegate for the
+questions passed to them.
+"""
 
 from __future__ import annotations
 

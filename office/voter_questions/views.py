@@ -1,4 +1,8 @@
-"""The secretariat's queue: opening it, deciding on many questions, and typing one in."""
+"""The secretariat's queue: opening it, deciding on many questions, and typing one in.
+
+The queue holds voters' questions for a session. A group is a set of voters' questions that the
+secretariat handles as one, under one wording. A view is a tab of the queue.
+"""
 
 from __future__ import annotations
 
