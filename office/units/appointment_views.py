@@ -1,4 +1,9 @@
-"""The forms of posts and deputies, and their undo."""
+"""The forms of posts and deputies, and their undo.
+
+An appointment is either a post in a unit, or a deputyship: standing in for the holder of a post on
+certain days. Its parent is that unit or that post. A unit is an organisation or a part of one, such
+as a committee or a department.
+"""
 
 from datetime import date, timedelta
 from typing import NamedTuple
@@ -109,7 +114,7 @@ def _to_unit(request: PageRequest, unit: int | None) -> Response:
 
 
 def _unit_path(request: PageRequest, unit: int | None, query: str = "") -> str:
-    """Return the unit's page, or Today if one's own post there has not begun or is over."""
+    """Return the URL of the unit's page, or of the home page if the user may not see the unit."""
     is_open = may(actor_of(request), SEE_UNIT, {"id": unit})
     return f"/office/units/{unit}{query}" if is_open else "/office"
 

@@ -1,4 +1,8 @@
-"""Giving, changing and removing an appointment: a post in a unit, or a deputyship for a post."""
+"""Giving, changing and removing an appointment: a post in a unit, or a deputyship for a post.
+
+A unit is an organisation or a part of one, such as a committee or a department. A deputy is
+somebody who stands in for the holder of a post on certain days.
+"""
 
 from typing import NamedTuple
 
@@ -38,7 +42,10 @@ DEPUTY = AppointmentKind(deputy, post, DeputyForm, NAME_DEPUTY)
 
 
 def appoint(tx: Change, kind: AppointmentKind, values: Values) -> int:
-    """Add an appointment and notify the person, at once by mail if it holds from today."""
+    """Add an appointment, notify the person, and return its id.
+
+    The notice is mailed at once if the appointment holds from today.
+    """
     if kind is POST:
         unit_id, title = values["unit"], values["title"]
     else:

@@ -1,4 +1,8 @@
-"""The page on which a unit is merged into another, and on which that is undone."""
+"""The page on which a unit is merged into another, and on which that is undone.
+
+A unit is an organisation or a part of one, such as a committee or a department. The heir is the
+unit that takes over its open work.
+"""
 
 import json
 

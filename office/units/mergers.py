@@ -1,4 +1,7 @@
-"""Merges a unit into another in one change. Each slice hands over its work in the hook `merged`."""
+"""Merges a unit, such as a department, into its heir: the unit that takes over its work.
+
+It is all one change. Each slice (a module of the office) moves its own work in its hook `merged`.
+"""
 
 from __future__ import annotations
 
@@ -61,7 +64,11 @@ def heirs_for(connection: Connection, id: int, kind: str, today: date) -> dict[s
 
 
 def merge(tx: Change, id: int, into: int, day: date, *, with_people: bool) -> None:
-    """End a unit on the eve of `day`, which has come. The caller checks the heir."""
+    """Merge unit `id` into unit `into`, ending it on the day before `day`.
+
+    With `with_people`, its people get posts in the heir. The caller checks that the heir is allowed
+    and that `day` is not in the future.
+    """
     old_row = tx.connection.execute(select(unit).filter_by(id=id)).one()
     heir_row = tx.connection.execute(select(unit).filter_by(id=into)).one()
     old = Unit.from_row(old_row)
@@ -75,6 +82,7 @@ def merge(tx: Change, id: int, into: int, day: date, *, with_people: bool) -> No
 
 
 def notify_successor(tx: Change, key: str, old: str, heir: int) -> None:
+    """Send the notice `key` about the unit named `old` to everybody in the heir."""
     for person in people_in_units(tx.connection, unit.c.id == heir, tx.now):
         notify(tx.connection, person, key, tx.now, link="/office", old=old)
 

@@ -1,4 +1,7 @@
-"""Who sees units and who changes them. A post gives rights, so only administrators give one."""
+"""Who sees units and who changes them. A post gives rights, so only administrators give one.
+
+A deputy is somebody who stands in for the holder of a post on certain days.
+"""
 
 from msgspec.structs import replace
 

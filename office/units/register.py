@@ -1,4 +1,4 @@
-"""The register of units."""
+"""The register of units: the committees, departments and other bodies that the office knows."""
 
 from collections.abc import Mapping
 from functools import cached_property
@@ -22,11 +22,13 @@ class UnitImporter(Importer):
     """Imports units, and also takes each one's e-mail address."""
 
     def select_existing(self, actor: Actor) -> Select[Any]:
+        """Select the stored units with their addresses, for comparing with a file's rows."""
         query = super().select_existing(actor)
         query = query.add_columns(func.coalesce(contacts.c.address, "").label("email"))
         return query.outerjoin(contacts, contacts.c.name == self.table.c.name)
 
     def decode(self, values: str) -> dict[str, Any]:
+        """Return a row's values from its JSON, with `email`, which is no column of the table."""
         return super().decode(values) | {"email": msgspec.json.decode(values).get("email")}
 
 
@@ -46,6 +48,7 @@ class Units(Register):
 
 
 def _of_kinds(kinds: tuple[str, ...]) -> str:
+    """Return the query string that filters the list by these kinds."""
     return "&".join(f"kind.{index}={kind}" for index, kind in enumerate(kinds))
 
 

@@ -1,4 +1,7 @@
-"""Mergers and e-mail addresses. Units, posts and deputies are in `office.kit.rights.tables`."""
+"""Mergers and e-mail addresses. Units, posts and deputies are in `office.kit.rights.tables`.
+
+A merger's heir is the unit that takes over from the merged one.
+"""
 
 from datetime import date
 
