@@ -1,4 +1,8 @@
-"""Find the ballots that either of two parted people may have cast, and tell the chair."""
+"""Find the ballots that either of two parted people may have cast, and tell the chair.
+
+Two people are parted when they were mistaken for one, and the later gets a new id. A ballot that
+was cast under the shared id is doubtful.
+"""
 
 from collections.abc import Iterator
 from datetime import date, datetime

@@ -1,4 +1,9 @@
-"""Move mandates, posts and suspensions from one person to another."""
+"""Move mandates, posts and suspensions from one person to another.
+
+To part two people who were mistaken for one is to give the later of them a new id. `earlier` keeps
+the old id, and `later` is the new one. A mandate is one person's time in office as a delegate
+within one term.
+"""
 
 from datetime import date
 

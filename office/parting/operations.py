@@ -1,4 +1,9 @@
-"""Part and rejoin two people. The journal is never touched."""
+"""Part and rejoin two people. The journal is never touched.
+
+To part two people who were mistaken for one is to give the later of them a new id. `earlier` keeps
+the old id, and `later` is the new one. The journal is the record of the sessions, so ballots stay
+under the id that cast them.
+"""
 
 from datetime import date
 
@@ -103,9 +108,10 @@ def _notebook(request: PageRequest, person: str) -> Notebook:
 
 
 def _withhold_messages(tx: Change, person: str, day: date, owner: str) -> None:
-    """Take away the voters' messages that arrived or were handled since a day.
+    """Move to `owner` the voters' messages to a person that arrived or were handled since a day.
 
-    The Office gets those that are unanswered, as when a delegate leaves.
+    Neither of the two people can then read them. The Office gets those that are unanswered, as when
+    a delegate leaves.
     """
     query = select(messages.c.id, steps.c.at).join(steps, steps.c.message == messages.c.id)
     rows = tx.connection.execute(query.where(messages.c.delegate == delegate_key(person)))

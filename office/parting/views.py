@@ -1,4 +1,8 @@
-"""The form that parts two people, and the page that says what followed."""
+"""The form that parts two people, and the page that says what followed.
+
+To part two people who were mistaken for one is to give the later of them a new id. `earlier` keeps
+the old id, and `later` is the new one. A ballot is doubtful if either of them may have cast it.
+"""
 
 from sqlalchemy import select
 from starlette.responses import Response
