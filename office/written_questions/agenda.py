@@ -1,6 +1,11 @@
 """Puts objections, and the questions that a ruling refers to a meeting, on an agenda.
 
 If its meeting is cancelled, the matter waits for the next one.
+
+A written question is one that a delegate puts to an office holder, who answers in writing. If the
+delegate objects to the answer, the Standing Committee makes a ruling. A question is referred if the
+ruling sends it to a meeting or session. A matter is an agenda item to be placed, its subject is its
+key, and a placement says which meeting has it.
 """
 
 from __future__ import annotations
@@ -163,7 +168,10 @@ def take_off_agenda(request: PageRequest, question: Question) -> None:
 
 
 def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[Matter]:
-    """Return the objections without a ruling that no coming meeting has on its agenda."""
+    """Return the items with which a new meeting of the Standing Committee starts its agenda.
+
+    They are the objections without a ruling that no coming meeting has. Other bodies get none.
+    """
     if not (bodies and bodies[0].startswith(f"{BodyKind.STANDING}:")):
         return []
     with request.site.office.connect() as connection:

@@ -1,4 +1,10 @@
-"""Reacts to issued and annulled papers, reports on tasks, merged bodies and state secrets."""
+"""Reacts to issued and annulled papers, reports on tasks, merged bodies and state secrets.
+
+A letter forwards a written question to the office holder, whose agency (body) gets a task to answer
+it. If the delegate objects to the answer, the Standing Committee makes a ruling. A subject is the
+key of the row that a paper is about, such as `question-letter:12`. A merged body's heir is the unit
+that it went into.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Takes a written question from stage to stage. The caller checks the rights and the stage."""
+"""Takes a written question from stage to stage. The caller checks the rights and the stage.
+
+A letter forwards the question to the office holder (the respondent), who gets a task to answer it.
+If the delegate objects to the answer, the Standing Committee makes a ruling. A subject is the key
+of the row that a paper is about, such as `question-letter:12`.
+"""
 
 from __future__ import annotations
 
@@ -77,7 +82,10 @@ def _insert_answer(tx: Change, question: Question, answer: Answer) -> Answer:
 
 
 def recall_paper(tx: Change, subject: str) -> None:
-    """Take back a paper whose facts are about to change. Raise UserError if it is too late."""
+    """Withdraw a paper from signing, because its facts are about to change.
+
+    Raise UserError if it can no longer be withdrawn.
+    """
     withdraw_paper(tx, subject, say("written_questions.why_recalled"))
     if active_edition(tx.connection, subject):
         raise UserError("written_questions.numbered")

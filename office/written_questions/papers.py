@@ -1,4 +1,10 @@
-"""Words the Office's forwarding letter and the Standing Committee's ruling."""
+"""Words the Office's forwarding letter and the Standing Committee's ruling.
+
+The letter sends a delegate's written question to the office holder (the respondent). The ruling
+decides the delegate's objection to the answer. A subject is the key of the row that a paper is
+about, such as `question-letter:12`. The recipient gets the answer: the asker, or somebody else once
+the asker's mandate has ended.
+"""
 
 from __future__ import annotations
 

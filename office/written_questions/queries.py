@@ -1,4 +1,9 @@
-"""Reads written questions. One of a meeting takes its words from that meeting's journal."""
+"""Reads written questions. One of a meeting takes its words from that meeting's journal.
+
+A written question is one that a delegate puts to an office holder, who answers in writing. A
+journal is a meeting's log of events. An answer that was requested through a task is stored as that
+task's report.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""The stages of a written question, and who may take which step (Resolution 114/2025)."""
+"""The stages of a written question, and who may take which step (Resolution 114/2025).
+
+A written question is one that a delegate puts to an office holder, who answers in writing. If the
+delegate objects to the answer, the Standing Committee makes a ruling. A subject is the key of the
+row that a paper is about, and a journal is a meeting's log of events.
+"""
 
 import re
 from datetime import date
@@ -153,7 +158,10 @@ def open_steps(question: Question, today: date, *, by_office: bool) -> list[str]
 
 
 def addressee(body: str, respondent: str) -> tuple[str, str]:
-    """Complete a body and the office-holder who is questioned, of which one may be empty."""
+    """Return the agency (body) and the office holder who is questioned, given at least one.
+
+    The missing one is derived from the other: "Sở Y tế" gives "Giám đốc Sở Y tế".
+    """
     if respondent:
         title = _TITLE.match(respondent)
         name = respondent[title.end() :] if title else respondent

@@ -1,4 +1,10 @@
-"""The Office's list, and a question's page for the Office and for the delegate who asked."""
+"""The Office's list, and a question's page for the Office and for the delegate who asked.
+
+A written question is one that a delegate puts to an office holder, who answers in writing. A step
+is an action on it, such as answering or objecting. It is referred if the ruling on an objection
+sends it to a meeting. Its recipient gets the answer: the asker, or whoever took it over when the
+asker's mandate ended.
+"""
 
 from __future__ import annotations
 
@@ -236,7 +242,10 @@ def download_file(request: PageRequest) -> Response:
 
 
 def section(request: PageRequest, subject: str) -> dict[str, object] | None:
-    """Return the questions that a meeting left for writing or that are referred to it, if any."""
+    """Return the values for the written questions on a meeting's questioning page, or None.
+
+    They are those that the meeting left to be answered in writing, and those referred to it.
+    """
     if not may_see(request.site, request.user, PATH):
         return None
     context = get_session(request)
