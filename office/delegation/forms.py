@@ -1,4 +1,7 @@
-"""The form of a member of the delegation."""
+"""The form of a member of the delegation.
+
+The delegation is the province's members of the National Assembly, whom the same Office serves.
+"""
 
 from hub.catalogue import text
 from office.kit.forms import ChoiceField, DateField, TextField
@@ -20,6 +23,7 @@ class MemberForm(DatedForm):
     last_day = DateField("units.last_day", width=2)
 
     def accepted(self) -> bool:
+        """Validate the form, and require either an existing account or a new name, but not both."""
         accepted = super().accepted()
         if "name" in self.fields and bool(self.name.data) == bool(self.person.data):
             self.name.errors = [text(self.language, "delegation.person_or_name")]

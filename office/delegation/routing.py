@@ -1,4 +1,10 @@
-"""Choose the workspace of a request, and open the shared pages to the delegation's members."""
+"""Choose the workspace of a request, and open the shared pages to the delegation's members.
+
+The delegation is the province's members of the National Assembly, whom the same Office serves. A
+workspace says whose work a page shows: the council's or the delegation's. Both use the same pages,
+and each row belongs to one of them. A subject is the key of the row that a task or a paper is
+about, such as `petition:12`. A paper's editions are its versions in the outgoing register.
+"""
 
 import re
 from typing import Any
@@ -131,9 +137,10 @@ def serve_in_workspace(page: Page, handler: Handler, request: PageRequest) -> Re
 
 
 def _choose(page: Page, request: PageRequest) -> str:
-    """Return the workspace of a request, and remember it.
+    """Return the workspace of a request, and remember it. Raise NotFound if it is not the user's.
 
-    Raise NotFound if it is not the user's.
+    On a shared page, the rows that the URL names decide first, then the form or the query, and then
+    the user's preference.
     """
     if page.path.startswith(OWN_PAGES):
         if not serves_delegation(request):

@@ -1,4 +1,7 @@
-"""List, add and change the members of the delegation."""
+"""List, add and change the members of the delegation.
+
+The delegation is the province's members of the National Assembly, whom the same Office serves.
+"""
 
 from functools import partial
 from itertools import count
@@ -95,6 +98,7 @@ def _edited(request: PageRequest, connection: Connection) -> HeldPost | None:
 
 
 def _form(request: PageRequest, connection: Connection) -> MemberForm:
+    """Return the form for editing the member in the URL, or else for adding one."""
     if held := _edited(request, connection):
         position = "deputy" if seniority(held)[1] else held.rank
         form = MemberForm(

@@ -1,4 +1,9 @@
-"""Read and write the comments on a draft law, for the office's page and a deputy's own."""
+"""Read and write the comments on a draft law, for the office's page and a deputy's own.
+
+A bill is a draft law on which the province's National Assembly delegation comments. A deputy is a
+member of that delegation. The comments are locked once the report that sums them up is submitted
+for signing.
+"""
 
 from functools import partial
 
@@ -22,12 +27,14 @@ from office.outgoing.operations import STANDING, active_edition
 from office.outgoing.tables import outgoing
 
 MAX_COMMENTS = 1000
+# Matches the bills whose report is neither waiting to be signed nor issued.
 TAKES_COMMENTS = ~exists().where(
     outgoing.c.subject == "bill:" + cast(bills.c.id, Text), outgoing.c.state.in_(STANDING)
 )
 
 
 def subject_of(bill: Bill) -> str:
+    """Return the key under which the outgoing register knows a bill's report."""
     return f"bill:{bill.id}"
 
 
@@ -98,6 +105,7 @@ def _edited(request: PageRequest, connection: Connection) -> BillComment | None:
 
 
 def _save(request: PageRequest, tx: Change, form: CommentForm) -> int:
+    """Update the comment that the query names, or add a new one. Return its id."""
     bill = get_open_bill(request, tx.connection)
     number, letter = form.article.data or (None, "")
     values = form.data | {"article": number, "article_letter": letter or None}

@@ -1,4 +1,8 @@
-"""The pages that a member opens with card and PIN: the drafts, their files and own comments."""
+"""The pages that a member opens with card and PIN: the drafts, their files and own comments.
+
+A member belongs to the province's National Assembly delegation, and a draft is a draft law (a bill)
+on which they may comment.
+"""
 
 from sqlalchemy import select
 from starlette.responses import Response
@@ -41,6 +45,7 @@ def index(request: PageRequest) -> Response:
 
 
 def detail(request: PageRequest) -> Response:
+    """Show a bill with the member's own comments, or save a comment."""
     if save_comment(request):
         return request.redirect(request.user.path)
     with request.site.office.connect() as connection:
@@ -62,6 +67,7 @@ def detail(request: PageRequest) -> Response:
 
 
 def file(request: PageRequest) -> Response:
+    """Send one of a bill's attachments."""
     with request.site.office.connect() as connection:
         bill = get_bill(request, connection)
     files = {row.id: row for row in BILLS.attachments.panel(request, bill.as_dict()).files}

@@ -18,6 +18,11 @@ from office.paperwork.drafts import PaperDraft, say
 
 
 def load_report(request: PageRequest, key: str) -> PaperDraft | None:
+    """Return the draft of the report on the bill whose id is `key`.
+
+    Return None if there is no such bill, or the user does not work for the National Assembly
+    delegation.
+    """
     with request.site.office.connect() as connection:
         bill = fetch_first(connection, Bill, bills.select().filter_by(id=parse_id(key)))
         if bill is None or key != str(bill.id) or not serves_delegation(request):

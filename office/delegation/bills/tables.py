@@ -1,4 +1,7 @@
-"""Draft laws, and the comments that the delegation collects on them."""
+"""Draft laws, and the comments that the delegation collects on them.
+
+The delegation is the province's members of the National Assembly, whom the same Office serves.
+"""
 
 from datetime import date
 

@@ -1,4 +1,9 @@
-"""Collect comments on a draft law."""
+"""Collect comments on a draft law.
+
+A bill is a draft law on which the province's National Assembly delegation comments. A deputy is a
+member of that delegation. The Office sums the comments up in a report; its editions are its
+versions in the outgoing register.
+"""
 
 from collections.abc import Iterator
 from functools import partial
