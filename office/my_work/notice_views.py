@@ -52,7 +52,7 @@ def detail(request: PageRequest) -> Response:
 
 
 def settings(request: PageRequest) -> Response:
-    """Show and save the mailed topics. A PIN does not change the address."""
+    """Show and save which topics are mailed. The address cannot be changed with only a PIN."""
     language = request.user.language
     with request.site.office.connect() as connection:
         box = get_mailbox(connection, request.session.person)

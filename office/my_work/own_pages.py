@@ -1,4 +1,8 @@
-"""Finds the page under My work that stands in for a staff page, for a user with only a PIN."""
+"""Finds the page under My work that stands in for a staff page, for a user with only a PIN.
+
+My work is the delegates' own area, under `/my`. A matter is the task, meeting or bill that a staff
+page shows.
+"""
 
 import logging
 import re
@@ -31,7 +35,7 @@ SAME_PAGES = {
 
 
 def own_page(office: Engine, person: str, path: str, now: int) -> str | None:
-    """Return the person's own page for the matter, or else their notice about it."""
+    """Return the person's own page for a staff page, or else their notice about it, or None."""
     if not path.startswith("/office"):
         return None
     try:

@@ -68,7 +68,7 @@ def next_events(request: PageRequest) -> list[CalendarEntry]:
 
 
 def files_to_appraise(connection: Connection, request: PageRequest) -> list[VersionDetails]:
-    """Return the newest versions that the user's committee has before the other delegates."""
+    """Return the unissued documents that the user's committee reviews, in their newest versions."""
     timing = request.site.sessions.schedule().timing
     ahead = [number for number in timing if timing[number] is not Timing.CLOSED]
     query = select_versions(to_appraise(reader_of(request)) & documents.c.session.in_(ahead))

@@ -1,4 +1,8 @@
-"""What a briefing says. It is printed and passed around, so it holds nothing confidential."""
+"""What a briefing says. It is printed and passed around, so it holds nothing confidential.
+
+A briefing prepares a delegate to meet voters. It lists the petitions and promises that concern
+their places, and the latest resolutions.
+"""
 
 from collections.abc import Collection, Iterator
 from datetime import date, timedelta

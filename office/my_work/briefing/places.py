@@ -1,4 +1,8 @@
-"""The places that a briefing covers, and the petitions raised there."""
+"""The places that a briefing covers, and the petitions raised there.
+
+A briefing prepares a delegate to meet voters. The gazetteer is the office's list of present and
+former communes.
+"""
 
 import re
 from datetime import date

@@ -1,4 +1,8 @@
-"""A briefing as a page, or as a PDF to print and to read offline."""
+"""A briefing as a page, or as a PDF to print and to read offline.
+
+A briefing prepares a delegate to meet voters, with their petitions, the promises made to them, and
+the latest resolutions.
+"""
 
 from collections.abc import Iterator
 from functools import partial
