@@ -1,4 +1,7 @@
-"""The form of a commune, which also reads the rows of a file."""
+"""The form of a commune, which also reads the rows of a file.
+
+A successor is the commune into which a former one was merged or renamed.
+"""
 
 from office.kit.forms import ChoiceField, DateField, Field, Invalid, TextField
 from office.places.rules import Commune, Gazetteer, split_kind
@@ -30,6 +33,7 @@ class CommuneForm(DatedForm):
             raise Invalid(field, "places.kind_missing")
 
     def validate_successor_name(self, field: Field) -> None:
+        """Require a last day, and a changed successor to exist on the day after it."""
         last = self.fields["last_day"].data
         if last is None:
             raise Invalid(field, "places.last_day_missing")

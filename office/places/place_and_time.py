@@ -66,6 +66,11 @@ class PlaceForm(Form):
         super().__init__(request.user.language, request.form or None, stored)
 
     def validate_place(self, field: Field) -> None:
+        """Set `commune` to the one that the place names on the form's day.
+
+        Refuse a name that fits several communes or looks like a misspelt one. Accept any other
+        place as it is.
+        """
         day = self.fields["day"].data or self.today
         parts = (field.data, *_PARTS.split(field.data))
         communes = next(filter(None, (self.places.candidates(part, day) for part in parts)), [])

@@ -12,11 +12,15 @@ _ONE = _ALL.where(communes.c.id == bindparam("which"))
 
 
 def gazetteer(connection: Connection) -> Gazetteer:
+    """Load all communes, past and present, for looking them up by name."""
     return Gazetteer(Commune(**row._asdict()) for row in connection.execute(_ALL))
 
 
 def commune_on(connection: Connection, id: int | None, day: date) -> Commune | None:
-    """Return what a commune has become by a day. A present one costs a single row."""
+    """Return the commune with an id, or its successor if it has been merged by a day.
+
+    Return None for an unknown id. A commune that still exists is read as a single row.
+    """
     row = connection.execute(_ONE, {"which": id}).first() if id else None
     commune = Commune(**row._asdict()) if row else None
     return (

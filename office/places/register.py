@@ -1,4 +1,7 @@
-"""The register of communes, which ties each former one to its successor by name."""
+"""The register of communes, which ties each former one to its successor by name.
+
+A successor is the commune into which a former one was merged or renamed.
+"""
 
 from __future__ import annotations
 
@@ -26,14 +29,17 @@ if TYPE_CHECKING:
 
 class Communes(Register):
     def filled(self, connection: Connection, request: PageRequest, row: RowMapping | None) -> Form:
+        """Return the form of a row, with the known communes against which it checks a successor."""
         form = cast("CommuneForm", super().filled(connection, request, row))
         form.known, form.own_id = gazetteer(connection), row["id"] if row else 0
         return form
 
     def add(self, tx: Change, actor: Actor, values: Mapping[str, Any]) -> int:
+        """Add a commune, link it with its successor and predecessors, and return its id."""
         return _link_successors(tx, super().add(tx, actor, values), values["name"])
 
     def update(self, tx: Change, row: RowMapping, values: Mapping[str, Any]) -> int:
+        """Save a commune and return its id. If its successor's name changed, link it anew."""
         loose = {"successor": None} if values["successor_name"] != row["successor_name"] else {}
         return _link_successors(tx, super().update(tx, row, {**values, **loose}), values["name"])
 

@@ -1,4 +1,8 @@
-"""Finds the commune that a written name meant on a day."""
+"""Finds the commune that a written name meant on a day.
+
+Communes are merged and renamed over time; a former one has a successor, or heir. A commune's kind
+is the word before its name, such as `xã` or `phường`.
+"""
 
 import re
 import unicodedata
@@ -110,13 +114,13 @@ class Gazetteer:
         return list(apart.values()) if len(apart) > 1 else []
 
     def heir(self, old: Commune, raw_value: str) -> Commune | None:
-        """Return the commune of that name that was there on the day after another's last."""
+        """Return the named commune if it existed on the day after `old` ended, or else None."""
         day = old.last_day + timedelta(days=1) if old.last_day else date.max
         commune = self.find(raw_value, day)
         return commune if commune and commune.id != old.id and commune.exists(day) else None
 
     def on(self, commune: Commune, day: date) -> Commune:
-        """Return what a commune has become by a day."""
+        """Return a commune if it exists on a day, or else its successor on that day."""
         passed = {commune.id}
         while commune.successor and commune.successor not in passed and not commune.exists(day):
             passed.add(commune.successor)
