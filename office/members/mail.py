@@ -1,4 +1,9 @@
-"""Sends mail to delegates, at most once for each occasion, and records what became of it."""
+"""Sends mail to delegates, at most once for each occasion, and records what became of it.
+
+A letter is one e-mail. Its matter is the id of what it is about, such as a meeting's notice. An
+occasion tells the letters about one matter apart, such as `reminder 2026-07-01`. A batch is the
+letters that one job sends. Zalo is a messaging app.
+"""
 
 from __future__ import annotations
 
@@ -170,7 +175,10 @@ _REMINDERS = letters.c.occasion.startswith(REMINDER)
 
 
 def reminder_of(day: date) -> str:
-    """Return the occasion of a day's reminder. So clerk and clock send at most one a day."""
+    """Return the occasion of a day's reminder.
+
+    Manual and automatic reminders share it, so a delegate gets at most one a day.
+    """
     return f"{REMINDER} {day}"
 
 

@@ -76,6 +76,7 @@ def owner_of(line: str, roster: Sequence[Delegate]) -> Delegate | None:
     coded = [delegate for delegate in named or roster if normalize_text(delegate.id) in cells]
     has_namesakes = len(named) > 1
     is_code_sure = not named and not any(delegate.id.isdecimal() for delegate in coded)
+    # The code decides between namesakes, or if no name matches and the code is not just a number.
     delegates = coded if has_namesakes or is_code_sure else named
     return delegates[0] if len(delegates) == 1 else None
 

@@ -1,5 +1,7 @@
-"""One row for each mail to a delegate, so that nobody gets one twice and the clerk sees who got
-none.
+"""One row for each mail (letter) to a delegate.
+
+So nobody gets one twice, and the clerk sees who got none. An occasion tells the mails about one
+matter apart, such as a day's reminder. A batch is the mails that one job sends.
 """
 
 from datetime import date
