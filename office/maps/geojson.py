@@ -1,4 +1,8 @@
-"""Reads the outlines of communes from GeoJSON, and names what it has to leave out."""
+"""Reads the outlines of communes from GeoJSON, and names what it has to leave out.
+
+A ring is a closed line of positions; a commune's outline is one or more rings. A fault is a feature
+that is left out, with the reason.
+"""
 
 from __future__ import annotations
 
@@ -92,7 +96,11 @@ def _tidy(name: object) -> str:
 
 
 def _rings(geometry: Any) -> tuple[Rings, str]:
-    """Return closed rings, exact to a metre, or why there are none."""
+    """Return a geometry's closed rings, rounded to about a metre, and "".
+
+    If it is unusable, return no rings and the reason: "no_area", "swapped" (latitude comes first)
+    or "projected" (the positions lie outside Viet Nam either way).
+    """
     try:
         given = geometry["coordinates"]
         polygons = {"Polygon": [given], "MultiPolygon": given}[geometry["type"]]

@@ -56,6 +56,8 @@ class Shape(NamedTuple):
 
 
 class Sketch(NamedTuple):
+    """The drawing of all communes, with the inset that shows the two archipelagos."""
+
     shapes: list[Shape]
     inset: Markup
     width: int = WIDTH + INSET_WIDTH

@@ -59,10 +59,12 @@ def tiles_over(zoom: int, box: Box) -> Iterator[tuple[int, int]]:
 
 
 def _facts(reader: Any, size: int) -> dict[str, Any]:
+    """Check an opened archive of `size` bytes, and return the values that `facts_of` describes."""
     header = reader.header()
     _require_usable(header, size)
     corners = ("min_lon", "min_lat", "max_lon", "max_lat")
     box = Box(*(header[f"{corner}_e7"] / 1e7 for corner in corners))
+    # A box meets itself only if it has an area.
     if not (box.meets(VIETNAM) and box.meets(box)):
         raise UserError("maps.elsewhere")
     _require_islands_named(reader, box)
@@ -115,6 +117,7 @@ def _piece(file: IO[bytes], offset: int, length: int) -> bytes:
 
 
 def _unpacked(piece: bytes) -> bytes:
+    """Return bytes decompressed if they are gzipped. Refuse a result of `PIECE` bytes or more."""
     whole = zlib.decompressobj(31).decompress(piece, PIECE) if piece.startswith(_GZIP) else piece
     if len(whole) >= PIECE:
         raise UserError("maps.damaged")

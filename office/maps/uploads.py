@@ -1,4 +1,7 @@
-"""Takes in an uploaded map or file of outlines, which replaces the one before."""
+"""Takes in an uploaded map or file of outlines, which replaces the one before.
+
+The map is a PMTiles archive of streets. The outlines are the borders of the communes, as GeoJSON.
+"""
 
 from __future__ import annotations
 
@@ -38,9 +41,11 @@ class Arrival:
         self._rows: list[dict[str, Any]] = []
 
     def screen(self, job: Job, upload: UploadRow, file: IO[bytes], type: str) -> None:
+        """Check and read a finished upload. `upload_job` calls this before it stores the file."""
         self.read(job, safe_name(upload.name), file, type)
 
     def read(self, job: Job, name: str, file: IO[bytes], type: str) -> None:
+        """Parse a map or a file of outlines for `keep`. Refuse any other file."""
         self._name = name
         if type == "pmtiles":
             self._kind, self._facts = TILES, facts_of(file)
@@ -57,10 +62,12 @@ class Arrival:
         self._facts = {"count": len(rings), "faulty": len(faults), "faults": faults[:NAMED_FAULTS]}
 
     def receive(self, tx: Change, file: ReceivedFile) -> Outcome:
+        """Store what was read. `upload_job` calls this once it has stored the file."""
         self.keep(tx, file.digest)
         return Outcome("maps.kept", link=PATH)
 
     def keep(self, tx: Change, digest: str) -> None:
+        """Replace the earlier map or outlines with what was read, stored under `digest`."""
         remove(tx, self._kind)
         row = {"kind": self._kind, "name": self._name, "facts": self._facts}
         tx.insert(sources, **row, file=digest, added_at=tx.now)

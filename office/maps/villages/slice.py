@@ -54,6 +54,10 @@ class VillageReader(Reader, frozen=True, dict=True):
     def values(
         self, row: Row, is_there: Callable[[dict[str, Any]], bool] = lambda _: False
     ) -> dict[str, Any] | None:
+        """Return a row's values with its commune's proper name, or None if the row is invalid.
+
+        A commune that is unknown or ambiguous is reported on the row.
+        """
         if (values := super().values(row, is_there)) is None:
             return None
         if (commune := self.places.find(values["place"], self.today)) is None:
@@ -66,6 +70,7 @@ class VillageReader(Reader, frozen=True, dict=True):
 
 class VillageImporter(Importer):
     def reader(self, request: PageRequest) -> FormReader:
+        """Return the usual reader of a file, extended with the communes and today's date."""
         usual: Any = astuple(super().reader(request))
         with request.site.office.connect() as connection:
             return VillageReader(*(*usual, gazetteer(connection), request.today))
@@ -77,6 +82,7 @@ class Villages(Register):
         return VillageImporter(**vars(super().importer))
 
     def filled(self, connection: Connection, request: PageRequest, row: RowMapping | None) -> Form:
+        """Return the form of a row, with the communes against which it checks the place."""
         form = cast("VillageForm", super().filled(connection, request, row))
         form.known = gazetteer(connection), request.today
         return form
