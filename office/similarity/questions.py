@@ -1,4 +1,7 @@
-"""Adds the official names of its topics to a question in everyday words. It needs no model."""
+"""Widens a search query in everyday words with the official names of its topics.
+
+A topic is a subject area, recognized by a list of phrases. No language model is needed.
+"""
 
 from collections.abc import Iterable
 from functools import cache

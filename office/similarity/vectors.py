@@ -1,4 +1,8 @@
-"""Encodes and compares vectors. Only the model's process imports this."""
+"""Encodes and compares vectors. Only the model's process imports this.
+
+A vector is a list of numbers: a text's meaning as a language model encodes it, followed by a weight
+for each topic (a subject area that is recognized by its phrases).
+"""
 
 from __future__ import annotations
 
@@ -73,6 +77,7 @@ class Vectorizer:
             return {}
 
     def _topic_meaning(self, number: int) -> Vectors:
+        """Return the model's vector for a topic's typical phrases, encoding it on first use."""
         if number not in self._topic_meanings:
             phrases = ", ".join(list(TOPICS.values())[number][:TYPICAL_PHRASES])
             self._topic_meanings[number] = self._encoder.encode([phrases])[0]
