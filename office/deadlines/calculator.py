@@ -1,4 +1,10 @@
-"""Calculates every deadline, and describes how it was counted."""
+"""Calculates every deadline, and describes how it was counted.
+
+A limit is a legal time limit, known by a code. A rule is one dated version of it: so many days, on
+such a legal basis. "The upgrade" is the release that changed the default rules and holidays;
+deadlines that were already running keep their dates. A swapped day is a weekday that the government
+makes a day off, or the weekend day that is worked in its place.
+"""
 
 from __future__ import annotations
 
@@ -76,7 +82,7 @@ class Deadlines:
         return self.by(rule_on(self.rules, code, start), start)
 
     def before(self, code: str, event: date) -> Due:
-        """Return the last day that still gives the notice `code` before an event."""
+        """Return the last day for giving the advance notice of an event that `code` requires."""
         rule = rule_on(self.rules, code, event)
         return Due(last_day_before(event, rule.days, working=rule.working, works=self.works), rule)
 

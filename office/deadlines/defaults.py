@@ -15,4 +15,5 @@ def _rule(limit: Limit) -> Rule:
 
 
 USUAL = tuple(map(_rule, (*FORMER, *LIMITS)))
+# The defaults of earlier releases: where a limit has a former version, that one wins.
 BEFORE_UPGRADE = tuple({limit.code: _rule(limit) for limit in (*LIMITS, *FORMER)}.values())

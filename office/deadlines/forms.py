@@ -61,6 +61,7 @@ class DaysForm(DatedForm):
     note = TextField("deadlines.note", required=True, width=6)
 
     def validate_last_day(self, field: Field) -> None:
+        """Require the last day to follow the first, by less than `LONGEST_STRETCH` days."""
         super().validate_last_day(field)
         first = self.fields["first_day"].data
         if first and (field.data - first).days >= LONGEST_STRETCH:

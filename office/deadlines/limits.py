@@ -1,4 +1,8 @@
-"""The page of the limits and days off. A rule is never changed: a later one follows it."""
+"""The page of the limits and days off. A rule is never changed: a later one follows it.
+
+A limit is a legal time limit, such as that for answering a petition. A rule is one dated version of
+it, either a default or entered by the council.
+"""
 
 from __future__ import annotations
 
@@ -68,6 +72,7 @@ def _lines(deadlines: Deadlines, code: str, today: date) -> list[RuleRow]:
 
 
 def add(request: PageRequest) -> Response:
+    """Show the form for a new rule, prefilled from the limit that `?code=` names, or save it."""
     code, today = request.query.get("code", ""), localtime(request.now).date()
     defaults: dict[str, object] = {"first_day": today}
     if code in limits_in_use():
@@ -79,6 +84,7 @@ def add(request: PageRequest) -> Response:
 
 
 def _add(tx: Change, form: Form) -> str:
+    """Store the form's rule, and return the URL to go back to."""
     values = dict(form.data)
     tx.insert(rules, working=values.pop("unit") == "working", **values)
     return f"{LIMITS_PATH}?"

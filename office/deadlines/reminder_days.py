@@ -1,6 +1,8 @@
 """Reads and applies the days on which bodies are reminded.
 
 A step is a number of days after a deadline, or before it if negative.
+
+A body is an authority that owes some work. `works` says whether a day is a working day.
 """
 
 import re
@@ -47,9 +49,10 @@ def step_due(
     works: Works,
     last: int | None = None,
 ) -> int | None:
-    """Return the latest step that has come since `told_on`, when the body got the work.
+    """Return the step whose reminder should be sent today, or None.
 
-    Missed steps are not made up. `last` is the latest that was already given for this deadline. No
+    It is the latest step whose day has come, is after `told_on` (when the body got the work), and
+    follows `last` (the latest already sent for this deadline). Missed steps are not made up. No
     step is due on a day off.
     """
     if not works(today):

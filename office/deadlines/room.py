@@ -1,6 +1,9 @@
 """Compares a session's `days_off` with the calendar.
 
 The live room replays its journal without the office's database, so it keeps a list of its own.
+
+The live room is the part of the hub that runs a sitting. Its setting `days_off` is a text of ISO
+dates, which can drift from the office's calendar of working days.
 """
 
 from __future__ import annotations

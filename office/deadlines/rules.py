@@ -1,4 +1,8 @@
-"""Finds the rule that applied on a day, and counts its days. The start is day 0."""
+"""Finds the rule that applied on a day, and counts its days. The start is day 0.
+
+A rule is one dated version of a legal time limit, which is known by its code. `works` says whether
+a day is a working day.
+"""
 
 from collections.abc import Callable, Iterable
 from datetime import date, timedelta

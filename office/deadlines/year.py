@@ -1,4 +1,7 @@
-"""A year's calendar: the nation's days, and those that the council has entered."""
+"""A year's calendar: the nation's days, and those that the council has entered.
+
+A swapped day is a Saturday or Sunday that the government makes a working day.
+"""
 
 from __future__ import annotations
 
@@ -43,6 +46,10 @@ class SpecialDay(NamedTuple):
 def calendar_context(
     connection: Connection, request: PageRequest, deadlines: Deadlines
 ) -> dict[str, object]:
+    """Return the template values of the requested year's calendar.
+
+    `room` compares it with the days off that the council's session has in its own settings.
+    """
     today, session = request.today, request.site.sessions.schedule().council
     stage = request.site.council_session().session.stage
     year = _year(request.query.get("year", ""), today)
@@ -70,6 +77,7 @@ def _year(raw_value: str, today: date) -> int:
 
 
 def _national(language: str, year: int) -> Iterator[tuple[date, SpecialDay]]:
+    """Yield a year's public holidays and its swapped working days."""
     holidays = national(year, language)
     for day in stretch(date(year, 1, 1), date(year, 12, 31)):
         if day in holidays:
@@ -91,6 +99,7 @@ def _custom_days(
 
 
 def add(request: PageRequest) -> Response:
+    """Show the form that makes some days working days or days off, or save it."""
     return edit(request, DaysForm, {}, _add, "days")
 
 
