@@ -341,7 +341,7 @@ class _ForceReader:
         return bool(places) and all(any(_within(at, place) for at in dated) for place in places)
 
     def _detail_of_relation(self, sentence: Sentence) -> str:
-        """Return what a list item does to the act that its lead-in names, such as "annuls", or ""."""
+        """Return what a list item does to the act that its lead-in names ("annuls" …), or ""."""
         lead_in = sentence.lead_in
         if not lead_in or lead_in.text not in self._relations or self._statements[sentence]:
             return ""

@@ -1,4 +1,8 @@
-"""Search in the library and the documents: in the office, on a delegate's phone, on the tablet."""
+"""Search in the library and the documents: in the office, on a delegate's phone, on the tablet.
+
+A question is the parsed text of a search. A match is a provision of an act or a page of a session's
+document. "Capped" means that there may be more pages than were returned.
+"""
 
 from __future__ import annotations
 
@@ -127,6 +131,7 @@ def _result(
 
 
 def _passage_json(language: str, match: ActMatch) -> dict[str, object]:
+    """Return the fields by which a tablet shows a matching provision and opens its act there."""
     act, passage, hit = match.act, match.passage, match.hit(language)
     return {
         "key": act.key,
