@@ -1,4 +1,8 @@
-"""What an administrator can do to an account: duties, credentials, locks and closing."""
+"""What an administrator can do to an account: duties, credentials, locks and closing.
+
+Duties, or `standing` roles, are the staff roles that an account has outside any session. A holding
+is a kind of work or access that must be handed over or ended when its holder leaves.
+"""
 
 from collections.abc import Callable
 from contextlib import suppress
@@ -85,6 +89,7 @@ def _sign_in_link(request: PageRequest, person: str) -> Response:
 
 
 def _close(request: PageRequest, person: str) -> Response:
+    """Close an account, after asking what becomes of its work and access."""
     if accounts.find(request.site.auth, person).person != request.session.person:
         _review(request, person, closing=True)
     close_account(request, person)
@@ -137,6 +142,7 @@ def _sign_out(request: PageRequest, person: str) -> Response:
 
 
 def _end_session(request: PageRequest, person: str) -> Response:
+    """End the one sign-in of this person that the form names."""
     theirs = {session.id for session in sessions.of_person(request.site.auth, person, request.now)}
     wanted = request.form.get("session", "")
     if wanted not in theirs:

@@ -1,4 +1,8 @@
-"""The page of devices: desk machines, hall displays and the delegates' tablets."""
+"""The page of devices: desk machines, hall displays and the delegates' tablets.
+
+A desk is a registered machine on which a sitting's leaders sign in with a PIN; the machine is their
+second factor. A mark is the short id that a device shows, by which staff identify it.
+"""
 
 from contextlib import suppress
 
@@ -21,6 +25,7 @@ NAME_LENGTH = 60
 
 
 def index(request: PageRequest, error: UserError | None = None) -> Response:
+    """List the devices. Those who are not operators see only the desk machines."""
     auth = request.site.auth
     with suppress(DBAPIError):  # the mark shown must be known, but a full disk must not hide it
         devices.record_seen(auth, request.user.visit, request.now)

@@ -1,4 +1,8 @@
-"""The page of the work and access that a person holds. Clerks see only unattended work."""
+"""The page of the work and access that a person holds. Clerks see only unattended work.
+
+Work is unattended if its holder can no longer act on it. A departure describes a person and what
+they lose; here it is also built for somebody who is not leaving.
+"""
 
 from msgspec.structs import replace
 from sqlalchemy import Connection
@@ -23,6 +27,7 @@ def page(request: PageRequest) -> Response:
 
 
 def save(request: PageRequest) -> Response:
+    """Hand over or end a person's work and access, as the form chooses."""
     everything = request.user.may(ADMINISTRATOR)
 
     def work(tx: Change) -> bool:
@@ -36,6 +41,7 @@ def save(request: PageRequest) -> Response:
 
 
 def _departure(connection: Connection, request: PageRequest) -> Departure:
+    """Return the departure of the person in the URL. Only administrators also get their access."""
     person = accounts.find(request.site.auth, request.path["person"]).person
     departure = departure_of(connection, request, person)
     return replace(departure, work_only=not request.user.may(ADMINISTRATOR))

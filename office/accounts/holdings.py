@@ -1,4 +1,9 @@
-"""A person's duties, sign-ins, sign-in links and fixed tablets."""
+"""Finds and ends the duties, sign-ins, sign-in links and tablets of a person who leaves.
+
+A holding is a kind of work or access that must be handed over or ended when its holder leaves. Each
+has a function that yields what the person holds, and most have one that ends an item. Duties are
+the staff roles of an account.
+"""
 
 from collections.abc import Iterator
 from contextlib import suppress
@@ -45,7 +50,7 @@ def _end_duty(tx: Change, departure: Departure, role: str) -> None:
 
 
 def _desks(_: Connection, departure: Departure) -> Iterator[Held]:
-    """Yield the unfinished sessions whose own list gives a leaver a desk."""
+    """Yield the unfinished sessions whose own list of people gives a leaver a staff role."""
     schedule, person = departure.request.site.sessions.schedule(), departure.person
     for number, outline in schedule.outlines.items() if departure.leaves_staff else ():
         is_open = number not in schedule.private and schedule.timing[number] < Timing.CLOSED
@@ -55,6 +60,7 @@ def _desks(_: Connection, departure: Departure) -> Iterator[Held]:
 
 
 def _sign_ins(_: Connection, departure: Departure) -> Iterator[Held]:
+    """Yield the person's active sign-ins, except the one that makes this request."""
     request = departure.request
     t = partial(text, request.user.language)
     for session in sessions.of_person(request.site.auth, departure.person, request.now):
@@ -70,6 +76,7 @@ def _sign_out(tx: Change, departure: Departure, session: str) -> None:
 
 
 def _links(_: Connection, departure: Departure) -> Iterator[Held]:
+    """Yield one item for all the person's valid sign-in links, if they have any."""
     request = departure.request
     if count := links.count_valid(request.site.auth, departure.person, request.now):
         title = text(request.user.language, "accounts.held_link_count", count=count)
@@ -81,6 +88,7 @@ def _revoke_links(tx: Change, departure: Departure, _: str) -> None:
 
 
 def _tablets(_: Connection, departure: Departure) -> Iterator[Held]:
+    """Yield the tablets that are bound to the person."""
     request = departure.request
     for device in devices.tablets_of(request.site.auth, departure.person):
         title = text(request.user.language, "doors.device_mark", mark=devices.short_id(device))

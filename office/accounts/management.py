@@ -1,4 +1,8 @@
-"""Creates and closes accounts, and loads what their macros show."""
+"""Creates and closes accounts, and loads the values for the template macros that show them.
+
+`STANDING` are the staff roles that an account can have outside any session. What an account "holds"
+is its open work and its means of access.
+"""
 
 import logging
 import re

@@ -1,4 +1,4 @@
-"""Locked devices, and work whose holder cannot act, on Today."""
+"""Adds to the home page's to-dos the locked devices, and work whose holder can no longer act."""
 
 from collections.abc import Iterator
 from datetime import date
