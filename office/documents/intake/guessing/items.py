@@ -146,7 +146,7 @@ def _is_clear(ranked: Sequence[tuple[float, Point]]) -> bool:
 
 
 def _offer(point: Point, title: str, sure: bool) -> Offer:
-    """Propose an item. The reason is the words that it shares with `title`, or else the file name."""
+    """Propose an item, for the words that it shares with `title` or else for the file name."""
     count = len(set(normalize_text(title).split()) & set(normalize_text(point.title).split()))
     reason = "intake.why_words" if count else "intake.why_name"
     return Offer(point.id, reason, {"count": count}, sure)
