@@ -130,15 +130,20 @@ class Provider:
         return identity, by_method or claims.acr in self._acr_values
 
     def check(self) -> None:
-        """Test the keys and the client's secret.
+        """Test the provider's signing keys and the client's secret, and raise if either fails.
 
-        A provider checks the latter before a made-up code.
+        The secret is tested by redeeming a made-up code: a provider rejects a wrong secret before
+        it looks at the code.
         """
         self._keys()
         self._exchange(new_token(), new_token())
 
     def _check_auth_time(self, claims: _Claims, seconds: float) -> None:
-        """Refuse an older authentication. Its age is read on the provider's clock alone."""
+        """Refuse if the user authenticated more than `seconds` before the token was issued.
+
+        Both times come from the provider's clock. A token without `auth_time` is refused only if
+        the settings require a fresh sign-in.
+        """
         if not isinstance(claims.auth_time, int | float):
             if self._needs_auth_time:
                 raise ServiceError("sso.no_auth_time")
@@ -243,4 +248,5 @@ def _nonce(key: Key, state: str) -> str:
 
 
 def _verifier(key: Key, state: str) -> str:
+    """Return the PKCE code verifier. It is derived from `state`, so it need not be stored."""
     return key.digest("sso verifier", state.encode()).hex()

@@ -1,4 +1,8 @@
-"""Send the browser to the provider, and sign in or link an account when it returns."""
+"""Send the browser to the provider, and sign in or link an account when it returns.
+
+The provider is the OpenID Connect service that checks who a member of staff is. An attempt is a
+sign-in in progress, found by the `state` in the URL.
+"""
 
 from __future__ import annotations
 
@@ -127,6 +131,7 @@ def code_form(request: PageRequest) -> Response:
 
 @or_password_form
 def submit_code(request: PageRequest) -> Response:
+    """Check the TOTP code of somebody whom the provider has verified, and sign them in."""
     identity = _verified_identity(request)
     code = request.form.get("code", "")
     try:
@@ -167,6 +172,7 @@ def _must_ask_again(request: PageRequest, settings: Settings, *, linking: bool) 
 
 
 def _finish_linking(request: PageRequest, session_id: str, identity: Identity) -> Response:
+    """Link the identity with the user's account, if the sign-in that asked is still active."""
     auth = request.site.auth
     current = request.user.session
     # Read again: the session may have been ended while the provider was asked.
@@ -196,6 +202,7 @@ def _connect(request: PageRequest, settings: Settings) -> Iterator[Provider]:
 
 
 def _settings(request: PageRequest) -> Settings:
+    """Return the current settings. Refuse if single sign-on is not set up."""
     settings = current_settings(request.site.office, request.site.auth.settings)
     if not settings.has_sso:
         raise UserError("sso.off")
@@ -209,6 +216,7 @@ def _require_staff(request: PageRequest) -> None:
 
 
 def _verified_identity(request: PageRequest) -> Identity:
+    """Return the identity of the attempt that only lacks its TOTP code. Refuse if there is none."""
     attempt = attempts.find(request, issuer_of(_settings(request)), verified=True)
     assert attempt.subject is not None  # it is verified
     return Identity(attempt.issuer, attempt.subject)
