@@ -236,7 +236,7 @@ def act(request: PageRequest) -> Response:
 
 
 def _perform(tx: Change, draft: BoardDraft, action: str, typed: dict[str, Any]) -> None:
-    """Carry out one of the actions in `FORMS`, with the form's values. "remove" deletes the draft."""
+    """Carry out an action of `FORMS` with the form's values. "remove" deletes the draft."""
     if action == "decide":
         approved = typed["decision"] == "approved"
         operations.decide(tx, draft, approved=approved, day=typed["day"], paper=typed["paper"])
