@@ -1,4 +1,8 @@
-"""Save the profile, and set up what follows from it."""
+"""Save the profile, and set up what follows from it.
+
+The profile is the council's name, places and level: a province's council or a commune's, for
+example.
+"""
 
 from __future__ import annotations
 
