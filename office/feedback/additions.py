@@ -2,6 +2,11 @@
 
 A remark is one more line at the end of the reporter's `said`, so whatever copies, seals or erases
 the report does the same to it. Each has a step without text, and the steps tell how many there are.
+
+A case is a citizen's report of a local problem, such as a pothole. A step is an entry in its
+history. The centre (the staff who screen reports) relays a remark to the lead, the agency that must
+answer, or withholds it. `decides` marks the first reporter, who alone says whether the case is
+solved.
 """
 
 from __future__ import annotations

@@ -1,4 +1,9 @@
-"""Takes a body's answer from its draft, through the centre's review, to the reporter's verdict."""
+"""Takes a body's answer from its draft, through the centre's review, to the reporter's verdict.
+
+A case is a citizen's report of a local problem, such as a pothole. The lead is the body (agency)
+that must answer. The centre is the staff who screen reports and check the answers. The verdict is
+the reporter's word on whether it is solved.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Routes, passes on, rejects and merges cases, and stops their clock for a question."""
+"""Routes, passes on, rejects and merges cases, and stops their clock for a question.
+
+A case is a citizen's report of a local problem, such as a pothole. The lead is the body (agency)
+that must answer. The centre is the staff who screen reports and check the answers. A question to
+the reporter stops the clock: the wait is added to the deadlines. `first_due` is the original
+deadline, and `due` includes extensions.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The citizens' reports for which an official is named."""
+"""The citizens' reports for which an official is named.
+
+This releases the reports (cases) of an official who leaves. A `Held` is one such case, and it is
+`lost` if the leaver keeps no post in the agency (body) that must answer it.
+"""
 
 from collections.abc import Iterator
 from datetime import date

@@ -1,4 +1,10 @@
-"""Stores and reads a reporter's key and encrypted contact. Every look at a contact is recorded."""
+"""Stores and reads a reporter's key and encrypted contact. Every look at a contact is recorded.
+
+The key is a secret on the reporter's phone, which shows that a report is theirs. A look is a logged
+viewing of a reporter's identity. A writer is the encrypted identity of a person in the register of
+letters (complaints and denunciations). A reporter's `sender` refers to one. Zalo is a messaging
+app.
+"""
 
 from __future__ import annotations
 

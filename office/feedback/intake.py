@@ -1,4 +1,9 @@
-"""Stores an incoming report from any channel. The caller has checked it and stored its photos."""
+"""Stores an incoming report from any channel. The caller has checked it and stored its photos.
+
+A stored report is a case, and its look-up code is the number by which citizens find it. `seal` is
+the key that encrypts contacts. `decides` marks the first reporter, who alone says whether the case
+is solved.
+"""
 
 from __future__ import annotations
 
@@ -154,6 +159,7 @@ def new_codes(connection: Connection, count: int, counters: Table | None = None)
 
 
 def add_photos(tx: Change, case_id: int, digests: tuple[str, ...], **more: object) -> None:
+    """Attach stored files to a case as photos. `more` are further columns, such as `answer`."""
     for digest in digests:
         tx.connection.execute(
             photos.insert(), {"feedback": case_id, "at": tx.now, "file": digest} | more

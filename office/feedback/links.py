@@ -1,4 +1,8 @@
-"""The link by which a reporter acts from any device. Its key is derived and never stored."""
+"""The link by which a reporter acts from any device. Its key is derived and never stored.
+
+A reporter is the citizen who reported a local problem (a case). Their phone holds a secret key, and
+the link's key is a signature of it, made with the server's key `seal`.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Notifies a case's lead body. A notice quotes code, title and deadline, never a reporter."""
+"""Notifies a case's lead body. A notice quotes code, title and deadline, never a reporter.
+
+A case is a citizen's report of a local problem, such as a pothole. The lead body is the agency that
+must answer it. A link is a secret URL that opens one case without an account.
+"""
 
 from __future__ import annotations
 

@@ -24,9 +24,10 @@ if TYPE_CHECKING:
 
 
 def erase_reporter(tx: Change, reporter_id: int) -> list[str]:
-    """Erase a reporter's contact, words and photos. Return the keys that tell the outcome.
+    """Erase a reporter's contact, words and photos.
 
-    The digest of their key stays, so that a phone that sends the report again does not restore it.
+    Return the catalogue keys that say what was erased and what stays. The digest of their phone's
+    secret key stays, so that a phone that sends the report again does not restore it.
     """
     connection = tx.connection
     reporter = store.get_reporter(connection, reporter_id)

@@ -1,4 +1,8 @@
-"""Decides what of a case is public. The portal and Open311 show cases only through this module."""
+"""Decides what of a case is public. The portal and Open311 show cases only through this module.
+
+A case is a citizen's report of a local problem, such as a pothole. The centre is the staff who
+screen reports and check the answers. A mark is the status that is shown for a case.
+"""
 
 from __future__ import annotations
 

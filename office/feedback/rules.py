@@ -1,4 +1,9 @@
-"""The states of a report, how it stands on a day, and its look-up code."""
+"""The states of a report, how it stands on a day, and its look-up code.
+
+A stored report is a case. The centre is the staff who screen reports and check the answers. The
+lead is the body (agency) that must answer. An answer is proven by an approved photo or by the
+reporter's confirmation.
+"""
 
 from __future__ import annotations
 
@@ -164,6 +169,7 @@ def check_state(case: FeedbackCase, *states: State) -> None:
 
 
 def with_check_digit(digits: str) -> str:
+    """Append the check digit of the Damm algorithm."""
     interim = 0
     for digit in digits:
         interim = int(_DAMM[interim][int(digit)])

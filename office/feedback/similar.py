@@ -1,6 +1,9 @@
 """Ranks a commune's reports by their similarity to a text.
 
 No vector is stored for a report, so erasing a reporter's words leaves nothing behind.
+
+A vector is a language model's encoding of a text. To screen a report is to give it the title and
+text that the staff approve.
 """
 
 from __future__ import annotations

@@ -1,4 +1,9 @@
-"""Loads and changes cases and their steps, answers, photos and reporters."""
+"""Loads and changes cases and their steps, answers, photos and reporters.
+
+A case is a citizen's report of a local problem, such as a pothole. A step is an entry in its
+history. The centre is the staff who screen reports and check the answers. The lead is the body
+(agency) that must answer. A link is a secret URL that opens one case without an account.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""The centre's settings. The portal accepts no report until they switch that on."""
+"""The settings of the staff who screen citizens' reports.
+
+The portal accepts no report until `takes_reports` is switched on.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,11 @@
 
 The change log keeps everything for ever. So what a reporter typed is only in `reporters`, which is
 not logged, and a case holds only the text that the centre has approved.
+
+A case is a citizen's report of a local problem, such as a pothole. The centre is the staff who
+screen reports and check the answers. The lead is the body (agency) that must answer. The verdict is
+the reporter's word on whether it is solved. A look is a logged viewing of a reporter's identity.
+Sealed means encrypted.
 """
 
 from datetime import date

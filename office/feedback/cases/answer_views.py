@@ -1,4 +1,10 @@
-"""The page of one case with its answer: for the lead, and for the centre that writes for it."""
+"""The page of one case with its answer: for the lead, and for the centre that writes for it.
+
+A case is a citizen's report of a local problem, such as a pothole. The lead is the body (agency)
+that must answer. The centre is the staff who screen reports and check the answers. It may type in
+the lead's paper answer (`on_paper`). Proof is a photo of the finished work. `access.lost` means
+that the visitor's body no longer leads the case.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Loads and saves each person's draft answer. It is saved even if the case has moved on."""
+"""Loads and saves each person's draft answer. It is saved even if the case has moved on.
+
+A case is a citizen's report of a local problem, such as a pothole. The lead is the body (agency)
+that must answer. The centre is the staff who screen reports and check the answers. `access.lost`
+means that the visitor's body no longer leads the case.
+"""
 
 from __future__ import annotations
 

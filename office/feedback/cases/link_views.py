@@ -1,4 +1,9 @@
-"""The centre's page of a case's links, and the photos that a link may load."""
+"""The centre's page of a case's links, and the photos that a link may load.
+
+A case is a citizen's report of a local problem, such as a pothole. A link is a secret URL with
+which an agency (body) answers it without an account. The centre is the staff who screen reports and
+check the answers.
+"""
 
 from typing import Any
 
@@ -52,6 +57,7 @@ LINK_PANEL = LinkPanel(LINKS, OUTBOX, "feedback.notice_link", _link_target, _che
 
 
 def page(request: PageRequest, links: dict[str, Any] | None = None) -> Response:
+    """Show a case's links, with the form that grants one."""
     links = links or LINK_PANEL.context(request)
     with request.site.office.connect() as connection:
         access = get_access(request, connection)
@@ -62,6 +68,7 @@ def page(request: PageRequest, links: dict[str, Any] | None = None) -> Response:
 
 
 def act(request: PageRequest) -> Response:
+    """Pass the submitted form to the panel that grants and revokes links."""
     return LINK_PANEL.handle(request, page)
 
 

@@ -1,4 +1,9 @@
-"""A body's cases in its list and in search, and those that wait for the centre today."""
+"""A body's cases in its list and in search, and those that wait for the centre today.
+
+A case is a citizen's report of a local problem, such as a pothole. Its body is the agency that must
+answer. The centre is the staff who screen reports and check the answers. A case is unproven if it
+was answered without a photo or the reporter's confirmation.
+"""
 
 from __future__ import annotations
 

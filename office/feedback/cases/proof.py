@@ -1,4 +1,9 @@
-"""The photos that prove an answer, and proof that follows after a case was closed without any."""
+"""The photos that prove an answer, and proof that follows after a case was closed without any.
+
+A case is a citizen's report of a local problem, such as a pothole. The lead is the body (agency)
+that must answer. The centre is the staff who screen reports and check the answers. A photo's
+`covered` is the copy that the centre has approved, with faces and number plates painted over.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The centre reads what a reporter has added, and relays it to the lead or withholds it."""
+"""The centre reads what a reporter has added, and relays it to the lead or withholds it.
+
+The centre is the staff who screen reports and check the answers. The lead is the body (agency) that
+must answer. It never sees the reporter's own words.
+"""
 
 from __future__ import annotations
 
@@ -26,6 +30,7 @@ if TYPE_CHECKING:
 
 
 def page(request: PageRequest) -> Response:
+    """Show the reporter's new words with a proposed text for the lead, or save the decision."""
     with request.site.office.connect() as connection:
         case = get_permitted_case(connection, request, SCREEN)
         reporter_texts, seen = (

@@ -1,4 +1,8 @@
-"""When the lead of a case is reminded of its deadline."""
+"""When the lead of a case is reminded of its deadline.
+
+A case is a citizen's report of a local problem, such as a pothole. The lead is the body (agency)
+that must answer. This module only configures `Reminders`, which sends them.
+"""
 
 from datetime import date
 

@@ -1,4 +1,9 @@
-"""The short forms between a lead and the centre: more time, a question and "not ours"."""
+"""The forms with which an agency asks for more time, asks the reporter, or hands a case back.
+
+A case is a citizen's report of a local problem, such as a pothole. A link is a secret URL that
+opens one case without an account. `on_paper` means that the office's staff enter the request for
+the agency.
+"""
 
 from __future__ import annotations
 

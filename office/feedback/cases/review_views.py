@@ -1,4 +1,9 @@
-"""The centre compares an answer with the report, and publishes or returns it."""
+"""The centre compares an answer with the report, and publishes or returns it.
+
+The centre is the staff who screen citizens' reports (cases). The lead is the body (agency) that
+must answer. Proof is a photo of the finished work, and it has `passed` once the centre has approved
+it.
+"""
 
 from __future__ import annotations
 
@@ -52,6 +57,7 @@ class Review:
 def page(
     request: PageRequest, form: ReviewForm | None = None, refusal: UserError | None = None
 ) -> Response:
+    """Show the answer beside the report, with the form that publishes or returns it."""
     id, settings = parse_id(request.path["id"]), request.site.auth.settings
     others = select(cases.c.id).filter_by(state=State.REVIEWING).where(cases.c.id != id)
     with request.site.office.connect() as connection:
@@ -69,7 +75,10 @@ def page(
 
 
 def _form(request: PageRequest, review: Review) -> ReviewForm:
-    """Return the review form. The answer's wording can be edited only while it awaits review."""
+    """Return the review form. The answer's wording can be edited only while it awaits review.
+
+    The form's `beside` are further texts that the clerk's tick for personal data confirms.
+    """
     stored = review.answer.as_dict() if review.answer else {}
     form = ReviewForm(request.user.language, request.form or None, stored)
     if review.waits:

@@ -1,4 +1,9 @@
-"""Decides for which body a visitor writes on a case, and whether that body still leads it."""
+"""Decides for which body a visitor writes on a case, and whether that body still leads it.
+
+A case is a citizen's report of a local problem, such as a pothole. The body that leads it is the
+agency that must answer. The centre is the staff who screen reports and check the answers. A link is
+a secret URL that opens one case without an account.
+"""
 
 from __future__ import annotations
 

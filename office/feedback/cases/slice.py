@@ -1,4 +1,8 @@
-"""Registers a lead's pages, and the centre's for entering and checking an answer."""
+"""Registers a lead's pages, and the centre's for entering and checking an answer.
+
+A case is a citizen's report of a local problem, such as a pothole. The lead is the body (agency)
+that must answer. The centre is the staff who screen reports and check the answers.
+"""
 
 from functools import partial
 

@@ -1,4 +1,9 @@
-"""Turns a clerk's form into a case. Little is refused, because its slip may be printed already."""
+"""Turns a clerk's form into a case. Little is refused, because its slip may be printed already.
+
+A case is a citizen's report of a local problem, such as a pothole. A slip is the printed receipt
+for a report made at a counter, with a look-up code and a secret number. Codes are reserved in
+advance, so a slip can be printed offline. `sending` is the key of the form that used a code.
+"""
 
 from __future__ import annotations
 
@@ -85,8 +90,9 @@ def _store_upload(request: PageRequest) -> tuple[tuple[str, ...], UserError | No
 
 
 def _use_code(tx: Change, request: PageRequest, seal: Key, submission_key: str) -> str:
-    """Mark the slip's code as used and return it. If it is not a reserved, unused one, draw a new
-    one.
+    """Mark the slip's code as used and return it.
+
+    If it is not reserved and unused, or the slip's number does not match, use a new code.
     """
     code = code_in(request.form.get("code", ""))
     free = tx.connection.scalar(select(codes.c.id).filter_by(code=code, sending=""))

@@ -1,5 +1,9 @@
-"""A reporter returns to the counter: the clerk reads out the status, and records a reply or
-verdict.
+"""The page for a reporter who comes back to the counter.
+
+The clerk reads out the status of their report (case), and records their reply to a question or
+their verdict on whether it is solved. A slip is the printed receipt for a report made at a counter,
+with a look-up code and a secret number. The centre is the staff who screen reports and check the
+answers. A look is a logged viewing of a reporter's identity.
 """
 
 from __future__ import annotations

@@ -2,6 +2,8 @@
 
 Anybody may know a code, so only the number shows that a slip is somebody's own. The reporter's key
 never leaves the hub: a clerk who has seen a slip cannot act with it on the portal.
+
+A slip is the receipt for a report made at a counter. `seal` is the server's secret key.
 """
 
 from __future__ import annotations

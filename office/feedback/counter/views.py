@@ -1,4 +1,9 @@
-"""The counter's page, and what its script asks. See static/counter.js."""
+"""The counter's page, and what its script asks. See static/counter.js.
+
+At the counter, a clerk takes down a citizen's report, which becomes a case. A slip is the printed
+receipt for a report made at a counter, with a look-up code and a secret number. The script reserves
+codes in blocks, so that it can print slips offline.
+"""
 
 from __future__ import annotations
 
@@ -48,6 +53,7 @@ _AT_COMMUNE = PostRole.COMMUNE_HEAD, PostRole.COMMUNE_MEMBER
 def page(
     request: PageRequest, slip: dict[str, str] | None = None, refusal: UserError | None = None
 ) -> Response:
+    """Show the form for a report, and the `slip` of one that was just saved."""
     commune_office = next(
         (post.unit_name for post in request.user.posts() if post.role in _AT_COMMUNE), ""
     )

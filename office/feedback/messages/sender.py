@@ -1,4 +1,8 @@
-"""Writes and sends the queued messages. They hold the code and a link, and nothing of the case."""
+"""Writes and sends the queued messages. They hold the code and a link, and nothing of the case.
+
+They go to citizens who reported a problem (a case): by e-mail, SMS or the app Zalo. The code is the
+case's look-up number.
+"""
 
 from __future__ import annotations
 
@@ -108,6 +112,7 @@ def _without_address(error: UserError) -> UserError:
 
 
 def _send_sms(job: Job, queued: Row[Any]) -> None:
+    """Send a queued text message. Raise `Retry` if the daily limit is reached."""
     message = QueuedMessage.from_row(queued)
     contact, language, facts = _prepare(job, message)
     with job.office.connect() as connection:
@@ -119,6 +124,7 @@ def _send_sms(job: Job, queued: Row[Any]) -> None:
 
 
 def _send_zalo(job: Job, queued: Row[Any]) -> None:
+    """Move a message to the shared Zalo queue. Raise UserError if it is over a week old."""
     message = QueuedMessage.from_row(queued)
     reporter, case = _load(job, message)
     if message.at < job.now - 7 * DAY:  # Zalo was switched off meanwhile

@@ -1,4 +1,8 @@
-"""The messages that wait or have left. They hold no contact and no key, and are not logged."""
+"""The messages that wait or have left. They hold no contact and no key, and are not logged.
+
+They go to citizens who reported a problem: by e-mail, SMS (`texts`) or the app Zalo. The column
+`link` holds the reporter's id.
+"""
 
 from sqlalchemy import BigInteger, Column, Index, Table, Text
 

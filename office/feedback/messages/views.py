@@ -1,4 +1,4 @@
-"""Shows the centre whether messages leave. It shows no address."""
+"""Shows the staff whether mails and texts to reporters are being sent. It shows no address."""
 
 from __future__ import annotations
 
@@ -77,6 +77,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _is_stuck(request: PageRequest, table: Table) -> bool:
+    """Return whether a queue has a message that has waited longer than `STUCK_AFTER`."""
     old = select(table.c.id).where(table.c.next_at >= 0, table.c.at < request.now - STUCK_AFTER)
     with request.site.office.connect() as connection:
         return bool(connection.scalar(old.limit(1)))

@@ -1,4 +1,8 @@
-"""Turns a dump of Open311 requests, JSON or XML, into a sheet. Row 1 is its first request."""
+"""Turns a dump of Open311 requests, JSON or XML, into a sheet. Row 1 is its first request.
+
+Open311 is a standard API for citizens' reports. A sheet is a table in the form that the importer
+reads from a spreadsheet.
+"""
 
 from __future__ import annotations
 
@@ -42,6 +46,7 @@ def _from_json(dump: Any) -> list[dict[str, Any]]:
 
 
 def _sheet(requests: list[dict[str, Any]], name: str) -> Grid:
+    """Build a table with a heading row and a numbered row for each request."""
     fields = list(dict.fromkeys(field for request in requests for field in request))[:MOST_FIELDS]
     if "requested_datetime" not in fields:
         raise Unreadable("old_cases.no_requests")

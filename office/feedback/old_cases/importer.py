@@ -1,4 +1,8 @@
-"""Connects the reader and the storing of old cases to the kit's importer."""
+"""Connects the reader and the storing of old cases to the kit's importer.
+
+An old case is a citizen's report that is imported from another system. Its identity is the text by
+which it is recognized in a later import.
+"""
 
 from __future__ import annotations
 
@@ -33,6 +37,7 @@ PATH = f"{feedback_store.PATH}/old-cases"
 
 class CaseImporter(Importer):
     def reader(self, request: PageRequest) -> CaseReader:
+        """Return a reader that knows the earlier imports and the office's communes and agencies."""
         query = select(origins.c.identity, feedback_store.IS_OPEN).join_from(origins, cases)
         with request.site.office.connect() as connection:
             stored = {entry: bool(is_open) for entry, is_open in connection.execute(query)}
@@ -41,8 +46,9 @@ class CaseImporter(Importer):
         return CaseReader(schema(), RowForm, request.user.language, stored, naming, today)
 
     def to_store(self, request: PageRequest, draft: ImportDraft) -> list[ImportRecord]:
-        """Return the draft's records with their contacts encrypted. The job that stores them has no
-        key.
+        """Return the draft's records with their contacts encrypted, and with the file's name.
+
+        That is done here because the job that stores them has no key.
         """
         key, ready = identity.key_of(request.site.auth.settings), []
         for record in draft.records.values():
@@ -53,6 +59,7 @@ class CaseImporter(Importer):
         return ready
 
     def add_all(self, tx: Change, actor: Actor, records: list[Any]) -> None:
+        """Store some records. Each is a case as JSON, and whether to add it if a duplicate."""
         store(tx, [(msgspec.json.decode(entry, type=OldCase), forced) for entry, forced in records])
 
 

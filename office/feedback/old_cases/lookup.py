@@ -1,4 +1,8 @@
-"""Finds a row's state, kind, commune and body. An unknown word is asked about once for all rows."""
+"""Finds a row's state, kind, commune and body. An unknown word is asked about once for all rows.
+
+The row is a citizen's report that is imported from another system. Its kind is a category such as
+"road", and its body is the agency that must answer.
+"""
 
 from __future__ import annotations
 
@@ -51,6 +55,7 @@ class NameLookup(Struct, frozen=True):
         return ImportedStatus(answer) if answer else by_day
 
     def kind(self, row: Row) -> str:
+        """Return a row's kind. Ask the clerk about an unknown one, and fall back on "other"."""
         field = "kind" if row.has("kind") else "service"
         result = rules.kind_in(row.written("service")) or rules.kind_in(row.written("kind"))
         if result or not row.has(field):
@@ -79,6 +84,7 @@ class NameLookup(Struct, frozen=True):
         )
 
     def _communes_like(self, raw_value: str, day: date) -> list[Choice]:
+        """Return the communes that may be meant by a name, or else those spelled most like it."""
         places = self.directory.places
         named = {
             str(commune.id): f"{commune.title} {commune.district}".strip()

@@ -1,4 +1,8 @@
-"""A row that was understood, on its way from the reader to the database."""
+"""One imported report, parsed and waiting to be stored.
+
+`identity` recognizes it in a later import, `faults` are the warnings about its row, and `sealed` is
+its encrypted contact.
+"""
 
 from datetime import date, datetime
 

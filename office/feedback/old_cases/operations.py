@@ -1,4 +1,9 @@
-"""Stores imported rows as cases. They are not public or proven, and nobody is notified."""
+"""Stores imported rows as cases. They are not public or proven, and nobody is notified.
+
+A case is a citizen's report of a local problem, such as a pothole. Proven means backed by a photo
+or by the reporter. An origin records a case's file and row, with the identity by which a later
+import recognizes it.
+"""
 
 from __future__ import annotations
 

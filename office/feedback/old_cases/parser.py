@@ -1,4 +1,8 @@
-"""Makes cases of a file's rows and names each fault. All of this runs in a child process."""
+"""Makes cases of a file's rows and names each fault. All of this runs in a child process.
+
+An old case is a citizen's report that is imported from another system. A block is a run of rows in
+a sheet. `row.why` says why a row is left out, and `row.wanted` that the clerk wants it anyway.
+"""
 
 from __future__ import annotations
 
@@ -50,15 +54,18 @@ class CaseReader(FormReader, frozen=True, dict=True):
     firsts: dict[str, Row] = msgspec.field(default_factory=dict)  # by identity and by old code
 
     def read(self, draft: ImportDraft, content: bytes | None = None) -> ImportDraft:
+        """Read the file into the draft. An Open311 dump is first converted to a sheet."""
         if content is not None and (sheet := dump.sheet_of(content, draft.name)):
             packed = zlib.compress(msgspec.msgpack.encode([sheet]))
             draft, content = replace(draft, grids=packed), None
         return FormReader.read(self, draft, content)
 
     def date_fields(self) -> tuple[str, ...]:
+        """Return the names of the fields that hold dates."""
         return DAYS
 
     def arrange(self, blocks: list[Block]) -> None:
+        """Leave out the rows that are headings, and apply what they say to the rows below."""
         for row in (row for block in blocks for row in block.rows):
             if row.across and not row.corrected:
                 row.leave_out("heading")
@@ -67,6 +74,7 @@ class CaseReader(FormReader, frozen=True, dict=True):
         follow_headings(blocks)
 
     def records(self, rows: list[Row]) -> dict[str, ImportRecord]:
+        """Return a record for each usable row, by the row's id."""
         read = ((row, self._case(row)) for row in rows)
         return {
             row.id: ImportRecord(msgspec.json.encode(case).decode(), row.wanted)

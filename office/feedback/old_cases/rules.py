@@ -61,11 +61,15 @@ def parse_status(raw_value: str) -> ImportedStatus | None:
 
 
 def kind_in(raw_value: str) -> str | None:
+    """Return the category, such as "road", that a text names, or None."""
     return raw_value if raw_value in KINDS else first_matching_key(_KINDS, raw_value)
 
 
 def position_in(lat: str, lon: str) -> tuple[Point | None, str]:
-    """Return the position, also of one cell with both numbers, and what was wrong with it."""
+    """Return the position or None, and the name of its fault or "".
+
+    Both numbers may be in one cell. Swapped ones are put right, and those outside Vietnam refused.
+    """
     numbers = [float(entry.replace(",", ".")) for entry in _DEGREES.findall(f"{lat} {lon}")]
     if len(numbers) != 2:
         return None, "position_unreadable" if lat or lon else ""

@@ -1,4 +1,8 @@
-"""The columns of a file of cases, and the headings under which cities and Open311 keep them."""
+"""The columns of a file of cases, and the headings under which cities and Open311 keep them.
+
+A case is a citizen's report of a local problem, such as a pothole. Open311 is a standard API for
+such reports. `_HEADINGS` lists each column's exact headings, and `_HINTS` has patterns for others.
+"""
 
 from hub.catalogue import LANGUAGES, text
 from office.feedback.old_cases.rules import STANDINGS
@@ -70,6 +74,7 @@ _HINTS = {
 
 
 def schema() -> Schema:
+    """Describe the table of cases to the file reader."""
     columns = {
         name: (*(text(language, field.key) for language in LANGUAGES), *_HEADINGS.get(name, ()))
         for name, field in RowForm(LANGUAGES[0]).fields.items()

@@ -1,4 +1,8 @@
-"""The list of imported cases with their old codes and faults, and taking an import back."""
+"""The list of imported cases with their old codes and faults, and taking an import back.
+
+An old case is a citizen's report that is imported from another system. Its origin records its file
+and row. Faults are the warnings about that row.
+"""
 
 from __future__ import annotations
 
@@ -30,6 +34,7 @@ if TYPE_CHECKING:
 
 class _CodeColumn(ListColumn):
     def show(self, value: str, language: str) -> str:
+        """Format a look-up code in pairs of digits."""
         return format_code(value)
 
 

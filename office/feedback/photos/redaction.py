@@ -17,7 +17,11 @@ ROWS, COLUMNS = 3, 4
 
 
 def boxes_in(raw_value: str, fields: list[str]) -> list[Box]:
-    """Read the boxes that a script has drawn, and the ticked fields of the grid."""
+    """Return the regions to paint over, or raise UserError if they are invalid.
+
+    `raw_value` is the JSON of the boxes drawn with the page's script. `fields` are the numbers of
+    the ticked cells in a grid of `ROWS` by `COLUMNS` over the photo.
+    """
     try:
         drawn = json.decode(raw_value or "[]", type=list[Box])
     except DecodeError as broken:

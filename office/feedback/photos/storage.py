@@ -1,4 +1,9 @@
-"""Stores a photo that came to a page of the office, and finds a case's photos."""
+"""Stores a photo that came to a page of the office, and finds a case's photos.
+
+A case is a citizen's report of a local problem, such as a pothole. The centre is the staff who
+screen reports and check the answers. A photo's `covered` is the copy that the centre has approved,
+with faces and number plates painted over. `apart` runs a function in a child process.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The page on which the centre covers and approves photos, and the download of a photo."""
+"""The page on which the centre covers and approves photos, and the download of a photo.
+
+The centre is the staff who screen citizens' reports (cases). To cover is to paint over faces and
+number plates. The lead is the body (agency) that must answer.
+"""
 
 from __future__ import annotations
 

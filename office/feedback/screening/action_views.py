@@ -1,4 +1,9 @@
-"""Shows the form of an action on a case, carries the action out, and undoes it."""
+"""Shows the form of an action on a case, carries the action out, and undoes it.
+
+A case is a citizen's report of a local problem, such as a pothole. A step is an entry in its
+history. The queue holds the reports that wait for screening. A revision is one row's values before
+and after a logged change.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""What the centre can do to one case, each with its form and the cases that it fits."""
+"""What the centre can do to one case, each with its form and the cases that it fits.
+
+A case is a citizen's report of a local problem, such as a pothole. The centre is the staff who
+screen reports and check the answers. The lead is the body (agency) that must answer. A letter is a
+complaint or denunciation, which has its own register. A form's `beside` are further texts to check
+for personal data.
+"""
 
 from __future__ import annotations
 
@@ -103,6 +109,7 @@ def form_values(case: FeedbackCase) -> dict[str, Any]:
 def _words_form(
     connection: Connection, request: PageRequest, case: FeedbackCase
 ) -> forms.WordsForm:
+    """Return the form that edits a case's texts, commune and published answers."""
     initial = form_values(case) | forms.answer_values(connection, case)
     form = forms.words_form_with_answers(connection, case)(connection, request, initial)
     leads = Leads(connection, request.today)
@@ -121,8 +128,9 @@ def _pass_form(connection: Connection, request: PageRequest, case: FeedbackCase)
 def _person_form(
     connection: Connection, request: PageRequest, case: FeedbackCase
 ) -> forms.PersonForm:
-    """Return the form that names a person. It offers the earlier answerer only if nobody else is
-    there.
+    """Return the form that names the official who is to answer.
+
+    Whoever gave the published answer is offered only if the body has nobody else.
     """
     form, names = forms.PersonForm(connection, request), accounts.names(request.site.auth)
     earlier = feedback_answers.last_answer(connection, case.id, AnswerState.PUBLISHED)
@@ -167,6 +175,7 @@ def _send_elsewhere(tx: Change, case: FeedbackCase, form: forms.ElsewhereForm) -
 
 
 def _pass_on(tx: Change, case: FeedbackCase, form: forms.PassForm) -> None:
+    """Give a case to another body. The clerk must confirm any personal data that it will read."""
     if form.lead.unit == case.unit:
         raise UserError("screening.same_body")
     if not is_confirmed(form.texts, form.request.form):
@@ -175,12 +184,16 @@ def _pass_on(tx: Change, case: FeedbackCase, form: forms.PassForm) -> None:
 
 
 def _name_person(tx: Change, case: FeedbackCase, form: forms.PersonForm) -> None:
+    """Name the official who is to answer, keeping a pending request for more time."""
     dispatch.pass_on(tx, case.id, Body(case.body, case.unit), "", form.person.data)
     store.amend(tx, case.id, asked_due=case.asked_due)  # the body is the same
 
 
 def _merge(tx: Change, case: FeedbackCase, form: forms.MergeForm) -> None:
-    """Merge a case into the open case that the form names, or that this was merged into."""
+    """Merge a case into the one that the form names, or into that one's own main case.
+
+    Raise UserError unless the target is open.
+    """
     into = public.main_case(tx.connection, form.into)
     if into.state not in OPEN:
         raise UserError("screening.merge_closed", code=format_code(into.code))
@@ -224,6 +237,7 @@ def _restore(tx: Change, case: FeedbackCase, form: forms.CaseForm) -> None:
 
 
 def _to_letters(tx: Change, case: FeedbackCase, form: forms.LetterForm) -> None:
+    """Move a report to the register of letters, and erase it here."""
     settings = form.request.site.auth.settings
     erasure.move_to_letters(tx, settings, case, form.kind.data, form.neutral.data)
 

@@ -1,4 +1,9 @@
-"""The SQL conditions for what waits for the centre, and for each status of a case."""
+"""The SQL conditions for what waits for the centre, and for each status of a case.
+
+A case is a citizen's report of a local problem, such as a pothole. The centre is the staff who
+screen reports and check the answers. `NEEDS` names the kinds of work that wait for it. A mark is
+the status that is shown for a case.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""When a report must have been screened. The portal tells its reporter the same time."""
+"""When a report must have been screened. The portal tells its reporter the same time.
+
+To screen a citizen's report is to read it, approve its text and choose who answers.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The page of one case. The reporter's words are for the centre's staff alone."""
+"""The page of one case. The reporter's words are for the centre's staff alone.
+
+A case is a citizen's report of a local problem, such as a pothole. The centre is the staff who
+screen reports and check the answers.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The reports that may be the same case as the one being screened. For the centre's staff alone."""
+"""The reports that may be the same case as the one being screened. For the centre's staff alone.
+
+A case is a citizen's report of a local problem, such as a pothole. The centre is the staff who
+screen reports and check the answers. A kind is a category such as "road".
+"""
 
 from __future__ import annotations
 

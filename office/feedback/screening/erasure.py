@@ -1,4 +1,8 @@
-"""Erases what a report said: a state secret, or a letter once the register has sealed it."""
+"""Erases a citizen's report (case) that holds a state secret, or that moves to the letters.
+
+A letter is a complaint or denunciation. Their register seals (encrypts) the report's words, and a
+writer is the encrypted identity of a person in it. The lead is the body (agency) that must answer.
+"""
 
 from __future__ import annotations
 
@@ -101,7 +105,10 @@ def sender_of_report(connection: Connection, case_id: int) -> int | None:
 
 
 def share_report(connection: Connection, settings: Settings, case_id: int, writer: int) -> None:
-    """Make the first reporter refer to a writer, who also gets a name or number from the words."""
+    """Move the first reporter's contact to a writer.
+
+    A name or telephone numbers found in the reporter's text also complete that writer.
+    """
     for first in store.list_reporters(connection, case_id)[:1]:
         identity.share_contact(connection, settings, first, writer)
         words = _words_of(first)

@@ -1,4 +1,9 @@
-"""What the centre's staff type about a case."""
+"""What the centre's staff type about a case.
+
+A case is a citizen's report of a local problem, such as a pothole. The centre is the staff who
+screen reports and check the answers. The lead is the body (agency) that must answer. A form checks
+its texts for personal data, except the fields in `unscreened`.
+"""
 
 from __future__ import annotations
 
@@ -58,8 +63,9 @@ class CaseForm(ScreenedForm):
         self.connection, self.request = connection, request
 
     def body_in(self, field: Field) -> Body:
-        """Return the body that a field names. It must be a unit, since only a unit has people to
-        answer.
+        """Return the body that a field names.
+
+        It must be one of the office's listed units, since only those have people to answer.
         """
         units = Leads(self.connection, self.request.today).units
         body = Body(**Directory(self.connection).body(field.data))
@@ -137,9 +143,7 @@ class WordsForm(CaseForm):
         }
 
     def offer(self, leads: Leads, current: int | None) -> None:
-        """Fill the choice of communes: today's, and the case's own even if it has been merged
-        since.
-        """
+        """Fill the choice of communes: today's, and the `current` one even if it was merged."""
         places = (
             commune
             for commune in leads.places.values()
@@ -188,6 +192,8 @@ def _published_answers(connection: Connection, case: FeedbackCase) -> Sequence[C
 
 
 class ScreenForm(WordsForm):
+    """Screens a new report: its approved text, its lead and its urgency."""
+
     body = TextField("screening.body", required=True)
     urgent = ChoiceField("screening.urgent", YES_NO, default="no")
     lead = Body("")
@@ -197,6 +203,8 @@ class ScreenForm(WordsForm):
 
 
 class PassForm(CaseForm):
+    """Passes a case to another body."""
+
     body = TextField("screening.body", required=True, width=6)
     why = LongTextField(
         "office.reason", required=True, longest=1000, validators=[_refuse_personal_numbers]
@@ -207,11 +215,15 @@ class PassForm(CaseForm):
 
 
 class PersonForm(CaseForm):
+    """Names the official who is to answer."""
+
     person = NameField("screening.person", required=True, width=6)
     is_same_person = False  # the body's only account gave the first answer
 
 
 class ElsewhereForm(CaseForm):
+    """Rejects a report, and tells the reporter where to turn instead."""
+
     reason = ChoiceField("office.reason", ELSEWHERE, default=Reason.OUT_OF_SCOPE)
     where_to = LongTextField("screening.where_to", required=True, longest=1000)
 
@@ -235,6 +247,8 @@ class ReplyForm(CaseForm):
 
 
 class ExtensionForm(CaseForm):
+    """Grants or refuses the lead's request for more time."""
+
     decision = ChoiceField("screening.decision", DECISIONS, required=True)
     why = LongTextField("office.reason", required=True, longest=1000)
 
@@ -244,10 +258,14 @@ class RemindForm(CaseForm):
 
 
 class LetterForm(CaseForm):
+    """Moves a report to the register of complaints and denunciations."""
+
     unscreened = ("neutral",)  # the register of letters masks it
     kind = ChoiceField("triage.kind", LETTERS, required=True)
     neutral = NeutralSummaryField()
 
 
 class SecretForm(CaseForm):
+    """Confirms that a report holds a state secret and is to be erased."""
+
     sure = ChoiceField("screening.sure", {"yes": "screening.yes"}, required=True)

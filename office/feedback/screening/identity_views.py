@@ -1,4 +1,7 @@
-"""Shows a reporter's identity to staff who give a reason, and lists every such look."""
+"""Shows a reporter's identity to staff who give a reason, and lists every such look.
+
+A reporter is the citizen who reported a problem (a case). A look is one logged viewing.
+"""
 
 from __future__ import annotations
 
@@ -40,9 +43,7 @@ HEADINGS = ("letters.looks_when", "letters.looks_who", "screening.code", "letter
 
 
 def contact(request: PageRequest) -> Response:
-    """Ask for a reason, then show a case's contacts. Each submission is a look, even a repeated
-    one.
-    """
+    """Ask for a reason, then show a case's contacts. Even a repeated form is logged as a look."""
     contacts, error = None, None
     try:
         contacts = _look(request) if request.form else None

@@ -1,4 +1,8 @@
-"""Restarts a case's clock when its reporter has not replied in time."""
+"""Restarts a case's clock when its reporter has not replied in time.
+
+A case is a citizen's report of a local problem, such as a pothole. A question to its reporter stops
+the clock, so that the wait is added to its deadline.
+"""
 
 from __future__ import annotations
 

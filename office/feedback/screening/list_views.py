@@ -1,4 +1,7 @@
-"""The centre's list, its export, and setting chosen reports aside as spam."""
+"""The centre's list, its export, and setting chosen reports aside as spam.
+
+The centre is the staff who screen citizens' reports, and the list shows those reports (cases).
+"""
 
 from __future__ import annotations
 

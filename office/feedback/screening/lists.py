@@ -1,4 +1,9 @@
-"""What the centre's list shows and filters by."""
+"""What the centre's list shows and filters by.
+
+The centre is the staff who screen citizens' reports (cases). A mark is the status that is shown for
+a case. A need is a kind of work that waits for the centre. A selection is the user's filters,
+search words and order.
+"""
 
 from __future__ import annotations
 
@@ -71,9 +76,11 @@ class CaseListing(Listing):
     today: date = date.min
 
     def is_dated(self, name: str) -> bool:
+        """Return whether a filter is on a date column. `needs` is not a column."""
         return name in self.table.c and super().is_dated(name)
 
     def condition(self, name: str, values: tuple[str, ...]) -> ColumnElement[bool]:
+        """Return the SQL condition for a filter's chosen values. `state` filters by mark."""
         if name in ("commune", "unit"):
             return cases.c[name].in_([*map(parse_id, values)])
         if name in ("state", "needs"):
@@ -84,6 +91,7 @@ class CaseListing(Listing):
     def counts(
         self, connection: Connection, selections: list[Selection], visible: ColumnElement[bool]
     ) -> list[int]:
+        """Count the cases of each selection. Those that differ only in order share one query."""
         total, counts_by_query = select(func.count()).select_from(cases).where(visible), {}
         for selection in selections:
             if (key := selection.query(sort="")) not in counts_by_query:
@@ -91,10 +99,12 @@ class CaseListing(Listing):
         return [counts_by_query[entry.query(sort="")] for entry in selections]
 
     def rows(self, selection: Selection) -> Select[Any]:
+        """Select a selection's cases in order, written so that the database uses the best index."""
         sort = selection.sort or self.sort
         key: ColumnElement[Any] = cases.c[name := sort.removeprefix("-")]
         ties = [cases.c.first_due] if name in ("state", "body") else []  # as their indexes go on
         wanted = self.where(selection)
+        # With words and a narrow filter, find the ids first and sort only those.
         if selection.words and selection.filters.keys() - BROAD_FILTERS and name != RECEIVED.name:
             wanted = cases.c.id.in_(select(cases.c.id).where(wanted).correlate(None))
         if selection.conditions and name != RECEIVED.name:
@@ -104,6 +114,7 @@ class CaseListing(Listing):
         return select(cases).where(wanted).order_by(*order)
 
     def options(self, connection: Connection, name: str, visible: ColumnElement[bool]) -> list[str]:
+        """Return the ids that the filter by commune or by unit offers, without a query."""
         titled_columns = (
             column
             for column in self.filters
@@ -112,6 +123,7 @@ class CaseListing(Listing):
         return [id for titled_column in titled_columns for id in titled_column.titles]
 
     def _conditions(self, selection: Selection) -> Iterator[ColumnElement[bool]]:
+        """Yield a selection's conditions. Search words that form a look-up code match by code."""
         if code := code_in(selection.words):
             yield cases.c.code == code
         yield from super()._conditions(replace(selection, words="") if code else selection)

@@ -1,4 +1,8 @@
-"""Hands a merged body's open cases and time limits to its successor."""
+"""Hands a merged body's open cases and time limits to its successor.
+
+A body is an agency that answers citizens' reports (cases). A link is a secret URL that opens one
+case without an account.
+"""
 
 from __future__ import annotations
 
@@ -20,8 +24,9 @@ if TYPE_CHECKING:
 
 
 def on_unit_merged(tx: Change, old: Row[Any], heir: Row[Any]) -> dict[str, int]:
-    """Move the open cases of `old` to `heir`, and return their number. Ended cases keep the old
-    name.
+    """Move the open cases of `old` to `heir`, and return their number by catalogue key.
+
+    Ended cases keep the old name.
     """
     people = people_in_units(tx.connection, unit.c.id == heir.id, tx.now)
     named = {"body": heir.name}

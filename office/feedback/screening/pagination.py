@@ -1,4 +1,8 @@
-"""Finds a page among years of cases, with at most one pass over them."""
+"""Finds a page among years of cases, with at most one pass over them.
+
+A case is a citizen's report of a local problem, such as a pothole. A selection is the user's
+filters, search words and order.
+"""
 
 from __future__ import annotations
 
@@ -51,7 +55,8 @@ class CasePage(ListPage):
         return connection.scalars(ids.offset(self.total - end).limit(end - self.skipped)).all()
 
     def around_ids(self) -> Selection:
-        """Return the selection without filters, or the database would prefer their index to the
-        ids.
+        """Return the selection with which this page's rows are loaded by their ids.
+
+        It has no filters, or the database would prefer their index to the ids.
         """
         return replace(self.selection, words="", filters={})

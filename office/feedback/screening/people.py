@@ -1,6 +1,6 @@
-"""Tells by their contacts which reporters are one person.
+"""Counts the people behind a case (a citizen's report), treating equal contacts as one person.
 
-Only the centre's own acts use this. If joining a case did, anybody could type a telephone number
+Only the staff's own actions use this. If joining a case did, anybody could type a telephone number
 and learn from the count whether its owner has reported.
 """
 

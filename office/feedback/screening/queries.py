@@ -1,4 +1,10 @@
-"""What the centre reads beside a case: the reporters' words, and the bodies that may lead it."""
+"""What the centre reads beside a case: the reporters' words, and the bodies that may lead it.
+
+A case is a citizen's report of a local problem, such as a pothole. The centre is the staff who
+screen reports and check the answers. The lead is the body (agency) that must answer. A look is a
+logged viewing of a reporter's identity. `decides` marks the first reporter, who alone says whether
+the case is solved.
+"""
 
 from __future__ import annotations
 
@@ -120,8 +126,7 @@ class ReporterTexts:
         return without_empty(mask_everybody(words, next(iter(self._names.values()), "")))
 
     def proposed(self) -> dict[str, str]:
-        """Return the title and text to propose for the case, from the first reporter's masked
-        words.
+        """Return a title and a text for the case, made from the first reporter's masked words.
 
         Nothing is proposed from what may be a denunciation: one Enter would send it on.
         """

@@ -1,4 +1,8 @@
-"""The screening queue: one report at a time, with the reporter's words and what is proposed."""
+"""The screening queue: one report at a time, with the reporter's words and what is proposed.
+
+To screen a citizen's report (case) is to approve its text and route it to its lead, the body
+(agency) that must answer.
+"""
 
 from __future__ import annotations
 
@@ -128,6 +132,7 @@ def _form(
     leads: Leads,
     initial: dict[str, Any] | None = None,
 ) -> ScreenForm:
+    """Build the screening form. A lead is required, unless the clerk only saves."""
     form = ScreenForm(connection, request, initial)
     form.offer(leads, case.commune)
     form.ask_about_move(leads, case, form.body.data)
@@ -137,9 +142,7 @@ def _form(
 
 
 def _initial_values(case: FeedbackCase, reporter_texts: ReporterTexts) -> dict[str, Any]:
-    """Return the form's initial values: the saved text, or else a proposal from the reporter's
-    words.
-    """
+    """Return the form's initial values: the saved text, or else one made from the reporter's."""
     words = actions.form_values(case) | {"urgent": "yes" if case.urgent else "no"}
     if case.title:
         return words

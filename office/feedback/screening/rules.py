@@ -34,7 +34,7 @@ def without_empty(words: str) -> str:
 
 
 def title_from(words: str) -> str:
-    """Return the first sentence that has no gap where a person stood."""
+    """Return a title: the first sentence in which nothing was masked, shortened, or ""."""
     sentences = (value.strip() for value in re.split(r"[.!?]+(?:\s|$)|\n", words))
     first = next((sentence for sentence in sentences if sentence and MASK not in sentence), "")
     return shorten(capfirst(first), LONGEST_TITLE, placeholder="…")

@@ -1,4 +1,8 @@
-"""The page of the centre's switches, and of the deadlines by body and kind."""
+"""The page of the centre's switches, and of the deadlines by body and kind.
+
+The centre is the staff who screen citizens' reports, and the switches are its settings. A limit is
+the working days to answer, for an agency (body), a category of report (kind) or both.
+"""
 
 from __future__ import annotations
 
@@ -113,7 +117,7 @@ def _save(tx: Change, form: SwitchesForm) -> int:
 
 
 def edit_limit(request: PageRequest) -> Response:
-    """Set the days for a body, a kind or both, or drop such a line."""
+    """Save or delete a limit."""
     if "drop" in request.form:
         run_idempotent(request, partial(_delete_limit, parse_id(request.form["drop"])))
     elif not save_form(request, partial(_limit_form, request), _save_limit):

@@ -1,4 +1,8 @@
-"""The reports that became letters or petitions, and an index for the centre's list."""
+"""The reports that became letters or petitions, and an index for the centre's list.
+
+A letter is a complaint or denunciation, which has its own register. The centre is the staff who
+screen reports and check the answers.
+"""
 
 from sqlalchemy import Column, ForeignKey, Index, Integer, Table
 

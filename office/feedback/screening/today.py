@@ -1,4 +1,8 @@
-"""What waits for the centre, on today's page and in the navigation."""
+"""What waits for the centre, on today's page and in the navigation.
+
+The centre is the staff who screen citizens' reports (cases). A need is a kind of work that waits
+for it, such as a request for more time.
+"""
 
 from __future__ import annotations
 
@@ -37,9 +41,7 @@ def unscreened(request: PageRequest) -> int:
 
 @cached_sql
 def _waiting_for(actor: Actor) -> Select[*tuple[Any, ...]]:
-    """Select for each need how many cases have it, with the earliest deadline and the oldest
-    report.
-    """
+    """Select each need's count and earliest deadline, and the oldest unscreened report's time."""
     oldest = func.min(cases.c.received_at).filter(UNSCREENED)
     counted = (func.count().filter(NEEDS[need]).label(need) for need in LISTED_NEEDS)
     earliest = (
@@ -50,6 +52,7 @@ def _waiting_for(actor: Actor) -> Select[*tuple[Any, ...]]:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do for each need that some case has."""
     with request.site.office.connect() as connection:
         row = connection.execute(_waiting_for(actor_of(request))).mappings().one()
         by = due_by(connection, row["since"]) if row["since"] else None
