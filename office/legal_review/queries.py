@@ -77,7 +77,7 @@ class Finding:
 
     @property
     def council_subject(self) -> str:
-        """The subject of its agenda item with the council. The Standing Committee's uses `subject`."""
+        """The subject of its item in a session. The Standing Committee's item uses `subject`."""
         return f"{SUBMISSION}:{self.row.id}"
 
     @property
