@@ -1,4 +1,7 @@
-"""The guide's steps. Each is done when the data of the page that it links to says so."""
+"""The steps of the first-run guide, which leads an administrator through setting up a council.
+
+No progress is stored for a step: it is done when the data that it asks for exists.
+"""
 
 from msgspec import Struct
 
@@ -44,6 +47,7 @@ def next_step(steps: list[SetupStep], skipped: frozenset[str]) -> SetupStep | No
 
 
 def _council_steps(request: PageRequest) -> list[SetupStep]:
+    """Return the steps for the user's account, the profile, the delegates and the bodies."""
     account = accounts.find(request.site.auth, request.session.person)
     profile = current_profile()
     with request.site.office.connect() as connection:
@@ -69,6 +73,10 @@ def _council_steps(request: PageRequest) -> list[SetupStep]:
 
 
 def _session_steps(request: PageRequest) -> list[SetupStep]:
+    """Return the steps for the first session, its cards, the chair's desk machine and the sitting.
+
+    On a desk machine, until a session has been held, the last step is the chair's sign-in.
+    """
     auth = request.site.auth
     schedule = request.site.sessions.schedule()
     desk = SetupStep("desk", bool(desks.list_desks(auth)), "/office/devices")

@@ -1,4 +1,4 @@
-"""The guide's page, and its line on Today."""
+"""The page of the first-run guide, and its to-do on the home page, Today."""
 
 from collections.abc import Iterator
 
