@@ -95,7 +95,7 @@ def select_shortcomings(paragraphs: Sequence[Paragraph]) -> Extract:
 
 
 def _is_heading(paragraph: Paragraph) -> bool:
-    """Return whether a paragraph is short, no sentence or list item, and numbered or in capitals."""
+    """Return whether a paragraph is a short title that is numbered or in capitals."""
     is_short = len(paragraph.text) <= LONGEST_HEADING and not paragraph.in_table
     is_sentence = paragraph.text.endswith((".", ";")) and len(paragraph.words.split()) > 7
     return (
