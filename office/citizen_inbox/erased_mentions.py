@@ -1,4 +1,11 @@
-"""Masks a sender who is being erased in others' texts, and reports what could not be masked."""
+"""Masks a sender who is being erased in others' texts, and reports what could not be masked.
+
+A sender is a citizen who sent a submission through the portal, or reported a local problem (a
+case). Their matter is all the petitions, cases and submissions connected with it, and its trail
+says where it went. A writer is the encrypted identity of a person in the register of letters
+(complaints and denunciations). A `Reader` holds a sender's contact (`own`) and words. The centre is
+the staff who screen reports.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Erases a sender in every register that their matter has reached, whichever code they bring."""
+"""Erases a sender in every register that their matter has reached, whichever code they bring.
+
+A sender is a citizen who sent a submission through the portal, or reported a local problem (a
+case). Each has its own look-up code. A trail lists the letters (complaints and denunciations) that
+it became: the sender's own, and those shared with other people. A track is a procedure that handles
+submissions.
+"""
 
 from __future__ import annotations
 
@@ -67,7 +73,11 @@ def reporter_erased(tx: Change, settings: Settings, reporter: int) -> list[str]:
 
 
 def erase_again(tx: Change, settings: Settings, letter: int, own: Origins) -> None:
-    """Finish an erasure that an earlier release did not carry as far as this letter."""
+    """Finish an erasure that an earlier release did not carry as far as this letter.
+
+    It erases the letter only if a request to erase one of its origins (`own`) was granted after the
+    letter was entered.
+    """
     connection = tx.connection
     first = select(reporters.c.id).where(reporters.c.decides, reporters.c.feedback.in_(own.cases))
     names = [subjects.name_of(subjects.SUBMISSION, id) for id in own.submissions]

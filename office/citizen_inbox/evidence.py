@@ -1,4 +1,9 @@
-"""Keeps a sender's own words and files with their letter, because the submission expires."""
+"""Keeps a sender's own words and files with their letter, because the submission expires.
+
+A submission is what a citizen sent through the portal, stored sealed (encrypted). A letter is the
+complaint or denunciation that it became. A writer is the letter's encrypted author, whose originals
+are texts kept encrypted with them.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""One submission: reading it, a logged look at a denunciation, and what the clerk does with it."""
+"""One submission: reading it, a logged look at a denunciation, and what the clerk does with it.
+
+An item is a citizen's submission from the portal as it lies in the inbox. A way is what the clerk
+does with it: enter it in a register, deliver it to a delegate, reply or decline. A denouncer is
+protected: only a clerk with the permit may see who they are, and each look is logged.
+"""
 
 from __future__ import annotations
 
@@ -95,6 +100,8 @@ def download(request: PageRequest) -> Response:
 
 
 def reopen(request: PageRequest) -> Response:
+    """Put an answered or declined item back among those that wait."""
+
     def work(tx: Change) -> bool:
         operations.reopen(tx, _get_item(tx.connection, request))
         return True
@@ -155,9 +162,10 @@ def _perform(request: PageRequest) -> bool:
 
 
 def _may_send(connection: Connection, request: PageRequest, item: ReceivedItem, form: Form) -> bool:
-    """Return whether a reply has nothing flagged, or is confirmed.
+    """Return whether a reply is free of apparent personal data, or the clerk has confirmed it.
 
-    A denouncer's name is flagged like any other, or the warning would confirm a guess.
+    Other forms always pass. A denouncer's name is flagged like any other, or the missing warning
+    would confirm a guess.
     """
     if not isinstance(form, ReplyForm):
         return True

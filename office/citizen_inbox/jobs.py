@@ -1,4 +1,8 @@
-"""Closes submissions whose matter has ended in its register, and tells their senders."""
+"""Closes submissions whose matter has ended in its register, and tells their senders.
+
+A submission is what a citizen sent through the portal. Its matter is the petition, complaint or
+report that it became. Closing it starts its retention period.
+"""
 
 from datetime import timedelta
 

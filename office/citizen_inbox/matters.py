@@ -1,4 +1,10 @@
-"""Finds all petitions and reports that belong to one matter, and everybody who sent them."""
+"""Finds all petitions and reports that belong to one matter, and everybody who sent them.
+
+A sender is the author of a submission from the portal, or the reporter of a local problem (a case);
+`kind` says which. A `Writer` holds a person's name and contacts. A `Reader` holds a sender's own
+contact (`own`), their words and the matter's other senders. `decides` marks the first reporter, who
+alone says whether the case is solved.
+"""
 
 from __future__ import annotations
 
@@ -133,6 +139,7 @@ def sender_of(connection: Connection, settings: Settings, kind: str, id: int) ->
 
 
 def _reporter_as_sender(connection: Connection, settings: Settings, id: int) -> Reader:
+    """Return a reporter's contact and words. A missing name is taken from the words."""
     reporter = case_store.get_reporter(connection, id)
     words = "\n".join(filter(None, (getattr(reporter, part) for part in TYPED)))
     if reporter.sender:

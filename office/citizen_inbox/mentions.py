@@ -2,6 +2,10 @@
 
 Other matters are left alone. A name there may be a namesake's, and a new mask would tell their
 readers who has sent something.
+
+A matter is a set of connected petitions, reports (cases) and submissions. A declaration (see
+`kit.citizen_words`) names columns that may hold a citizen's words. Its `key` column ties a row to a
+matter, `whose` says what that key refers to, and `fate` what an erasure does to the columns.
 """
 
 from __future__ import annotations
@@ -76,6 +80,7 @@ class Mask:
         given = fold(sender.own.name).split()[-1:]
         parts = segments(sender.words)
         for (found, kind), following in pairwise(parts):
+            # A name counts if it ends in the sender's given name, or if they gave none.
             if kind == "name" and given in ([], fold(found).split()[-1:]):
                 people.append(Writer(name=found))
             elif kind == "address" and (street := street_length(following.text)):

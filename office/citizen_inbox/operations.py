@@ -1,4 +1,10 @@
-"""Receives a submission, and hands it to a register or a delegate, or closes it."""
+"""Receives a submission, and hands it to a register or a delegate, or closes it.
+
+An item is a citizen's submission from the portal as it lies in the inbox. Its track is the
+procedure that handles it. A letter is a complaint or denunciation. A writer is a person's encrypted
+identity in the register of letters. A report (case) is about a local problem, such as a pothole. To
+seal is to encrypt.
+"""
 
 from __future__ import annotations
 
@@ -153,6 +159,7 @@ def enter_report(
 
 
 def deliver(tx: Change, item: ReceivedItem, delegate: str) -> None:
+    """Give an item to a delegate as a message. `delegate` is the id of their public page."""
     messages.deliver(tx, item.id, delegate)
     _finish(tx, item, State.DELIVERED)
 
@@ -164,6 +171,7 @@ def reply(tx: Change, settings: Settings, item: ReceivedItem, words: str) -> Non
 
 
 def reply_of(settings: Settings, item: ReceivedItem) -> str:
+    """Return the clerk's decrypted reply, or "" if there is none or the submission is erased."""
     return _unsealed(settings, item, item.reply)
 
 

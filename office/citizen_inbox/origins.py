@@ -1,4 +1,8 @@
-"""Finds the submissions and reports behind a petition or letter: `trail.py` in reverse."""
+"""Finds the submissions and reports behind a petition or letter: `trail.py` in reverse.
+
+A submission is what a citizen sent through the portal. A report (case) is about a local problem,
+such as a pothole. A letter is a complaint or denunciation.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +34,10 @@ def of_petition(connection: Connection, petition: int) -> Origins:
 
 
 def of_letter(connection: Connection, letter: int, *, merged: bool) -> Origins:
-    """With `merged`, this includes what other people sent about the same matter."""
+    """Return the submissions and reports from which a letter was made.
+
+    With `merged`, this includes what other people sent about the same matter.
+    """
     if merged:
         return _collect(connection, petitions_behind(connection, letter), letter, merged=True)
     petition = connection.scalar(select(from_petitions.c.petition).filter_by(letter=letter))

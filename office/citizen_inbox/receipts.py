@@ -1,4 +1,9 @@
-"""Masks other people in everything that a sender reads, by passing it to `Reader.checked`."""
+"""Masks other people in everything that a sender reads, by passing it to `Reader.checked`.
+
+A sender follows their submission or report (case) on the portal with the code on their receipt. A
+`Reader` knows that sender and the others of the same matter. A text is `cleared` if a person has
+published it, or has written it to this sender. The centre is the staff who screen reports.
+"""
 
 from __future__ import annotations
 

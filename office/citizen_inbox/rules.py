@@ -1,4 +1,9 @@
-"""The kinds and states of the inbox's items, and where a clerk may send each."""
+"""The kinds and states of the inbox's items, and where a clerk may send each.
+
+An item is a citizen's submission from the portal as it lies in the inbox. Its track is the
+procedure that handles it. A letter is a complaint or denunciation. A protected item is a
+denunciation, which only a clerk with the permit may read.
+"""
 
 from enum import StrEnum, auto
 

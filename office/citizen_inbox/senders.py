@@ -1,4 +1,10 @@
-"""Gives a matter that reaches the letters one writer, to whom all its earlier forms refer."""
+"""Gives a matter that reaches the letters one writer, to whom all its earlier forms refer.
+
+A letter is a complaint or denunciation. Its writer is its author's encrypted identity, which is
+protected for a denouncer. Its origins are the portal's submissions and the reports of local
+problems (cases) from which it was made, directly or through a petition. A track is the procedure
+that handles a submission.
+"""
 
 from __future__ import annotations
 
@@ -53,7 +59,11 @@ def petition_writer(tx: Change, settings: Settings, petition: int) -> int | None
 
 
 def letter_entered(tx: Change, settings: Settings, letter: int) -> None:
-    """Make the receipts follow a letter, and put its origins under its writer's protection."""
+    """Connect a new letter with the submissions and reports that it came from.
+
+    They share its writer, their receipts show the letter's status, and their files are kept with
+    it. If the writer is protected, so are they, and the senders are masked in related matters.
+    """
     connection = tx.connection
     entered, identities = letters.get_letter(connection, letter), Identities(connection, settings)
     own = origins.of_letter(connection, letter, merged=False)

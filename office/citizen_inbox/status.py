@@ -1,4 +1,10 @@
-"""Writes the status that a sender reads under their code, from the register that has the matter."""
+"""Writes the status that a sender reads under their code, from the register that has the matter.
+
+An item is a citizen's submission from the portal as it lies in the inbox. A clerk may enter it as a
+petition, a letter (a complaint or denunciation) or a report of a local problem (a case). A trail
+says in which registers a matter is now. A status's `subject` is its short description of the
+matter. A text is `cleared` if it is public or was written to this sender.
+"""
 
 from __future__ import annotations
 
@@ -115,6 +121,7 @@ class StatusWriter:
         return _lines(place.address, *days)
 
     def waiting(self, kind: Kind, steps: list[Step]) -> Status:
+        """Return an unhandled item's status. A complaint's says that it must still be signed."""
         if TRACK_OF[kind] == TrackName.COMPLAINT:
             return Status(self.t("citizen_inbox.headline_unfiled"), steps, self._must_sign())
         return Status(self.t("citizen_inbox.headline_waiting"), steps, self.t("citizen_inbox.next"))
@@ -206,6 +213,7 @@ class StatusWriter:
         return Status(headline, steps, note, subject, subject_cleared=case.public)
 
     def _must_sign(self) -> str:
+        """Return the note that the citizen has to sign, with where and when they can come."""
         return _lines(self.t("citizen_inbox.must_sign"), self.in_person())
 
 

@@ -1,4 +1,7 @@
-"""The inbox's tracks."""
+"""The inbox's tracks.
+
+A track is a kind of submission from the portal, with how its status is written and its data erased.
+"""
 
 from office.citizen_inbox.erasure import erase_submission
 from office.citizen_inbox.rules import TrackName

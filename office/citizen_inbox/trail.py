@@ -1,4 +1,9 @@
-"""Follows a submission or a report through the registers: moved, merged and split."""
+"""Follows a submission or a report through the registers: moved, merged and split.
+
+An item is a citizen's submission from the portal as it lies in the inbox. A report (case) is about
+a local problem, such as a pothole. A letter is a complaint or denunciation. A matter is what the
+citizen raised, in whichever register it is.
+"""
 
 from __future__ import annotations
 

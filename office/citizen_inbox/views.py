@@ -1,4 +1,9 @@
-"""The list of the inbox, its switch, and its lines on other pages."""
+"""The list of the inbox, its switch, and its lines on other pages.
+
+An item is a citizen's submission from the portal as it lies in the inbox. The switch lets citizens
+send. A code is the look-up number on their receipt. A trail says in which registers a matter is
+now.
+"""
 
 from __future__ import annotations
 
@@ -126,7 +131,10 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def origin_of(request: PageRequest, subject: str) -> int | None:
-    """Return the submission from which a petition, letter or case was made."""
+    """Return the id of the submission behind `subject`, such as `petition:12`, or None.
+
+    The subject is a petition, a letter or a case. Only the office's staff get an id.
+    """
     if not may(actor_of(request), OFFICE_ONLY, None):
         return None
     parsed = Subject.parse(subject)
