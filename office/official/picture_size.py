@@ -8,7 +8,7 @@ TALLEST = 190.0  # millimetres, so that a heading fits on the same page
 
 
 def fit_size(png: bytes, line: float) -> tuple[float, float]:
-    """Return a picture's width and height in millimetres: at most `line` wide and `TALLEST` high."""
+    """Return a picture's size in millimetres, scaled to fit the width `line` and `TALLEST`."""
     with Image.open(io.BytesIO(png)) as picture:
         wide, high = picture.size
     scale = min(line / wide, TALLEST / high)
