@@ -1,4 +1,8 @@
-"""Loads the message that a request may open, and what the pages show of it."""
+"""Loads the message that a request may open, and what the pages show of it.
+
+A message is a submission that a voter sent to one delegate through the portal. A protected message
+is set aside as a possible denunciation.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""A delegate reads voters' messages, and answers them or takes them up as petitions."""
+"""A delegate reads voters' messages, and answers them or takes them up as petitions.
+
+A protected message is set aside as a possible denunciation.
+"""
 
 from __future__ import annotations
 

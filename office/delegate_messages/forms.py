@@ -1,4 +1,8 @@
-"""The forms with which a message is answered or taken up, and the switch."""
+"""The forms that answer a voter's message to a delegate or take it up, and the settings.
+
+To take it up is to make it a petition, or a question for a session. `PlanForm` drafts a question
+while no session can receive it.
+"""
 
 from office.kit.forms import (
     ChoiceField,

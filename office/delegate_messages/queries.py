@@ -1,4 +1,9 @@
-"""Reads the switch, the delegates who can be written to, and their messages."""
+"""Reads the switch, the delegates who can be written to, and their messages.
+
+A message is a submission that a voter sent to one delegate through the portal. The submission's
+track is the procedure that handles it. A delegate's key is the id of their public page. A protected
+message is set aside as a possible denunciation. The switch says whether voters can write.
+"""
 
 from __future__ import annotations
 

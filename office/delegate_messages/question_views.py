@@ -1,4 +1,8 @@
-"""A delegate turns a message into a question form, now or once a session takes questions."""
+"""A delegate turns a message into a question form, now or once a session takes questions.
+
+The message is from a voter. A question form is a written question that is handed in to a session,
+for a respondent (an office holder). Until then the question is a planned draft.
+"""
 
 from __future__ import annotations
 

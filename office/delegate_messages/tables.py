@@ -1,4 +1,8 @@
-"""Who owes an answer to which submission. All words are sealed, in tables that are not logged."""
+"""Who owes an answer to which submission. All words are sealed, in tables that are not logged.
+
+A message is a submission that a voter sent to one delegate through the portal. Sealed means
+encrypted.
+"""
 
 from datetime import date
 

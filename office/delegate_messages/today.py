@@ -1,4 +1,8 @@
-"""To-dos: a delegate's messages to answer, and those that the Office must look after."""
+"""To-dos: a delegate's messages to answer, and those that the Office must look after.
+
+The messages are from voters. A planned question is one that a delegate has drafted from a message,
+and no session has received yet. A protected message is set aside as a possible denunciation.
+"""
 
 from __future__ import annotations
 

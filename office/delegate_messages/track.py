@@ -1,4 +1,8 @@
-"""Writes the status that the voter who holds a message's code reads."""
+"""Writes the status that the voter who holds a message's code reads.
+
+A message is a submission that a voter sent to one delegate through the portal. A track is the
+procedure that handles a submission, and the code is the look-up number on the voter's receipt.
+"""
 
 from __future__ import annotations
 

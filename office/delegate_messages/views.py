@@ -1,4 +1,9 @@
-"""The Office tracks messages to delegates, and steps in where a delegate cannot answer."""
+"""The Office tracks messages to delegates, and steps in where a delegate cannot answer.
+
+A message is a submission that a voter sent to one delegate through the portal. A protected message
+is set aside as a possible denunciation. Only a clerk with the permit to see denouncers may give it
+back to a delegate.
+"""
 
 from __future__ import annotations
 
@@ -25,6 +30,7 @@ if TYPE_CHECKING:
 
 
 def list_page(request: PageRequest) -> Response:
+    """Show the messages of the chosen tab, with the form for the settings."""
     with request.site.office.connect() as connection:
         departed = queries.departed_with_messages(connection, request.now)
         views = {
