@@ -1,4 +1,4 @@
-"""List, add and remove the authorities that are trusted for signatures."""
+"""Lists, adds and removes the certificate authorities that are trusted for signatures."""
 
 from collections.abc import Iterable
 from datetime import date

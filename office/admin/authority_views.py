@@ -1,4 +1,7 @@
-"""The page of trusted authorities. Its libraries are slow to load, so handlers import them."""
+"""The page of the certificate authorities that are trusted for signatures.
+
+Its libraries are slow to load, so the handlers import them.
+"""
 
 from starlette.responses import Response
 

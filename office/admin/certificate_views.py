@@ -26,6 +26,7 @@ MAX_HOST_LENGTH = 253
 
 
 def show(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show the server's own certificate and authority, and the uploaded certificate if any."""
     from hub.auth import certificates
     from hub.auth.installed_certificate import FILE, load_installed
     from hub.auth.name_constraints import beyond_local, subtrees_of
@@ -76,6 +77,7 @@ def change(request: PageRequest) -> Response:
 
 
 def _renew(request: PageRequest) -> None:
+    """Issue the server's own certificate anew, and log its fingerprint."""
     from hub.auth import certificates
 
     settings = request.site.auth.settings
@@ -128,6 +130,7 @@ def _refuse_during_sitting(request: PageRequest) -> None:
 
 
 def _remove(request: PageRequest) -> None:
+    """Delete the uploaded certificate, so that the server uses its own again."""
     from hub.auth.installed_certificate import FILE
 
     file = request.site.auth.settings.keys_dir / FILE

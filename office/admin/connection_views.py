@@ -1,4 +1,7 @@
-"""One connection's settings and test."""
+"""The page on which one connection is set up and tested.
+
+A connection is the link to an outside service, such as the mail server.
+"""
 
 from functools import partial
 

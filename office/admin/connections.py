@@ -1,4 +1,8 @@
-"""The connections that slices declare, and what is known of each."""
+"""The connections that slices declare, and what is known of each.
+
+A connection is the link to an outside service, such as the mail server. A slice is a module of the
+office. An open demonstration is one that visitors on other machines can administer.
+"""
 
 from collections import defaultdict
 from collections.abc import Callable

@@ -147,7 +147,10 @@ def _names(certificate: x509.Certificate) -> list[str]:
 
 
 def _hosts(names: Sequence[str], addresses: Addresses) -> list[str]:
-    """Return the hosts for which to serve a certificate with these names."""
+    """Return the current and typed hosts that a certificate with these names covers.
+
+    Refuse if it covers none, or not the newly typed one.
+    """
 
     def covers(host: str) -> bool:
         return host in names or (not is_address(host) and f"*.{host.partition('.')[2]}" in names)

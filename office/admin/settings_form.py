@@ -1,4 +1,9 @@
-"""The form for one group of stored settings."""
+"""The form for one group of stored settings.
+
+A setting is fixed if the server's own configuration decides it, so that the form cannot change it.
+A secret, such as a password, is never shown. It is tied to its destination, the settings that name
+its server, and must be typed again when those change.
+"""
 
 import re
 from typing import Any
@@ -192,6 +197,7 @@ class SettingsForm:
             )
 
     def _field(self, name: str) -> SettingField:
+        """Return what the template shows of one setting."""
         value = getattr(self.settings, name)
         is_fixed = name in self._fixed
         is_secret = name in SECRETS

@@ -1,4 +1,7 @@
-"""The list of settings and connections, and the form of one group of settings."""
+"""The list of settings and connections, and the form of one group of settings.
+
+A connection is the link to an outside service, such as the mail server.
+"""
 
 from starlette.responses import Response
 

@@ -1,4 +1,8 @@
-"""Connects the council's Official Account at Zalo. The HTTP client is imported on first use."""
+"""Connects the council's Official Account at Zalo. The HTTP client is imported on first use.
+
+Zalo is a Vietnamese messaging service. An Official Account is an organisation's account there, from
+which messages are sent with an approved template.
+"""
 
 import secrets
 

@@ -1,1 +1,1 @@
-"""The audit log: its page, its export, and its way to a collector."""
+"""The audit log: its page, its export, and its forwarding to a syslog server."""

@@ -1,4 +1,8 @@
-"""One form of entry for the audit table's rows and for the office's tracked changes."""
+"""Turns the two sources of the audit log into one kind of entry, `LogEntry`.
+
+One source is the hub's audit table. The other is the office's change log, of which only the tables
+in `TRACKED` count. An entry's subject is the person or thing that was acted on.
+"""
 
 import json
 import re
@@ -18,6 +22,7 @@ Value = str | int | bool | None
 AUDIT_ROW = -1  # the `position` of an entry that comes from the audit table
 AUDIT_ROWS = select(audit)
 CHANGED_ROWS = select(changed_rows, changes.c.at, changes.c.actor, changes.c.address)
+# Of a table with `only_if`, keep just the rows in which that column is or was true.
 CHANGED_ROWS = CHANGED_ROWS.join_from(changed_rows, changes).where(
     *(
         or_(

@@ -1,4 +1,9 @@
-"""Send new entries to the collector, in a job. The log itself is the queue."""
+"""Send new entries to the collector, in a job. The log itself is the queue.
+
+A collector is the outside syslog server that receives a copy of the audit log. A cursor records how
+far it has received the log's two sources: the audit table in the `live` database, and the change
+log in the `office` one.
+"""
 
 from contextlib import suppress
 from datetime import timedelta
@@ -47,9 +52,10 @@ class Cursor(Struct, frozen=True):
 
 
 def forwarding_state(live: Engine, office: Engine, settings: Settings, now: int) -> str:
-    """Return "off", "failing", "behind" or "working". Pass the settings with the stored ones.
+    """Return "off", "failing", "behind" or "working".
 
-    It is "behind" if an entry has waited for `MAX_DELAY`, as when no worker runs.
+    It is "behind" if an entry has waited for `MAX_DELAY`, as when no worker runs. `settings` must
+    include those stored from the administrator's pages.
     """
     if not settings.syslog_host:
         return "off"

@@ -1,4 +1,8 @@
-"""Find what people and units were called when an entry was made, from the logged renamings."""
+"""Find what people and units were called when an entry was made, from the logged renamings.
+
+A place is an entry's position in the log. The log merges the hub's audit table, in the live
+database, with the office's changes to certain tracked tables.
+"""
 
 import json
 from collections import ChainMap

@@ -1,4 +1,8 @@
-"""Read the audit log from both databases, newest first."""
+"""Read the audit log from both databases, newest first.
+
+A place is an entry's position in the log. The log merges the hub's audit table, in the live
+database, with the office's changes to certain tracked tables.
+"""
 
 from collections.abc import Collection, Iterator
 from heapq import merge

@@ -70,7 +70,10 @@ def _changes(
 
 
 def _describe(auth: AuthService, name: str, value: object) -> dict[str, str]:
-    """Return a value as the log shows it. A keyed fingerprint tells when a hidden part changes."""
+    """Return the details with which a setting's value is logged, with any secret hidden.
+
+    If something is hidden, add a keyed fingerprint, so that a later start can tell that it changed.
+    """
     whole = value if isinstance(value, str) else json.dumps(value)
     is_secret = whole and (name in SECRETS or _SECRET_NAME.fullmatch(name))
     shown = HIDDEN if is_secret else without_credentials(whole)

@@ -1,4 +1,7 @@
-"""Write entries as syslog messages (RFC 5424), and deliver them over TLS (RFC 5425)."""
+"""Write entries as syslog messages (RFC 5424), and deliver them over TLS (RFC 5425).
+
+The entries are those of the audit log, and the collector is the server that receives them.
+"""
 
 import fcntl
 import json
@@ -35,7 +38,7 @@ def sender_name(settings: Settings) -> str:
 
 
 def collector_name(settings: Settings) -> str:
-    """Return the name under which the place in the log is kept for this collector."""
+    """Return the collector's host and port, under which its progress through the log is stored."""
     return f"{settings.syslog_host}:{settings.syslog_port}"
 
 

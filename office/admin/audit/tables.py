@@ -1,4 +1,7 @@
-"""How much of the audit log each collector has received. The table is not logged."""
+"""How much of the audit log each collector (a syslog server) has received.
+
+Changes to this table are kept out of the office's change log.
+"""
 
 from sqlalchemy import BigInteger, Column, Table, Text
 

@@ -25,7 +25,10 @@ class Category(StrEnum):
 
 
 class TrackedTable(Struct, frozen=True):
-    """A logged table. Its words are `audit.table_NAME`, and `audit.field_COLUMN` for a column."""
+    """An office table whose changes appear in the audit log.
+
+    Its labels are the catalogue keys `audit.table_NAME` and, for a column, `audit.field_COLUMN`.
+    """
 
     category: Category
     subject: str  # the column that says whom or what a row is about, or ""

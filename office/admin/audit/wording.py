@@ -1,4 +1,7 @@
-"""Put the audit log's entries into words, for the page and the export."""
+"""Put the audit log's entries into words, for the page and the export.
+
+A place is an entry's position in the log, and its subject is the person or thing acted on.
+"""
 
 import re
 
@@ -55,6 +58,7 @@ class Wording:
         return self._texts.get(key, name)
 
     def line(self, entry: LogEntry) -> Line:
+        """Return an entry with all its parts translated and its people named."""
         details = dict(entry.details)
         what = self.action(entry.action)
         if entry.operation:

@@ -1,4 +1,8 @@
-"""Let a restore go on without the stored files that are damaged in its backup, and name them."""
+"""Let a restore go on without the stored files that are damaged in its backup, and name them.
+
+A staged office is the backup's office database, unpacked into a temporary folder. Stored files are
+known by their digests. A rendition is the record of a file uploaded for a document.
+"""
 
 from __future__ import annotations
 
@@ -38,7 +42,7 @@ class Damage(NamedTuple):
 def verify_for_restore(backup: Path, staged: Path) -> tuple[VerifiedOffice, Damage]:
     """Verify a staged office, mark its damaged files, and return their names too.
 
-    A file that is not there at all still raises Misfit: the folder was copied only in part.
+    A file that is not there at all raises VerificationError: the folder was copied in part.
     """
     office, store = verify_office_tables(staged), backup_store(backup)
     verify_files(

@@ -1,4 +1,9 @@
-"""Find the erasures that a restore undoes, so that the office can carry them out again."""
+"""Find the erasures that a restore undoes, so that the office can carry them out again.
+
+An erasure deletes somebody's data or a document on purpose; an older backup still has it. A subject
+is the key of the row that an erasure request is about. `staged` is the folder into which the backup
+was unpacked.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,10 @@
 """Backs up and restores the extras: files outside the record, above all recordings and clips.
 
 The backups of a folder share these files, named by digest. Each has its own list of them.
+
+The record is the database of the sessions. A move is a backup for moving to another machine, which
+also holds the recordings. A restore first stages the files, copying them into a temporary folder,
+and then installs them.
 """
 
 from __future__ import annotations
@@ -61,7 +65,10 @@ def are_included(settings: Settings) -> bool:
 
 
 def latest_move(backup: Path) -> Path | None:
-    """Return the backup whose extras go with this one: hourly backups may follow a move's."""
+    """Return this backup if it is a move, or else the latest move before it, or None.
+
+    Hourly backups may follow a move, and restoring one of them brings that move's extras.
+    """
     backup = backup.resolve()
     if not (backup.parent / SHARED).exists():
         return backup if _is_move(backup) else None
@@ -218,7 +225,7 @@ def find_missing(backup: Path, original: Path) -> list[str]:
 
 
 def find_list(backup: Path) -> Path | None:
-    """Return the list of the files that `stage` would bring."""
+    """Return the file that lists the extras which go with a backup, or None if it has none."""
     recordings = backups.sibling_path(backup.resolve(), backups.RECORDINGS)
     if recordings.is_file():
         return recordings
@@ -334,7 +341,10 @@ def _size(file: Path) -> int:
 
 
 def _store(name: str, source: Path, store: Path) -> Extra | None:
-    """Copy a file as far as it is written. Return None if it was deleted meanwhile."""
+    """Copy a file into the store as far as it is written, verify it, and return its entry.
+
+    Return None if it was deleted meanwhile.
+    """
     for _ in range(2):  # it may be replaced just now
         try:
             extra = _describe(name, source)

@@ -32,6 +32,7 @@ def remove_unencrypted(job: Job) -> Outcome:
 
 
 def try_restore(job: Job) -> Outcome:
+    """Check that the newest backup could be restored, without changing anything."""
     from office.admin.backups import trial
 
     return trial.try_restore(job)

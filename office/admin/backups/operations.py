@@ -1,4 +1,11 @@
-"""Take a backup and tidy its folder, for the command and for the administrator's jobs."""
+"""Take a backup and tidy its folder, for the command and for the administrator's jobs.
+
+The record is the database of the sessions, and the office is that of all other work. The recovery
+sheet is a printed code that decrypts the installation's keys, which are stored beside the backups.
+A move is a backup for moving to another machine, which also holds the recordings. The extras are
+files outside the databases, above all recordings. A misfit is a failed verification. To pack
+earlier backups is to store them more compactly.
+"""
 
 from __future__ import annotations
 
@@ -66,7 +73,10 @@ class CannotEncrypt(UserError):
 
 
 def recovery_state(settings: Settings) -> recovery.RecoveryState:
-    """Return the installation's sheets and switch; the keys folder's if the record is damaged."""
+    """Return the installation's recovery sheets, and whether it encrypts its backups.
+
+    If the database is damaged, read them from the keys folder instead.
+    """
     engine = read_only_engine(settings.data_dir, settings.database_url)
     try:
         return shared_recovery.read_state(settings, engine)

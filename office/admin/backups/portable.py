@@ -1,4 +1,7 @@
-"""The settings that a backup may bring to another machine."""
+"""The settings that a backup may bring to another machine.
+
+To stage a backup is to unpack it into a temporary folder, from which a restore installs it.
+"""
 
 from pathlib import Path
 
@@ -68,7 +71,11 @@ def _is_portable(settings: Settings, name: str, value: object) -> bool:
 
 
 def forget_old_place(folder: Path) -> list[str]:
-    """Delete the portal's old address from a staged office. Return the settings that are gone."""
+    """Delete from a staged office what belongs to the machine that it moves from.
+
+    That is the portal's address, and the job that made the backup. Return the names of the deleted
+    settings.
+    """
     if not (folder / OFFICE_FILE).exists():
         return []
     engine = office_engine(folder)

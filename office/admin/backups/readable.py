@@ -7,7 +7,11 @@ from office.admin.backups import extras
 
 
 def readable_backups(installation: installations.Installation, folder: Path) -> list[Path]:
-    """Return an installation's unencrypted backups, or what deleted ones have left behind."""
+    """Return an installation's unencrypted backups in a folder.
+
+    If all backups there are encrypted, return instead the shared folders in which deleted ones have
+    left readable files.
+    """
     found = installations.owners(folder)
     own = [backup.path for backup in installations.backups_of(installation, found)]
     unproven = folder.glob(f"nghitruong-*{backups.UNPROVEN}")

@@ -1,4 +1,7 @@
-"""Lets a council's only administrator back in, with the recovery sheet at the server itself."""
+"""Lets a council's only administrator back in, with the recovery sheet at the server itself.
+
+The recovery sheet is the printed code that also unlocks the backups.
+"""
 
 from hmac import compare_digest
 

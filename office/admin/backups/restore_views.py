@@ -1,4 +1,9 @@
-"""The page on which the holder of the first set-up link, or an administrator, restores a backup."""
+"""The page on which the holder of the first set-up link, or an administrator, restores a backup.
+
+The user types the code from the printed recovery sheet, which decrypts the backup's keys. A
+preparation is the thread that then verifies and unpacks the backup. Nothing is replaced until the
+user confirms it.
+"""
 
 import os
 import signal

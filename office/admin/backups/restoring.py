@@ -2,6 +2,10 @@
 
 This runs in a thread, because a job would store the keys in the database that it replaces.
 `nghitruong.cli.recovery` installs the result when the hub starts again.
+
+To stage a backup is to unpack it into a temporary folder, from which a restore installs it. The
+code is that of the printed recovery sheet, which decrypts the backup's keys. The extras are files
+outside the databases, above all recordings.
 """
 
 import logging
@@ -109,7 +113,10 @@ def _sources_in(mount: Path, folder: Path) -> list[Source]:
 
 
 def unlock(sources: list[Source], code: str) -> tuple[Source, dict[str, bytes]]:
-    """Return the only backup, or the newest that belongs to the code's keys, and those keys."""
+    """Choose the backup to restore, and return it with the key files that the code decrypts.
+
+    Of several backups, it is the newest that belongs to those keys.
+    """
     by_path = {source.path: source for source in sources}
     try:
         if len(sources) == 1:
@@ -170,6 +177,7 @@ class Preparation(Thread):
         self.error: UserError | None = None
 
     def run(self) -> None:
+        """Prepare the backup. Set `counts` on success; on failure set `error` and clean up."""
         backups.remove(self._folder)
         try:
             with (

@@ -1,4 +1,8 @@
-"""The state of the backup disk and the recovery sheet. Reading it changes nothing."""
+"""The state of the backup disk and the recovery sheet. Reading it changes nothing.
+
+The recovery sheet is a printed code that decrypts the installation's keys, which are stored beside
+the backups.
+"""
 
 from contextlib import suppress
 

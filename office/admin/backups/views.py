@@ -1,4 +1,9 @@
-"""The administrator's pages for the backup disk and the recovery sheet."""
+"""The administrator's pages for the backup disk and the recovery sheet.
+
+The recovery sheet is a printed code that decrypts the installation's keys, which are stored beside
+the backups. A move is a backup for moving to another machine, which also holds the recordings. An
+open demonstration is one that visitors on other machines can administer.
+"""
 
 from contextlib import suppress
 
@@ -228,5 +233,6 @@ def confirm_sheet(request: PageRequest) -> Response:
 
 
 def _refuse_in_open_demonstration(request: PageRequest) -> None:
+    """Refuse where any visitor could act as the administrator."""
     if is_open_demonstration(request):
         raise UserError("backups.demonstration")

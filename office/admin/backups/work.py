@@ -1,4 +1,8 @@
-"""What the backup jobs do, with failures in words for somebody who has no shell."""
+"""Does the work of the backup jobs, and turns failures into messages for an administrator.
+
+A move is a backup for moving to another machine, which also holds the recordings. A misfit is a
+failed verification.
+"""
 
 from __future__ import annotations
 
@@ -38,6 +42,7 @@ if TYPE_CHECKING:
 
 KEEP = 14 * 24
 WAIT_SECONDS = 1800
+# The failed verifications that do not mean damage, each with the key of its message.
 NO_DAMAGE = {
     "office_no_room": "backups.disk_full",
     "office_newer": "backups.newer",

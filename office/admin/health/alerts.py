@@ -1,4 +1,7 @@
-"""Remember problems, so that administrators hear of each once and see it on Today until it ends."""
+"""Remember problems, so that administrators hear of each once and see it on Today until it ends.
+
+A problem is a health check's worst kind of result, or finding. Today is the office's home page.
+"""
 
 from collections.abc import Iterator, Sequence
 

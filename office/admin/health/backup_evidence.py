@@ -1,6 +1,10 @@
 """Check the backups that really exist: whether they keep coming, and who can open them.
 
 The audit log names every folder that was backed up to, by whichever hub, timer or command.
+
+A finding is one result of a health check. The sheet is the printed recovery code, which decrypts
+the keys stored beside the backups. A trial is an installation made for a demonstration or
+rehearsal.
 """
 
 from __future__ import annotations

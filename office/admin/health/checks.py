@@ -1,4 +1,9 @@
-"""The health checks. Each only reads, and asks no server that the settings do not name."""
+"""The health checks. Each only reads, and asks no server that the settings do not name.
+
+A check yields findings: its results, each with a status and a code that names its message. A trial
+is an installation made for a demonstration or rehearsal. A province's server hosts many councils on
+one machine. The recovery sheet is the printed code that decrypts the keys in a backup.
+"""
 
 from __future__ import annotations
 
@@ -472,9 +477,11 @@ def check_files(installation: Installation) -> Iterator[Finding]:
 
 
 def check_masks(installation: Installation) -> Iterator[Finding]:
-    """Warn of old masks that have not been settled.
+    """Warn of masks from earlier releases that nobody has reviewed yet.
 
-    Doubtful words are not counted, since their number would tell something of a name.
+    A mask hides a protected name in a text, but an old one may give the name away. Words that are
+    only suspected of being part of a name are not counted, since their number would tell something
+    of it.
     """
     old = select(entries.c.id).where(~entries.c.settled, entries.c.kind != Kind.DOUBT)
     if count := len(installation.office_rows(entries, old)):

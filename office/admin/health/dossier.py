@@ -1,4 +1,8 @@
-"""Word the technical part of the dossier that Decree 331/2026, Article 22, asks for."""
+"""Word the technical part of the dossier that Decree 331/2026, Article 22, asks for.
+
+The dossier describes the system for the approval of its security level. A measure is one
+requirement of that level. `DOTS` is a blank to be filled in by hand.
+"""
 
 from __future__ import annotations
 
@@ -154,6 +158,7 @@ def _level(t: Translate, settings: Settings) -> Iterator[Block]:
 
 
 def _measures_table(t: Translate, measures: list[Measure]) -> Table:
+    """Return the table of measures, with a blank for each that the council must do itself."""
     heads = ("number", "requirement", "verdict", "how")
     blank = f" {t('health.dossier_done')} {DOTS}"
     rows = tuple(

@@ -1,4 +1,7 @@
-"""What a health check returns."""
+"""What a health check returns.
+
+A finding is one result of a check. Its cure is the advice on how to fix it.
+"""
 
 from collections import defaultdict
 from enum import StrEnum, auto

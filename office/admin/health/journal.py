@@ -1,4 +1,8 @@
-"""Check that no journal has lost acknowledged events, and that a failover could lose none."""
+"""Check that no journal has lost acknowledged events, and that a failover could lose none.
+
+A journal is a session's log of events in the database. Its tail is a copy of its last events, which
+the hub saves in its data folder so that a loss can be noticed.
+"""
 
 from __future__ import annotations
 
@@ -53,6 +57,7 @@ def _recent_losses(installation: Installation) -> Iterator[Finding]:
 
 
 def _may_fail_over_to_lagging_replica(installation: Installation) -> bool:
+    """Return whether PostgreSQL could fail over to a replica that is asynchronous."""
     address = installation.settings.database_url
     if not address:
         return False

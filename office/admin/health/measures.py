@@ -1,4 +1,8 @@
-"""Assess each measure of the chosen security level from the real settings and health checks."""
+"""Assess each measure of the chosen security level from the real settings and health checks.
+
+The security level is the system's legal grade, 2 or 3. A measure is one requirement of that level.
+Its verdict is met, not met, or left to the council. A finding is one result of a health check.
+"""
 
 from __future__ import annotations
 
@@ -231,6 +235,7 @@ def _dormancy(facts: Facts) -> Assessment:
 
 
 def _second_factor(facts: Facts) -> Assessment:
+    """Assess whether a one-time code is required, and say how single sign-on meets that."""
     if not facts.settings.totp_required:
         return facts.not_met("second_factor_off")
     code = "sso_second_factor" if facts.settings.oidc_mfa_acr.strip() else "sso_own_code"
@@ -301,6 +306,7 @@ def _backups(facts: Facts) -> Assessment:
 
 
 def _encrypted_backups(facts: Facts) -> Assessment:
+    """Assess whether backups succeed and none of them can be read without the key."""
     if facts.report["backup_encryption"][0].code == "backup_encryption_off":
         if facts.settings.on_province_server:
             return facts.not_met("encrypted_backups_province")

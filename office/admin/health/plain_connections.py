@@ -11,7 +11,7 @@ POSTGRES_TLS_MODES = ("require", "verify-ca", "verify-full")
 
 
 def unencrypted_connections(settings: Settings) -> list[str]:
-    """Return the names of the settings whose connections need not be encrypted."""
+    """Return the names of the settings whose connections may carry data unencrypted."""
     plain = {name: is_unencrypted(getattr(settings, name)) for name in HTTP_SETTINGS}
     plain["smtp_security"] = (
         settings.sends_mail

@@ -1,4 +1,7 @@
-"""Run checks side by side, so that one that hangs or fails hides no other."""
+"""Run checks side by side, so that one that hangs or fails hides no other.
+
+A finding is one result of a health check. A province's server hosts many councils on one machine.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""The support file. It is built from an allow-list and never holds text that anybody typed."""
+"""Builds the support file, a JSON report that an administrator can send to whoever helps them.
+
+It is built from an allow-list, and never holds text that anybody typed.
+"""
 
 import os
 import platform

@@ -1,4 +1,8 @@
-"""The health page, the dossier and the support file. The checks are imported on first use."""
+"""The health page, the dossier and the support file. The checks are imported on first use.
+
+The dossier describes the system for the approval of its security level, and a measure is one
+requirement of that level. The support file is a report for whoever helps with a fault.
+"""
 
 from contextlib import closing, suppress
 
@@ -59,6 +63,7 @@ def show_scanner(request: PageRequest) -> Response:
 
 
 def download_dossier(request: PageRequest) -> Response:
+    """Send the dossier as a Word file. Refuse if no security level is chosen."""
     from office.admin.health.dossier import dossier
     from office.admin.health.measures import CHECKS_USED, assess_level
     from office.admin.health.runner import check_site, installation_of

@@ -2,6 +2,8 @@
 
 All three fill a folder, which is then checked, converted and tried out. The model in use stays
 until that has succeeded.
+
+A model's purpose is what it is used for, such as "speech". One model is installed for each.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Shows the models, and starts their download, upload, export and removal."""
+"""Shows the models, and starts their download, upload, export and removal.
+
+These are machine-learning models. A model's purpose is what it is used for, such as "speech"; one
+is installed for each.
+"""
 
 from __future__ import annotations
 
