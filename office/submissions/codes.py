@@ -1,4 +1,8 @@
-"""The code on a submission's receipt. It reveals nothing about the kind of submission."""
+"""The code on a submission's receipt. It reveals nothing about the kind of submission.
+
+With it a citizen looks up what they sent through the portal. A clerk reissues a lost code, which
+ends the earlier one.
+"""
 
 import re
 

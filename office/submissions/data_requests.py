@@ -1,4 +1,9 @@
-"""The register of citizens' requests about their personal data (Decree 356/2025, Article 5)."""
+"""The register of citizens' requests about their personal data (Decree 356/2025, Article 5).
+
+A subject is what a request about personal data concerns: a submission or a reporter, named like
+`submission:12`. The office first replies, which confirms receipt, and then decides. Each has its
+own deadline.
+"""
 
 from __future__ import annotations
 

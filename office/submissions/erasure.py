@@ -1,4 +1,8 @@
-"""Previews and carries out a citizen's request for erasure."""
+"""Previews and carries out a citizen's request for erasure.
+
+A subject is what a request about personal data concerns: a submission or a reporter, named like
+`submission:12`.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""The photos and PDFs of a submission, which are sealed because any may name a denouncer."""
+"""The photos and PDFs of a submission, which are sealed because any may name a denouncer.
+
+A submission is what a citizen sent through the portal. Sealed means encrypted.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Tells a sender that there is news. The address is unconfirmed, so no mail has content or code."""
+"""Tells a sender that there is news. The address is unconfirmed, so no mail has content or code.
+
+A sender is a citizen who sent a submission through the portal. A queued mail's `link` is the
+submission's id, and its `key` is the catalogue key of its subject line.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Writes the status that the sender of a petition reads, by whichever channel it came."""
+"""Writes the status that the sender of a petition reads, by whichever channel it came.
+
+A part is a petition made by splitting, and its holder is the petition that handles it now, after
+any merges. A status's `subject` is its short description of the matter. `edits` are the clerk's
+rewordings for the public. A petition is disputable if the sender may say that it is not done.
+"""
 
 from __future__ import annotations
 
@@ -72,9 +77,7 @@ class PetitionStatus:
         return [leaf for id in self._connection.scalars(parts).all() for leaf in self._split(id)]
 
     def _holders(self, petition: Petition) -> list[int]:
-        """Return the ids of the petitions that handle this one now; none if it has left the
-        register.
-        """
+        """Return the ids of the petitions that handle this one now; none if it became a letter."""
         if petition.state == State.MERGED:
             assert petition.merged_into  # every merged petition names its target
             return [id for part in self._split(petition.merged_into) for id in self._holders(part)]
@@ -145,8 +148,7 @@ class PetitionStatus:
             )
 
     def _files(self, answer: PetitionAnswer, edits: Mapping[str, str]) -> Iterator[AnswerFile]:
-        """Yield the files that a clerk has chosen for the public, and an unmerged petition's
-        photos.
+        """Yield the files chosen for the public, and the photos if no petition was merged in.
 
         Nothing else is safe: a document may hold hidden content, and a photo may show another
         petitioner or their home.

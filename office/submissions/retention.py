@@ -1,4 +1,8 @@
-"""Erases sealed content and files, on request or when the retention period has ended."""
+"""Erases sealed content and files, on request or when the retention period has ended.
+
+A submission is what a citizen sent through the portal, stored sealed (encrypted). Its track is the
+procedure that handles it, and sets how long it is kept once closed.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Stores and reads submissions. Everything that a citizen typed is sealed, that is, encrypted."""
+"""Stores and reads submissions. Everything that a citizen typed is sealed, that is, encrypted.
+
+A submission is what a citizen sent through the portal, and its track is the procedure that handles
+it. `seal` is the encryption key. A writer is the encrypted identity of a person in the register of
+letters (complaints and denunciations). A submission's `sender` refers to one. A protected sender is
+a denouncer.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""What a request about personal data concerns: a submission, or one person's share of a report."""
+"""What a request about personal data concerns: a submission, or one person's share of a report.
+
+That is the request's subject. A submission is what a citizen sent through the portal, and its track
+is the procedure that handles it. A report (case) is about a local problem, such as a pothole.
+Several reporters may share one.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,9 @@
 """Submissions with their files and mail, and citizens' requests about their personal data.
 
 Submissions are not in the change log, so that they can be erased.
+
+A submission is what a citizen sent through the portal, and its track is the procedure that handles
+it. Sealed means encrypted.
 """
 
 from sqlalchemy import (

@@ -1,4 +1,8 @@
-"""The clerk's pages for requests about personal data. They show nothing that a citizen typed."""
+"""The clerk's pages for requests about personal data. They show nothing that a citizen typed.
+
+A subject is what a request about personal data concerns: a submission or a reporter, named like
+`submission:12`.
+"""
 
 from __future__ import annotations
 
@@ -29,6 +33,7 @@ if TYPE_CHECKING:
 
 
 def index(request: PageRequest, error: UserError | None = None) -> Response:
+    """List the requests, with the form that enters one."""
     requests = erasure_requests.c
     waiting = requests.state == State.WAITING
     # Those that wait come first, by deadline; then the decided ones, from the newest.
@@ -88,6 +93,7 @@ def detail(request: PageRequest) -> Response:
 
 
 def erase(request: PageRequest) -> Response:
+    """Ask for confirmation, then carry out a request for erasure."""
     data_request, settings = get_request(request), request.site.auth.settings
     if data_request.kind is not Kind.ERASURE:
         raise NotFound
@@ -101,6 +107,7 @@ def erase(request: PageRequest) -> Response:
 
 
 def refuse(request: PageRequest) -> Response:
+    """Ask for a reason, then refuse a request."""
     data_request, settings = get_request(request), request.site.auth.settings
     return confirm_action(
         request,
@@ -113,6 +120,7 @@ def refuse(request: PageRequest) -> Response:
 
 
 def reply(request: PageRequest) -> Response:
+    """Confirm to the citizen that the office has received their request."""
     data_request = get_request(request)
     with change(request.site.office, request.acting_user, request.now) as tx:
         data_requests.reply(tx, request.site.auth.settings, data_request.id)
@@ -120,6 +128,7 @@ def reply(request: PageRequest) -> Response:
 
 
 def extend(request: PageRequest) -> Response:
+    """Ask for a reason, then extend a request's deadline."""
     data_request, settings = get_request(request), request.site.auth.settings
     with request.site.office.connect() as connection:
         due = format_value(data_requests.extended_due(connection, data_request))
