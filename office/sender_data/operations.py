@@ -1,4 +1,10 @@
-"""Opens a sender's data to a clerk, corrects it, and stops messages or publication."""
+"""Opens a sender's data to a clerk, corrects it, and stops messages or publication.
+
+A sender is a citizen who sent a submission through the portal, or reported a local problem (a
+reporter). A writer is the encrypted identity of a person in the register of letters (complaints and
+denunciations). A denouncer is protected: only a clerk with the permit may see who they are, and
+each look is logged. `decides` marks the first reporter, who alone says whether the case is solved.
+"""
 
 from __future__ import annotations
 

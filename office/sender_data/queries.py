@@ -1,4 +1,10 @@
-"""Collects what is stored about one sender, and nothing about the others of their matter."""
+"""Collects what is stored about one sender, and nothing about the others of their matter.
+
+A sender is a citizen who sent a submission through the portal, or reported a local problem (a
+case). A subject is that submission or reporter, as a request about personal data names it. A writer
+is the encrypted identity of a person in the register of letters (complaints and denunciations). It
+is protected if they are a denouncer. Sealed means encrypted.
+"""
 
 from __future__ import annotations
 

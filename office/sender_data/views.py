@@ -1,6 +1,9 @@
 """The page on which a clerk reads a sender's data and grants their request.
 
 It answers only a POST, because opening it can be a logged look.
+
+A sender is a citizen who sent a submission or a report. They may request a copy or a correction of
+their personal data, or object to its use. A look is a viewing of their identity.
 """
 
 from __future__ import annotations
@@ -69,6 +72,7 @@ def data(request: PageRequest) -> Response:
 
 
 def grant(request: PageRequest) -> Response:
+    """Grant the request as the form says, or show the page again with its errors."""
     try:
         if save_form(request, partial(_form, request, is_sent=True), partial(_grant, request)):
             return back_to_request(request)
