@@ -1,4 +1,8 @@
-"""Where masked texts are stored, and to which matter each belongs."""
+"""Where masked texts are stored, and to which matter each belongs.
+
+A letter is a complaint or denunciation. A writer is a person's encrypted identity in the register
+of letters. A report (case) is about a local problem, such as a pothole.
+"""
 
 from __future__ import annotations
 
@@ -164,7 +168,7 @@ def senders_of(connection: Connection, settings: Settings, matter: Matter) -> li
 
 
 def typed_into(connection: Connection, subject: str) -> list[str]:
-    """Return the stored lines of a paper."""
+    """Return the stored lines of the paper with this subject (its key)."""
     lines: list[str] = []
 
     def note(line: str) -> str:

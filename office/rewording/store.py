@@ -1,4 +1,9 @@
-"""Adds and reads the entries of the list."""
+"""Adds and reads the entries of the list of texts that may give a name away.
+
+A matter is the letter, visit, petition, report or comment that a text is about. A withheld sentence
+was taken out of the text and is kept sealed (encrypted). An entry is settled once a clerk has
+reworded or accepted its text.
+"""
 
 from __future__ import annotations
 

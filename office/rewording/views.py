@@ -1,4 +1,8 @@
-"""The list of texts that may give a name away, and the page that rewords one."""
+"""The list of texts that may give a name away, and the page that rewords one.
+
+A protected writer is a denouncer. Only a clerk with the permit to see denouncers may use these
+pages. A workspace holds the work of either the council or the National Assembly delegation.
+"""
 
 from __future__ import annotations
 
@@ -129,6 +133,7 @@ def _act(request: PageRequest, tx: Change, entry: RewordingEntry) -> None:
 def _show(
     request: PageRequest, entry: RewordingEntry, reason: str, refusal: UserError | None = None
 ) -> Response:
+    """Render an entry's text with its suspect words marked, and its withheld sentences."""
     settings = request.site.auth.settings
     with request.site.office.connect() as connection:
         words = read_text(connection, entry.source, entry.row_id, entry.field)
