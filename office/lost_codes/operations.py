@@ -1,4 +1,9 @@
-"""Logs a search by sender, and replaces a code or a report's link."""
+"""Logs a search by sender, and replaces a code or a report's link.
+
+A code is the number with which a citizen looks up their submission. The reporter of a local problem
+has a secret link instead. A match is a submission or reporter that the search found, and a look is
+a logged viewing of their identity.
+"""
 
 from __future__ import annotations
 

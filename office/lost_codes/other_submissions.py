@@ -1,4 +1,8 @@
-"""Tells the clerk who decides on an erasure what else its sender has sent."""
+"""Tells the clerk who decides on an erasure what else its sender has sent.
+
+A subject is what a request about personal data concerns: a submission or a reporter, named like
+`submission:12`. A protected one belongs to a denouncer. A letter is a complaint or denunciation.
+"""
 
 from __future__ import annotations
 

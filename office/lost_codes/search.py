@@ -1,4 +1,10 @@
-"""Finds submissions and reports by their sender. There is no index of senders to leak."""
+"""Finds submissions and reports by their sender. There is no index of senders to leak.
+
+A subject names a submission or a reporter, like `submission:12`. A writer is the encrypted identity
+of a person in the register of letters (complaints and denunciations). It is protected if they are a
+denouncer, and each look at them is logged. `decides` marks the first reporter, who alone says
+whether the case is solved.
+"""
 
 from __future__ import annotations
 
@@ -46,6 +52,7 @@ def by_sender(connection: Connection, settings: Settings, wanted: Contact) -> li
 
 
 def _submissions(connection: Connection, settings: Settings, wanted: Contact) -> Iterator[Match]:
+    """Yield the submissions whose contact agrees with `wanted`, decrypting each in turn."""
     seal = store.key_of(settings)
     intact = select(submissions).where(submissions.c.content.is_not(None))
     for submission in fetch_all(connection, Submission, intact):

@@ -26,7 +26,10 @@ class Reissue(NamedTuple):
 
 
 def reissues_of(request: PageRequest, subject: str) -> list[Reissue] | None:
-    """Return the reissues, oldest first. A report has those of all its reporters."""
+    """Return the replacements of lost codes for `subject`, oldest first, or None.
+
+    The subject is a key such as `submission:12`. A `case:` has those of all its reporters.
+    """
     parsed = Subject.parse(subject)
     with request.site.office.connect() as connection:
         wanted = [subject]

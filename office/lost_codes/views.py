@@ -1,4 +1,8 @@
-"""One page to find a sender, reissue a code and read the log. Names are only ever posted."""
+"""One page to find a sender, reissue a code and read the log. Names are only ever posted.
+
+A code is the number with which a citizen looks up what they sent. Only a clerk with the permit
+finds denouncers. A look is a logged viewing of a sender's identity.
+"""
 
 from __future__ import annotations
 
@@ -31,6 +35,7 @@ LOG_ROWS = 50
 
 
 def page(request: PageRequest) -> Response:
+    """Show the search form and the log. On a POST, search, and reissue the chosen match's code."""
     matches, issued, error = None, None, None
     try:
         if request.form:
