@@ -1,4 +1,9 @@
-"""Helpers that the signing pages share."""
+"""Helpers that the signing pages share.
+
+A paper is an outgoing official document. A token is a USB signing key, which a page reaches through
+an agent: a small program on the signer's PC. The plug-in is the Government Cipher Committee's
+program for the same job.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""The page that signs or issues one paper, or all that wait, with one password."""
+"""The page that signs or issues one paper, or all that wait, with one password.
+
+A paper is an outgoing official document. To issue it is to add its number, date and seal, each as a
+digital signature. A way is the method of signing that the form chooses, such as a key file, a USB
+token or a phone. A series is one sequence of numbers. An edition is a paper's PDF as the signer saw
+it, known by its digest.
+"""
 
 from __future__ import annotations
 

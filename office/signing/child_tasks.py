@@ -1,4 +1,9 @@
-"""The signing functions that run in a child process. Each imports its libraries there."""
+"""The signing functions that run in a child process. Each imports its libraries there.
+
+A stamp is what one signature field shows. The holder is the person or body whose certificate must
+sign. Signing takes two steps: `prepare_signature` returns the bytes that the key must sign, and
+`complete_signature` embeds the result.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Loads the part of a paper's page on which it is signed, numbered, issued and sent."""
+"""Loads the part of a paper's page on which it is signed, numbered, issued and sent.
+
+A paper is an outgoing official document. To issue it is to add its number, date and seal. It may be
+signed digitally, or in ink on a printed copy. Each submission of the same matter is a new edition.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Signs and issues one paper. The slow work comes first, and one change then stores it all."""
+"""Signs and issues one paper. The slow work comes first, and one change then stores it all.
+
+A paper is an outgoing official document. To issue it is to add its number, date and seal, each as a
+digital signature. A step (`task`) is what one signer does next: their own signature, or those
+three. A stamp is what one signature field shows. An allotment is the number and date that a paper
+gets when it is issued. `pdf`, where it is a string, is the digest of a stored file.
+"""
 
 from __future__ import annotations
 

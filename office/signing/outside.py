@@ -81,7 +81,10 @@ def _take_signatures(
     left_out: tuple[str, ...],
     tx: Change,
 ) -> Outcome:
-    """Replace the paper's PDF by the signed one, and record the signers' certificates."""
+    """Replace the paper's PDF by the signed one, and record the signers' certificates.
+
+    `left_out` names those whose later signatures were cut off, for the message to the user.
+    """
     add_signatures(tx, paper_id, [signer.field for signer in signed], old_digest, digest)
     for signer, certificate in signed.items():
         if signer.person:

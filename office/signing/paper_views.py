@@ -1,4 +1,8 @@
-"""Opens a paper: on the page where it was drafted if there is one, or else on its own."""
+"""Opens a paper: on the page where it was drafted if there is one, or else on its own.
+
+A paper is an outgoing official document. Its drafting page belongs to the module (slice) whose
+matter it is about. An edition is one submitted version of it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Decides which outgoing papers a user may see, sign or issue."""
+"""Decides which outgoing papers a user may see, sign or issue.
+
+The signers sign a paper in turn. A clerk then issues it, adding its number, date and seal. A
+paper's subject is the key of the row that it is about; `proceedings:…` is the record of a body's
+meeting. A withheld paper is one that is kept secret.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Records which certificate is whose. A name is not enough, since two people may share one."""
+"""Records which certificate is whose. A name is not enough, since two people may share one.
+
+A signer "presents" a certificate by trying to sign with it. It is doubtful if it is recorded for
+somebody else, if they have another on record, or if another account has their name.
+"""
 
 from __future__ import annotations
 

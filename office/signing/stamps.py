@@ -1,4 +1,8 @@
-"""What is put into one signature field, and who must sign it."""
+"""What is put into one signature field, and who must sign it.
+
+A stamp is the visible content of a field: a person's signature, or a paper's number, date or seal.
+An allotment is the number and date that a paper gets when it is issued.
+"""
 
 from __future__ import annotations
 

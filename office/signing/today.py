@@ -1,4 +1,4 @@
-"""Papers to sign and to issue on "Việc hôm nay"."""
+"""The to-dos on the home page for papers to sign and to issue, and certificates to confirm."""
 
 from collections.abc import Iterator
 from functools import partial

@@ -1,4 +1,7 @@
-"""The list of papers that wait, a paper's files, and the page that checks signatures."""
+"""The list of papers that wait, a paper's files, and the page that checks signatures.
+
+A paper is an outgoing official document. Its owner is the person who submitted it.
+"""
 
 from __future__ import annotations
 
@@ -93,7 +96,7 @@ def _path_for_owner(request: PageRequest, paper: SignablePaper) -> str:
 
 
 def send_back(request: PageRequest) -> Response:
-    """Ask for the reason, and return the paper with it."""
+    """Ask why a paper is returned unsigned, then return it and notify its owner."""
     paper, reason = paper_of(request, request.path["id"]), request.form.get("reason", "")
     if not paper.may_return:
         raise UserError("signing.not_your_turn", title=paper.title)

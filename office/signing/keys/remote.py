@@ -1,4 +1,9 @@
-"""A key at a signing service that speaks version 1 of the Cloud Signature Consortium's API."""
+"""A key at a signing service that speaks version 1 of the Cloud Signature Consortium's API.
+
+A credential is one of the signer's keys at the service. A grant is the service's permission to sign
+(its "SAD"), obtained with a PIN or one-time code. The holder is the person or body whose
+certificate must sign.
+"""
 
 from __future__ import annotations
 
@@ -46,6 +51,7 @@ class RemoteKey(Struct, frozen=True, kw_only=True):
         return self.certificates
 
     def sign(self, data: bytes) -> bytes:
+        """Sign with the grant from `opened`. If there is none or it fails, ask for another."""
         if self.grant:
             with suppress(UserError):  # it is used up if a number was taken meanwhile
                 return _call_service(lambda session: self._sign(session, data, self.grant))

@@ -1,4 +1,7 @@
-"""Reads linked accounts. A user id is a citizen number, so it is stored encrypted."""
+"""Reads the accounts that signers have linked at a service for signing by phone.
+
+An account's user id is a citizen number, so it is stored encrypted.
+"""
 
 from __future__ import annotations
 

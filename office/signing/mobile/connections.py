@@ -1,4 +1,4 @@
-"""Opens the two services, and declares them for the administrator's page."""
+"""Opens VNPT SmartCA or Viettel MySign, and declares both for the administrator's page."""
 
 from __future__ import annotations
 

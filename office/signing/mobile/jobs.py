@@ -1,4 +1,11 @@
-"""Takes a batch through its phases. Each run does one, so that waiting occupies no worker."""
+"""Takes a batch through its phases. Each run does one, so that waiting occupies no worker.
+
+A batch is the papers that one signer signs through a phone in one go; an item is one of them. Its
+phases are: prepare the digests, send them to the service, poll until the signer has confirmed on
+the phone, and embed the signatures. They repeat until no paper is open. A stamp is what one
+signature field shows. A person signs one; issuing a paper takes three: number, date and seal. An
+allotment is the number and date that a paper gets when it is issued.
+"""
 
 from __future__ import annotations
 
@@ -222,7 +229,10 @@ class BatchRun:
         return len(task.stamps) - progress.step
 
     def _numbered(self, task: SigningStep, numbers: dict[str, int]) -> SigningStep:
-        """Give a paper the number that will be next once those before it are issued."""
+        """Return the step with the number that will be next once earlier papers are issued.
+
+        A step that issues nothing, or whose paper has its number already, is returned unchanged.
+        """
         if (first := task.allotment) is None or first.taken_as:
             return task
         with self.job.office.connect() as connection:
@@ -300,6 +310,7 @@ class BatchRun:
         return Occasion(convert(item.holder, Holder), machine_time(), self.job.settings)
 
     def _progress(self, item: BatchItem) -> Progress | None:
+        """Load a paper's stored progress, or None if it has not been prepared."""
         with self.job.office.connect() as connection:
             stored = connection.scalar(select(items.c.progress).filter_by(id=item.id))
         return msgpack.decode(stored, type=Progress) if stored else None

@@ -1,4 +1,8 @@
-"""The client for Viettel MySign."""
+"""The client for Viettel MySign.
+
+It implements `services.Service`. A credential is one of the signer's keys at the service. A label
+names one document in a request.
+"""
 
 from __future__ import annotations
 
@@ -97,14 +101,17 @@ class MySign:
         self._token_key = (self._url, *self._account.values())
 
     def credentials(self) -> list[Credential]:
+        """Return the account's usable keys."""
         body = {**self._account, "certificates": "chain", "certInfo": True, "authInfo": True}
         listed = self._call("certificates/info", body).json(list[Certificate])
         return [credential for entry in listed if (credential := entry.credential())]
 
     def new_request_id(self) -> str:
+        """Return "", since this service chooses a request's id itself."""
         return ""
 
     def send(self, request: str, credential: str, digests: Mapping[str, bytes]) -> str:
+        """Ask the signer's phone to sign the digests, and return the id to poll."""
         body = {
             **self._client,
             "credentialID": credential,
@@ -121,6 +128,10 @@ class MySign:
         return self._call("signHash", body).json(Accepted).transaction_id
 
     def poll(self, request: str, labels: Sequence[str]) -> dict[str, bytes]:
+        """Return the signatures by label, or none while the signer has not confirmed.
+
+        Raise if the request has expired, was declined or has failed.
+        """
         reply = self._call("requests/status", {"transactionId": request})
         answer = reply.json(Status)
         if answer.status in PENDING:
@@ -140,6 +151,7 @@ class MySign:
         return _check(reply)
 
     def _login(self) -> str:
+        """Sign in, and cache and return the access token."""
         try:
             login = _check(self._post("ras/v1/login", self._account)).json(Login)
         except ServiceError as error:

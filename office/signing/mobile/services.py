@@ -1,4 +1,4 @@
-"""What the flow needs of a signing service, and which services are set up."""
+"""The interface of a service for signing by phone, and which of them are set up."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ class Service(Protocol):
         """Return an id for the next request, or "" if the service chooses it."""
 
     def send(self, request: str, credential: str, digests: Mapping[str, bytes]) -> str:
-        """Ask the signer for SHA-256 digests by their documents' labels. Return the id to poll."""
+        """Ask the signer to sign SHA-256 digests, keyed by label. Return the id to poll."""
 
     def poll(self, request: str, labels: Sequence[str]) -> dict[str, bytes]:
         """Return the signatures by label, unverified; none while the signer has not confirmed."""

@@ -1,4 +1,8 @@
-"""The client for VNPT SmartCA, by the interface of Decision 769/QĐ-BTTTT."""
+"""The client for VNPT SmartCA, by the interface of Decision 769/QĐ-BTTTT.
+
+It implements `services.Service`. A credential is one of the signer's keys at the service. A label
+names one document in a request.
+"""
 
 from __future__ import annotations
 
@@ -74,6 +78,7 @@ class SmartCA:
         return str(uuid4())
 
     def send(self, request: str, credential: str, digests: Mapping[str, bytes]) -> str:
+        """Ask the signer's phone to sign the digests, and return the id to poll."""
         kind = {"file_type": "pdf", "sign_type": "hash"}
         body = {
             **self._account,
@@ -90,11 +95,13 @@ class SmartCA:
         return request
 
     def poll(self, request: str, labels: Sequence[str]) -> dict[str, bytes]:
+        """Return the signatures that have been given so far, by label."""
         data = self._post(f"v1/signatures/sign/{quote(request)}/status", None)
         values = {entry.doc_id: entry.signature_value for entry in data.signatures or ()}
         return {label: decode_base64(values[label]) for label in labels if values.get(label)}
 
     def _post(self, path: str, body: Mapping[str, Any] | None) -> Data:
+        """Call the service and return its data. Raise if the status in its answer is not 200."""
         reply = http.request(
             "POST",
             http.join_url(self._url, path),

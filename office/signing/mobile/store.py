@@ -1,4 +1,7 @@
-"""Reads and writes that the pages and the job share."""
+"""Reads and writes the batches of phone signing, for both the pages and the job.
+
+A batch is the papers that one signer signs through a phone in one go; an item is one of them.
+"""
 
 from __future__ import annotations
 

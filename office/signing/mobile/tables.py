@@ -1,4 +1,7 @@
-"""Linked accounts and batches that wait for a phone. They are not logged, so they can be erased."""
+"""The tables of phone signing: signers' accounts at a service, and their batches of papers.
+
+They are kept out of the change log, so that their rows can be erased.
+"""
 
 from enum import StrEnum, auto
 from typing import Any

@@ -1,4 +1,8 @@
-"""The page of a signer's accounts, and the page that waits for the phone."""
+"""The page of a signer's accounts, and the page that waits for the phone.
+
+The accounts are at a service for signing by phone. A batch is the papers that one signer signs
+through a phone in one go; an item is one of them.
+"""
 
 from __future__ import annotations
 
@@ -80,6 +84,7 @@ def save(request: PageRequest) -> Response:
 
 
 def show_batch(request: PageRequest) -> Response:
+    """Show how far one of the user's batches has come, paper by paper."""
     with request.site.office.connect() as connection:
         batch = _own_batch(request, connection)
         items = store.items_of(connection, batch.id)
@@ -122,7 +127,10 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _holders(request: PageRequest) -> dict[str, str]:
-    """Return the names that the user signs for, by seal. Other seals are linked at first use."""
+    """Return the names that the user may link an account for, by seal; "" is their own signature.
+
+    Only the council's seal is offered here. Other bodies' seals are linked when first used.
+    """
     holders = {"": request.user.name}
     if request.user.roles & ISSUERS:
         holders[COUNCIL] = request.site.auth.settings.signing_seal_name or request.site.council()

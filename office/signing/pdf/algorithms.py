@@ -43,6 +43,7 @@ class CertificatePolicy(DisallowWeakAlgorithmsPolicy):
     def signature_algorithm_allowed(
         self, algo: Any, moment: datetime | None, public_key: Any
     ) -> AlgorithmUsageConstraint:
+        """Apply pyHanko's policy, but allow SHA-1 unless the key is unknown or lacks its root."""
         if public_key is None or public_key.sha256 in self._rootless:
             return super().signature_algorithm_allowed(algo, moment, public_key)
         return self._with_sha1.signature_algorithm_allowed(algo, moment, public_key)
@@ -59,6 +60,7 @@ class SignatureValidator(DefaultSignatureValidator):
         signature_algorithm: Any,
         context: SignatureValidationContext = _NO_CONTEXT,
     ) -> None:
+        """Verify as usual. If that fails for RSA with SHA-256, try the form without NULL."""
         try:
             super().validate_signature(
                 signature, signed_data, public_key_info, signature_algorithm, context

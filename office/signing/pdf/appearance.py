@@ -129,7 +129,7 @@ class _Sheet(A4PdfWriter):
         return rows
 
     def imported(self, update: Any) -> Any:
-        """Copy the page into the signed file, with its picture."""
+        """Copy the page and its picture into the PDF `update`, and return a reference to them."""
         self._compliance = DocumentCompliance.PDFA_1B  # for the way it embeds fonts
         words = update.import_page_as_xobject(PdfFileReader(BytesIO(self.done())))
         parts, content = {"Words": words}, "/Words Do"

@@ -1,4 +1,8 @@
-"""Which authorities are trusted, and whether a certificate may sign."""
+"""Which authorities are trusted, and whether a certificate may sign.
+
+The trusted authorities are those whose certificates the operator has put into the folder
+`signing_roots_dir`. The holder is the person or body whose certificate must sign.
+"""
 
 from __future__ import annotations
 

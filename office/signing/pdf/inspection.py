@@ -1,4 +1,8 @@
-"""Reads the signatures of a PDF, and compares the file as it is with the file each has signed."""
+"""Reads the signatures of a PDF, and compares the file as it is with the file each has signed.
+
+A revision is one update that was appended to a PDF. `Since` says what has happened to the file
+since a signature.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Decides what the revisions after a signature have done to a PDF."""
+"""Decides what the revisions after a signature have done to a PDF.
+
+A revision is one update that was appended to a PDF. A widget is the annotation that draws a form
+field on a page. The result is a `Since`, which says whether only further signatures were added or
+the content may have changed.
+"""
 
 from __future__ import annotations
 
@@ -242,6 +247,7 @@ def _forbids(embedded: Any, fields: Iterable[str]) -> bool:
 
 
 def _fields(pdf: Any, *, filled: bool | None = None) -> dict[str, Any]:
+    """Return the signature fields by name: all, or only the `filled` or the empty ones."""
     return {str(name): field.get_object() for name, _, field in enumerate_sig_fields(pdf, filled)}
 
 

@@ -1,4 +1,7 @@
-"""Finds pages, widgets and signature values among the objects of a PDF."""
+"""Finds pages, widgets and signature values among the objects of a PDF.
+
+A widget is the annotation that draws a form field on a page.
+"""
 
 from __future__ import annotations
 
@@ -57,6 +60,7 @@ def annotations_of(page: Any) -> list[Any]:
 
 
 def widgets_of(field: Any) -> list[Any]:
+    """Return a field and its children, since either may be the widget."""
     return [field, *_dictionaries(field, "/Kids")]
 
 

@@ -1,4 +1,4 @@
-"""Renders a PDF's pages, finds its signature fields, and turns a picture into ink."""
+"""Renders a PDF's pages, finds its signature fields, and makes a picture black and white."""
 
 from __future__ import annotations
 
@@ -24,6 +24,7 @@ PAPER_FROM = 170  # of 255: whatever is lighter is no ink
 
 
 def layout_of(pdf: bytes) -> Layout:
+    """Return the page sizes, where the signature fields stand, and whether a test key signed."""
     reader = PdfFileReader(BytesIO(pdf), strict=False)
     pages = list(pages_in(reader.root["/Pages"]))
     places = {

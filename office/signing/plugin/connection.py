@@ -1,4 +1,8 @@
-"""The plug-in as a connection. Only the signer's browser can reach it."""
+"""Declares the signing plug-in for the administrator's page of connections.
+
+The plug-in is the Government Cipher Committee's signing program on the signer's PC. Only the
+signer's browser can reach it, so the hub has no test for it.
+"""
 
 from hub.settings import Settings
 from office.kit.connections import ServiceConnection

@@ -1,4 +1,7 @@
-"""A simulated plug-in for the demonstration and tests. It talks only to this machine."""
+"""A simulated plug-in for the demonstration and tests. It talks only to this machine.
+
+The plug-in is the Government Cipher Committee's signing program on the signer's PC.
+"""
 
 from __future__ import annotations
 
@@ -44,6 +47,7 @@ class SimulatedPlugin:
             yield f"{'wss' if tls else 'ws'}://127.0.0.1:{server.socket.getsockname()[1]}"
 
     def handle(self, socket: ServerConnection) -> None:
+        """Read one message from a connection, and send the answer."""
         path = socket.request.path if socket.request else ""
         socket.send(self.answer(path, str(socket.recv(TIMEOUT))))
 

@@ -1,6 +1,9 @@
 """Files that are handed to the plug-in. They wait in the live database, where any hub finds them.
 
 The plug-in has no cookies, so each transfer has a key. Only the key's digest is stored.
+
+The plug-in is the Government Cipher Committee's signing program on the signer's PC. A transfer is
+one paper that it may download, sign and upload again.
 """
 
 import secrets

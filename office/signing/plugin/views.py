@@ -1,4 +1,7 @@
-"""The page that tests the plug-in on this PC. Signing pages report its failures here too."""
+"""The page that tests the plug-in on this PC. Signing pages report its failures here too.
+
+The plug-in is the Government Cipher Committee's signing program on the signer's PC.
+"""
 
 import re
 from functools import partial
@@ -34,6 +37,7 @@ def require_plugin(request: PageRequest) -> None:
 
 
 def _report(request: PageRequest) -> ScriptAnswer:
+    """Record whether the plug-in worked, and return a sentence that names its certificate."""
     require_plugin(request)
     try:
         certificate = _certificate(request)

@@ -1,4 +1,10 @@
-"""Signing a whole file: the page begins, the plug-in downloads and uploads, the page finishes."""
+"""Signing a whole file: the page begins, the plug-in downloads and uploads, the page finishes.
+
+The plug-in is the Government Cipher Committee's signing program on the signer's PC. A transfer is
+one paper that it may download and upload, found by the key in the URL. Its step (`task`) is a
+person's signature, or issuing: adding the number, date and seal. An allotment is the number and
+date that a paper gets when it is issued.
+"""
 
 import re
 from functools import partial

@@ -31,6 +31,7 @@ class Device:
             return _certificates(session)[1]
 
     def sign(self, digest: bytes, pin: str) -> bytes:
+        """Sign a SHA-256 digest with the token's key: ECDSA as DER, or RSA PKCS#1 v1.5."""
         with self._session(pin) as session:
             key = session.get_key(ObjectClass.PRIVATE_KEY, id=_certificates(session)[0])
             if key.key_type == KeyType.EC:
@@ -40,6 +41,7 @@ class Device:
 
     @contextmanager
     def _session(self, pin: str | None = None) -> Iterator[Any]:
+        """Open a session on the token, logged in if a PIN is given. Errors become UserError."""
         try:
             with self._token().open(user_pin=pin) as session:
                 yield session
