@@ -1,4 +1,9 @@
-"""Flags names, addresses, numbers, illnesses and hardships. The clerk decides what to do."""
+"""Flags names, addresses, numbers, illnesses and hardships. The clerk decides what to do.
+
+To flag a part of a text is to mark it as likely personal data, and to mask it is to replace it with
+`[…]`. A span is a start and an end in the text. A quoted name such as "conditions" is a word list
+in `vocabulary.toml`.
+"""
 
 from __future__ import annotations
 
@@ -47,6 +52,7 @@ def segments(text: str) -> list[Segment]:
     results += [
         (*match.span(), "number") for pattern in _NUMBERS for match in pattern.finditer(text)
     ]
+    # An illness or hardship is flagged only if the text may be about one person.
     if results or MASK in text or any(_phrases(parsed, "individuals")):
         private = (*_phrases(parsed, "conditions"), *_hardships(text, parsed))
         results += [(*span, "health") for span in private]
@@ -116,7 +122,10 @@ def _hardships(text: str, parsed: Iterable[Clause]) -> Iterator[tuple[int, int]]
 
 
 def _hardship_length(clause: Clause, at: int) -> int:
-    """Return the length in words of the hardship that starts here, or 0."""
+    """Return the length in words of the hardship that starts here, or 0.
+
+    The phrases of "accented_hardships" count only if they are typed with accents.
+    """
     accented = clause.phrase_length("accented_hardships", at)
     is_bare = "".join(clause.words[at : at + accented]).isascii()
     return clause.phrase_length("hardships", at) or (0 if is_bare else accented)

@@ -1,4 +1,8 @@
-"""Holds back a typed text until its writer has seen the personal data in it."""
+"""Holds back a typed text until its writer has seen the personal data in it.
+
+A part of a text is flagged if it looks like personal data. The tick is the checkbox with which the
+writer confirms those parts.
+"""
 
 from __future__ import annotations
 
@@ -37,6 +41,7 @@ class ScreenedForm(Form):
         return [*(field.data or "" for field in self.screened_fields()), *self.beside]
 
     def validate(self, extra_validators: Any = None) -> bool:
+        """Validate the fields, and reject flagged ones unless the tick confirms them."""
         is_valid = super().validate(extra_validators)
         # A field that is checked on leaving it has no tick beside it yet.
         if "check" in self._sent or is_confirmed(self.texts, self._sent):

@@ -1,4 +1,9 @@
-"""Finds the masks that an earlier release put into ordinary words, and fills them again."""
+"""Finds the masks that an earlier release put into ordinary words, and fills them again.
+
+A gap is a mask (`[…]`) that an earlier release put in place of an ordinary word that resembles a
+name. Its neighbours may then give the name away. A sender's original is their unmasked text. A body
+is an agency. A quoted name such as "compounds" is a word list.
+"""
 
 from __future__ import annotations
 
@@ -93,10 +98,15 @@ def _typed_forms(text: str, letters: Collection[str]) -> set[str]:
 
 
 def _is_telling(sentence: Sentence, at: int, fillers: Iterable[tuple[str, str]]) -> bool:
-    """Return whether one of the fillers, put into this gap, forms a known pair with a neighbour."""
+    """Return whether one of the fillers, put into this gap, forms a known pair with a neighbour.
+
+    A filler is the spelling of a word that the gap may hide. A gap after a word for a kind of place
+    is telling in any case, unless a person is introduced there.
+    """
     is_titled = has_title(sentence, at)
     if not is_titled and follows_place(sentence, at) and not sentence.follows("before_person", at):
         return True
+    # Ignore a neighbour that could stand beside any name, or that is part of another compound.
     has_verb = any(sentence.precedes(name, at + 1) for name in ("speech", "auxiliaries"))
     is_free = sentence.is_joined(at + 1) and not has_verb
     after = sentence.phrase(at + 1, 1) if is_free else ()

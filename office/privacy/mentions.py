@@ -1,4 +1,9 @@
-"""Finds the words of a text that agree with somebody's name, and asks `readings` what they are."""
+"""Finds the words of a text that agree with somebody's name, and asks `readings` what they are.
+
+A reading says whether such words are surely a name, doubtful, or an ordinary word. A spelling is a
+word's letters and its accents, apart. A name's first word is the family name and its last the given
+name. For a `protected` person (a denouncer), the family name alone counts too.
+"""
 
 from __future__ import annotations
 
@@ -95,7 +100,10 @@ def _places_in_name(sentence: Sentence, at: int, end: int, own: list[str]) -> li
 def _is_form(
     sentence: Sentence, at: int, places: list[int], name: Sentence, protected: bool
 ) -> bool:
-    """Return whether somebody of this name may be called so: `Hòa`, `N.T. Hòa`, `Hòa Nguyễn`."""
+    """Return whether somebody of this name may be called so: `Hòa`, `N.T. Hòa`, `Hòa Nguyễn`.
+
+    `places` holds the position in the name of each word from `at`.
+    """
     given, end = len(name.words) - 1, at + len(places)
     spelled_out = {
         place
@@ -127,6 +135,7 @@ def _read_as(sentence: Sentence, at: int, places: list[int], name: Sentence) -> 
     if not (other and name.is_accented):
         return read(sentence, at, end)
     if any(accents for _, accents in other):
+        # One wrong accent in a full name is a typo, unless it makes another given name.
         is_slip = len(other) == 1 and len(places) >= FULL_NAME
         is_slip = is_slip and (other[0],) not in phrases("given", exact=True)
         return read(sentence, at, end) if is_slip else Reading.WORD

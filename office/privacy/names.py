@@ -1,4 +1,9 @@
-"""Finds people's names, with or without capitals and accents."""
+"""Finds people's names, with or without capitals and accents.
+
+A clause is a run of words without punctuation, and `at` is the index of one. `clause.has` and
+`clause.follows` look words up in a named list, such as "families", "middles" and "given" (the three
+parts of a name), "titles" (`ông`, `bà`) or "ordinary" (compounds that only look like names).
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Decides what a citizen may read of a text that somebody else has written."""
+"""Decides what a citizen may read of a text that somebody else has written.
+
+A part of a text is flagged if it looks like personal data. To mask it is to replace it with `[…]`.
+A `Writer` holds a person's name and contacts, and a matter is what several citizens have written
+about.
+"""
 
 from __future__ import annotations
 
@@ -42,6 +47,7 @@ class Reader(Struct, frozen=True):
             return text
         parts = segments(masked)
         foreign = {at for at, part in enumerate(parts) if part.kind and not self._owns(parts, at)}
+        # If the text shows no other person, the reader's own illness stays visible.
         if MASK not in masked and all(parts[at].kind in ("health", "number") for at in foreign):
             foreign = {at for at in foreign if not self._is_own_illness(parts, at)}
         return _masked(parts, foreign)

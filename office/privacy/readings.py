@@ -2,6 +2,10 @@
 
 Most Vietnamese names are ordinary words too, so a name needs evidence: a title, a family name, or
 a capital that nothing else explains. `at` and `end` are indexes of words, as in a slice.
+
+The reading is the verdict: a name, doubtful, or an ordinary word. A compound is an ordinary word of
+two syllables. `sentence.has`, `follows` and `precedes` look words up in a named list, such as
+"families", "middles" and "given" (the three parts of a name) or "speech" (verbs of saying).
 """
 
 from __future__ import annotations
@@ -203,6 +207,7 @@ def _ends_longer_name(sentence: Sentence, at: int) -> bool:
 
 
 def _has_middle(sentence: Sentence, at: int) -> bool:
+    """Return whether a usual middle name directly follows this word."""
     return sentence.is_joined(at + 1) and sentence.has("middles", at + 1)
 
 
@@ -251,6 +256,7 @@ def _is_introduced(sentence: Sentence, at: int) -> bool:
 
 
 def _has_verb(sentence: Sentence, end: int) -> bool:
+    """Return whether a verb of speech or an auxiliary verb starts at `end`."""
     return sentence.precedes("speech", end) or sentence.precedes("auxiliaries", end)
 
 

@@ -1,4 +1,8 @@
-"""Records that a citizen's code was replaced, which ends the earlier one."""
+"""Records that a citizen's code was replaced, which ends the earlier one.
+
+A code is the number with which a citizen looks up what they sent. A subject is the key of that,
+such as `submission:12`.
+"""
 
 from __future__ import annotations
 

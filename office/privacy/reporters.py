@@ -1,4 +1,7 @@
-"""Finds and masks a reporter's name and numbers in their own words."""
+"""Finds and masks a reporter's name and numbers in their own words.
+
+A reporter is a citizen who has written to the council. To mask is to replace with `[…]`.
+"""
 
 import re
 

@@ -1,4 +1,8 @@
-"""Splits a text into sentences of words, which keep their capitals and what stands between them."""
+"""Splits a text into sentences of words, which keep their capitals and what stands between them.
+
+`at` is the index of a word. A spelling is a word's letters and its accents, apart. The named word
+lists are those of `vocabulary.py`.
+"""
 
 from __future__ import annotations
 
@@ -87,6 +91,7 @@ class Sentence:
         return self.is_joined(end) and self.phrase_length(name, end) > 0
 
     def begins_compound(self, at: int) -> bool:
+        """Return whether this word and the next form an ordinary word of two syllables."""
         return self.has("compounds", at, 2)
 
 
