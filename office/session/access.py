@@ -1,4 +1,8 @@
-"""Load the session that an office page is about, check access, and send it commands."""
+"""Load the session that an office page is about, check access, and send it commands.
+
+A journal is a session's log of events; a command asks to add to it. The guard is the role check
+that runs before every page.
+"""
 
 from __future__ import annotations
 
@@ -56,7 +60,8 @@ def command_context(request: PageRequest) -> CommandContext:
 def get_session(request: PageRequest) -> SessionContext:
     """Return the session named in the URL, or raise UserError if the user lacks a role for it.
 
-    The guard also admits council roles, but each session has its own participants.
+    The guard also lets in people for their roles in the council, so their roles in this session are
+    checked here.
     """
     return get_session_by_number(request, parse_id(request.path.get("session", "")))
 
@@ -114,6 +119,7 @@ def upcoming_sessions(request: PageRequest) -> list[SessionContext]:
 
 
 def _load_session(request: PageRequest, number: int) -> SessionContext:
+    """Load a session with the user's roles in it, without checking that they may open it."""
     sessions = request.site.sessions
     meeting = sessions.meetings().get(number) or sessions.meeting(number, FORM_TIMEOUT)
     return SessionContext(number, meeting, request.user.roles_in(number))

@@ -31,9 +31,9 @@ def agenda_items(meeting: Meeting) -> list[Item]:
 
 
 def renumbered(meeting: Meeting, secret: Collection[str]) -> Meeting:
-    """Return an unopened meeting without its dropped items.
+    """Return an unopened meeting without its dropped items, or the same object if nothing changes.
 
-    An item stays if it is secret, or if the record has a vote or other business under it.
+    An item stays if its id is in `secret`, or if the record has a vote or other business under it.
     """
     business: tuple[Any, ...] = (
         *meeting.votes.values(),
@@ -60,7 +60,8 @@ def renumbered(meeting: Meeting, secret: Collection[str]) -> Meeting:
 def renumber(site: Site, session: int, actor: str, secret: Collection[str]) -> None:
     """Remove an unopened meeting's dropped items, so that the numbers have no gaps.
 
-    It writes to the journal, so call it outside a `change`.
+    It writes to the meeting's journal, so call it outside a `change` (a transaction of the office's
+    database).
     """
     meeting = site.sessions.meeting(session, FORM_TIMEOUT)
     if (after := renumbered(meeting, secret)) is not meeting:

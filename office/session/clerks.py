@@ -1,4 +1,7 @@
-"""Puts the Office's clerks on a session's list. The desk is read-only for one who is not on it."""
+"""Puts the Office's clerks on a session's list of people.
+
+The desk, the console from which a sitting is run, is read-only for a clerk who is not listed.
+"""
 
 from collections.abc import Iterable
 

@@ -1,4 +1,7 @@
-"""Determine and record whether the council or another body convenes a meeting."""
+"""Determine and record whether the council or another body convenes a meeting.
+
+An outline is the summary of a stored session that is known without loading it.
+"""
 
 from msgspec.structs import replace
 

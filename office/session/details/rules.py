@@ -88,4 +88,5 @@ def update_title(title: str, was: str, now: str) -> str:
 
 
 def _day(time: str) -> date:
+    """Return the day of an ISO date or time."""
     return date.fromisoformat(time[:DAY])

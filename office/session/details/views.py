@@ -37,7 +37,10 @@ Fields = dict[str, str]
 
 
 def item_keepers(*, begun: bool) -> frozenset[Role]:
-    """Return the roles that may correct agenda items. An administrator may only until it opens."""
+    """Return the roles that may correct agenda items.
+
+    An administrator may do so only until the session has `begun`.
+    """
     return PREPARING if begun else ChangeItem.allowed
 
 
@@ -84,6 +87,7 @@ def correct(request: PageRequest) -> Response:
         if part == "session" and not may_set_convener(request):
             _refuse_promotion(request, context, changed)
         if changed:
+            # A moved sitting's title follows its new day and hour, unless that was edited too.
             if part == "sitting" and "title" not in changed and changed.keys() & {"day", "from"}:
                 starts = to_iso_datetime(new["day"], new["from"])
                 new["title"] = update_title(

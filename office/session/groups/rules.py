@@ -1,4 +1,8 @@
-"""Assigns delegates to the rooms of the discussion groups, from a form or as a suggestion."""
+"""Assigns delegates to the rooms of the discussion groups, from a form or as a suggestion.
+
+A discussion group meets in a room of its own. A delegate group is the delegates of one
+constituency. A `Share` lists the delegate groups and single delegates assigned to one room.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +34,7 @@ GROUP, PERSON = "group-", "person-"  # prefixes of the form's field names
 
 
 class GroupTotals(Struct, frozen=True, kw_only=True):
-    """The sums over all groups."""
+    """The sums over all groups. `shared` counts assigned delegates, `unled` leaderless rooms."""
 
     rooms: int
     delegates: int

@@ -90,7 +90,11 @@ def _front(
     refusal: UserError | None = None,
     refused: str = "",
 ) -> Response:
-    """Render the page. `shares` replaces the stored assignment; `refused` names a failed form."""
+    """Render the page of the discussion groups.
+
+    `shares` is an assignment of delegates to rooms, shown in place of the stored one. `refused`
+    names the form that caused `refusal`: "make", "share" or a room's id.
+    """
     meeting = context.meeting
     return render(
         request,

@@ -1,4 +1,7 @@
-"""Keeps who submits and who appraises each imported item, for the board of drafts."""
+"""Keeps who submits and who appraises each imported item, for the page that tracks drafts.
+
+The appraiser is the council's committee that examines a draft before the session.
+"""
 
 from __future__ import annotations
 

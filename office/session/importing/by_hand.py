@@ -1,4 +1,9 @@
-"""Makes a session's plan from a form, and carries people over from an earlier session."""
+"""Makes a session's plan from a form, and carries people over from an earlier session.
+
+A plan is all that a session is created from: details, sittings, items, people and rooms. The roster
+is the council's dated register of delegates and posts. Respondents are the office holders who
+answer the delegates' questions.
+"""
 
 from __future__ import annotations
 
@@ -91,10 +96,11 @@ def with_people_of(plan: Plan, before: Meeting, *, by_roster: bool = False) -> P
 
 
 def for_later_session(plan: Plan, *, by_roster: bool = False) -> Plan:
-    """Drop what held for one session only: leave to attend from home, and an outgoing chair.
+    """Return the plan without what held for one session only.
 
-    `by_roster` leaves the presidium to the roster. Whoever presided stays in it, in case the roster
-    names nobody.
+    That is the permission to attend from home, and a chair who is no longer a delegate. With
+    `by_roster`, the presidium's roles are removed too, for the roster to give anew. Only whoever
+    presided stays in the presidium, in case the roster names nobody.
     """
     delegates = {person.id for person in plan.people if person.mandate}
     presiding = plan.presiding if plan.presiding in delegates else None
@@ -134,6 +140,7 @@ def _presiding(before: Meeting, serving: Mapping[str, Person]) -> str | None:
 
 
 def _day(form: Mapping[str, str], field: str) -> date:
+    """Parse a date field of the form, or raise UserError."""
     try:
         return date.fromisoformat(to_iso_date(form.get(field, "")))
     except ValueError as wrong:

@@ -1,4 +1,7 @@
-"""What an import changes in a stored session, in words: for the preview and for the shell."""
+"""What an import changes in a stored session, in words: for the preview and for the shell.
+
+The plan is the session as the import would store it.
+"""
 
 from __future__ import annotations
 
@@ -110,6 +113,7 @@ def _detail(key: str, value: str) -> LabelledValues:
 
 
 def _chair(meeting: Meeting) -> str:
+    """Return the name of whoever presides in the hall, or a dash."""
     person = meeting.people.get(meeting.rooms[HALL].presiding or "")
     return person.name if person else "–"
 

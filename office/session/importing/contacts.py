@@ -27,7 +27,11 @@ class ContactChange(NamedTuple):
 def contact_changes(
     request: PageRequest, work: ImportState, match: MatchResult
 ) -> list[ContactChange]:
-    """Return the changes to the stored contact details. An empty cell keeps the stored value."""
+    """Return the changes to the stored contact details. An empty cell keeps the stored value.
+
+    A change that this user may not make is returned with `allowed` false. Return none if the
+    office's database fails.
+    """
     # A plan lists its delegates first, in the file's order.
     pairs = zip(match.plan.people, work.placed.reading.plan.delegates, strict=False)
     rows = {person.id: row for person, row in pairs if row.email or row.phone}

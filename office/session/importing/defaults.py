@@ -1,4 +1,9 @@
-"""Fills in what the files lack from a stored session: people, programme, name and seats."""
+"""Fills in what the files lack from a stored session: people, programme, name and seats.
+
+A plan is the session as it will be stored. The lender is the stored session whose list of people is
+reused. The roster is the council's dated register of delegates and posts. A `Placement` says which
+session the files update (`target`), and which tables they lack (`supplied`).
+"""
 
 from __future__ import annotations
 
@@ -85,7 +90,8 @@ def with_profile(plan: Plan) -> Plan:
 def with_item_ids(plan: Plan, before: Meeting) -> Plan:
     """Return the plan with the stored ids for the items that it shares with `before`.
 
-    Otherwise what was entered for an item would pass to the next one in its place.
+    A file's ids are only positions, so what was entered for an item would otherwise pass to
+    whichever item takes its position.
     """
     titles = [before.items[key].title for key in before.agenda]
     stayed, moved = pair_titles(titles, [item.title for item in plan.items])
@@ -185,6 +191,7 @@ def _seated_as_before(plan: Plan, before: Meeting) -> Plan:
     free = (seat.id for seat in seats.seats if seat.id not in taken)
 
     def seat(person: Person) -> str | None:
+        """Return a person's seat. For a guest or staff, one that the file states prevails."""
         if not person.mandate:
             return person.seat or had.get(person.id)
         return had[person.id] if person.id in had else next(free, None)

@@ -1,4 +1,7 @@
-"""What a plan would change in a stored session."""
+"""What a plan would change in a stored session.
+
+A plan is the session as an import would store it: details, sittings, items, people and rooms.
+"""
 
 from __future__ import annotations
 

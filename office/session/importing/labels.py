@@ -27,7 +27,10 @@ _ENGLISH = {
 
 @cache
 def labels_in(language: str) -> Labels:
-    """Return the labels; in Vietnamese they are the headings of the workbook to fill in."""
+    """Return the labels of the tables and columns, and the values offered for some columns.
+
+    In Vietnamese the labels are the headings of the blank workbook that clerks fill in.
+    """
 
     def label(name: str, headings: tuple[str, ...]) -> str:
         english = _ENGLISH.get(name, name.replace("_", " ").capitalize())

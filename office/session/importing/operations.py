@@ -1,4 +1,8 @@
-"""Lists the sessions that an import can use, and stores a plan as a session."""
+"""Lists the sessions that an import can use, and stores a plan as a session.
+
+A plan is all that a session is created from. An outline is the summary of a stored session. The
+roster is the council's dated register of delegates.
+"""
 
 from __future__ import annotations
 
@@ -84,13 +88,16 @@ def mark_plan(request: PageRequest, plan: Plan) -> Plan:
 
 
 def council_session(request: PageRequest) -> Meeting | None:
-    """Return the council's session, whose staff a new one keeps."""
+    """Return the council's current session, whose staff a new one keeps, or None."""
     number = request.site.sessions.schedule().council
     return None if number is None else request.site.sessions.meeting(number)
 
 
 def roster_days(request: PageRequest) -> RosterDays:
-    """Return the days with a roster. A session can be made even if the office's database fails."""
+    """Return the ranges of days that have a roster.
+
+    Return no days if the office's database fails, so that a session can still be made.
+    """
     try:
         with request.site.office.connect() as connection:
             return RosterDays(roster_spans(connection), request.today)

@@ -1,4 +1,9 @@
-"""Where a session that was read belongs among the stored ones, and what it must take from them."""
+"""Decides which stored session an import updates, and what it must take from stored ones.
+
+A reading is what was parsed from the files, with its problems; the plan is that in the form in
+which it is stored. The lender is the stored session whose people are reused if the files list no
+delegates. The roster, the council's dated register of delegates, can supply them instead.
+"""
 
 from __future__ import annotations
 
@@ -41,7 +46,11 @@ NO_ROSTER = RosterDays()
 
 
 class Placement(Struct, frozen=True):
-    """A session read from files, and the stored sessions related to it. The number 0 is none."""
+    """A session read from files, and the stored sessions related to it. The number 0 is none.
+
+    `supplied` names the tables that the files lack and that come from a stored session or the
+    roster.
+    """
 
     reading: Reading
     plan: Plan
@@ -83,6 +92,7 @@ def find_placement(
     target = waiting if wanted is None else wanted
     begun = max(same, default=0) if wanted is None and not target else 0
     undated = any(problem.key == "office.import.no_day" for problem in reading.problems)
+    # If the programme names no day, read it again with the updated session's first day.
     if undated and target in stored and (stored_day := first_day(stored[target])):
         decisions = with_first_day(decisions, stored_day)
         reading = read_sources(sources, decisions)
@@ -94,6 +104,7 @@ def find_placement(
     roster_day = day if any(first <= day <= last for first, last in rosters.spans) else None
     lender = 0
     from_roster = False
+    # A programme without delegates takes them from a session, or else from the roster.
     if plan.items and not reading.plan.delegates:
         offered = lists_offered(stored, plan.session.starts)
         lender = next((value for value in (people_from, target, *offered) if value in offered), 0)
@@ -136,7 +147,10 @@ def is_same(first: Session, other: Session) -> bool:
 
 
 def _words(text: str) -> str:
-    """Return the words between spaces, so that `X` is found in `X (2021-2026)` but not in `XI`."""
+    """Return a text's normalised words, with a space before and after each.
+
+    A substring test then finds `X` in `X (2021-2026)` but not in `XI`.
+    """
     words = re.findall(r"\w+", fold(text).replace("hoi dong nhan dan", "hdnd"))
     return " ".join(("", *(word.lstrip("0") for word in words), ""))
 

@@ -1,6 +1,10 @@
 """Works out what storing an import would do.
 
 The slow steps run in a child process, and only after their input has changed.
+
+`work` is the state of the import in progress. A plan is the session as it would be stored. The
+`target` is the stored session that it replaces, and the `lender` the one whose people it reuses.
+`before` is the target, or else the council's current session.
 """
 
 from __future__ import annotations
@@ -89,14 +93,18 @@ class PreparedImport(NamedTuple):
 
 
 def memory(request: PageRequest) -> LayoutStore:
-    """Return the layouts of earlier imports."""
+    """Return the store that remembers how the columns of earlier imports were understood."""
     return LayoutStore(request.site.auth.engine, KIND)
 
 
 def start_import(
     request: PageRequest, more: Sequence[tuple[str, bytes]], wanted: int | None
 ) -> ImportState:
-    """Read newly uploaded files, and return the state of their import."""
+    """Read newly uploaded files, and return the state of their import.
+
+    `more` has each file's name and content. `wanted` is the number of the session to update, if the
+    user chose one.
+    """
     decisions, stored = Decisions(layouts=memory(request).recall()), open_to(request)
     rosters = roster_days(request)
     with reading_files(len(more)):

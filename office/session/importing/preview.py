@@ -1,4 +1,7 @@
-"""The preview of a session as a page."""
+"""Renders the page on which a clerk checks an imported session before it is stored.
+
+The roster is the council's dated register of delegates.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +36,7 @@ MOST_OFFERED = 12  # sessions to be replaced, the latest; any other is opened fi
 def preview_page(
     request: PageRequest, prepared: PreparedImport, error: UserError | None = None
 ) -> Response:
-    """Show what was read, what is asked, and what would be stored."""
+    """Show what was read, the questions about unclear rows, and what would be stored."""
     work, plan, language = prepared.work, prepared.plan, request.user.language
     reading, stored = work.placed.reading, open_to(request)
     waiting = [number for number, outline in stored.items() if not outline.begun][:MOST_OFFERED]

@@ -1,4 +1,8 @@
-"""What becomes of a prepared session: who stays, what is kept, and who may store it."""
+"""Carries staff and settings into an imported session, and limits the roles that it may grant.
+
+A plan is the session as it will be stored; `before` is the stored session that it replaces or
+follows.
+"""
 
 from __future__ import annotations
 

@@ -34,6 +34,12 @@ class File(Struct, frozen=True):
 class ImportState(Struct, frozen=True, kw_only=True):
     """An import in progress.
 
+    `decisions` are the clerk's answers and corrections, and `wanted` is the session that they chose
+    to update. `placed` is the session as read, with its relation to the stored ones. `doubts` are
+    the rows that may or may not be a known person, and `who` has the answers to them by row.
+    `details` says whose name and dates are kept: "file" or "stored". `people_from` is the session
+    chosen to supply the people.
+
     `placed` and `doubts` are slow to compute. `read_for` and `doubted_for` are fingerprints of the
     input from which they were computed.
     """
@@ -63,7 +69,10 @@ def read(
     people_from: int = 0,
     rosters: RosterDays = NO_ROSTER,
 ) -> tuple[tuple[File, ...], Placement]:
-    """Open more files and read all; this runs in the child process."""
+    """Open `more` files, and return all files with the session that is read from them.
+
+    This runs in the child process.
+    """
     files, sources = open_files(files, more)
     return files, find_placement(sources, decisions, stored, wanted, people_from, rosters)
 

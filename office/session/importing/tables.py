@@ -1,4 +1,7 @@
-"""What a session's file says of an item and its journal has no place for. Not logged."""
+"""Each imported item's appraiser, submitter and type, which a session's journal cannot hold.
+
+Changes to this table are not written to the office's change log.
+"""
 
 from sqlalchemy import Column, Integer, Table, Text
 

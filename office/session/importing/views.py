@@ -1,4 +1,8 @@
-"""The pages that import a session: upload the files, review and correct them, then store."""
+"""The pages that import a session: upload the files, review and correct them, then store.
+
+`work` is the state of the import in progress. A doubt is a row that may or may not be a known
+person. The roster is the council's dated register of delegates.
+"""
 
 from __future__ import annotations
 
@@ -115,6 +119,8 @@ class ImportPages:
             self.uploads.update(request, prepared.work)
             return preview_page(request, prepared, error)
         if not parse_action(request.form)[0]:
+            # Show the preview again, without storing, if files were added or the result is not what
+            # the page showed.
             unseen = more or not (prepared.refusal or _was_seen(request, prepared))
             return request.redirect(f"{path}?again") if unseen else self._store(request, prepared)
         return request.redirect(path + _where_next(request, kept, prepared))
@@ -171,7 +177,7 @@ def _is_listed(request: PageRequest, plan: Plan) -> bool:
 
 
 def write_down(request: PageRequest) -> Response:
-    """Store a session written into the form."""
+    """Create a session from the form that is filled in by hand, without a file."""
     chosen = request.form.get("people", "roster" if roster_days(request).spans else "")
     try:
         before = get_session_by_number(request, int(chosen)).meeting if chosen.isdecimal() else None

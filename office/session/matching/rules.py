@@ -1,7 +1,8 @@
 """Match the people of a file with those who are known. Their ids may be mere row numbers.
 
-An equal name needs evidence beside it: an equal date of birth, or an unchanged place on the list
-of the same term. Without either, somebody is asked.
+An equal name needs evidence beside it: an equal date of birth, or an unchanged group or post in the
+same term of office. Without either, the row becomes a `Doubt`: a question that the clerk answers on
+the import's preview. A plan is the session that was read from the file.
 """
 
 from __future__ import annotations
@@ -32,6 +33,7 @@ NEW = ""  # the answer "nobody we know"
 ALIKE, ALIKE_WITH_ID = 0.88, 0.7  # how much of two names is the same before anybody is asked
 NO_YEARS: Mapping[str, str] = {}
 _NUMBER = re.compile(r"[0-9]{1,8}$")
+# Keys that tell namesakes apart, the coarser first.
 _TRAITS: tuple[Callable[[Person], Hashable], ...] = (
     lambda person: (
         person.mandate,
@@ -42,7 +44,7 @@ _TRAITS: tuple[Callable[[Person], Hashable], ...] = (
 
 
 class Facts(Struct, frozen=True):
-    """What a question shows of one person."""
+    """The details that the clerk sees of one person when deciding who a row means."""
 
     name: str = ""
     born: str = ""
@@ -67,7 +69,10 @@ class ExistingPerson(Struct, frozen=True):
 
 
 class Doubt(Struct, frozen=True):
-    """A row of the file that may be one of these, or somebody new."""
+    """A row of the file that may be one of the known people in `among`, or somebody new.
+
+    `said` describes the row, and `likely` is the proposed answer.
+    """
 
     row: str
     said: str
@@ -176,6 +181,7 @@ def match_people(
 
 
 def _with_years(plan: Plan, years: Mapping[str, str]) -> Plan:
+    """Return the plan with a year of birth for each person who has no full date."""
     people = (replace(person, born=person.born or years.get(person.id)) for person in plan.people)
     return replace(plan, people=tuple(people))
 
@@ -203,6 +209,7 @@ def _describe_row(row: Person, plan: Plan) -> str:
 
 
 def _described(name: str, person: Person, groups: Iterable[Group]) -> str:
+    """Return a name with the birth date, title, group and seat, as one line."""
     facts = _facts(name, person, groups, "")
     return " · ".join(filter(None, (name, facts.born, facts.title, facts.group, person.seat)))
 
@@ -308,6 +315,8 @@ def _likely(
     """Return the answer to propose for a doubtful row: a known id, NEW, or None for no proposal.
 
     A known person is proposed only on evidence, never for an equal name alone.
+
+    `offered` counts for each known person the doubtful rows that have their name.
     """
     possible = [known for known in among if not _born_apart(row, known.person)]
     dated = [

@@ -1,1 +1,4 @@
-"""The roster and the sessions: lists from files, a proposed roster, and a session's delegates."""
+"""The roster and the sessions: lists from files, a proposed roster, and a session's delegates.
+
+The roster is the council's dated register of delegates and their posts.
+"""

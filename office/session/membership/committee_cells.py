@@ -1,4 +1,7 @@
-"""Splits a cell of the column "Ban" into committees, posts and words that are neither."""
+"""Splits a cell of a delegate list's column "Ban" (committee) into committees and posts.
+
+Words that name neither are kept, so that the clerk can be asked about them.
+"""
 
 import re
 from collections.abc import Iterator, Mapping

@@ -18,6 +18,11 @@ _SLIP = 0.85  # a name at least this similar is probably mistyped
 
 @dataclass
 class CommitteeQuestions:
+    """Adds questions and warnings for the import's preview to `findings`.
+
+    `bodies` has the kinds of the council's bodies by name, and `council` is the council's name.
+    """
+
     findings: Findings
     bodies: Mapping[str, str]
     council: str

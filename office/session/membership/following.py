@@ -1,4 +1,9 @@
-"""Keeps the delegates of a council's unopened session equal to the roster on its day."""
+"""Keeps the delegates of a council's unopened session equal to the roster on its day.
+
+The roster is the council's dated register of delegates and posts. A plan is a session's details,
+agenda and people, which are replaced as a whole. Respondents are the office holders who answer the
+delegates' questions; a leaver is a delegate who is no longer on the roster.
+"""
 
 import secrets
 from collections.abc import Iterable
@@ -61,7 +66,10 @@ def roster_for(
 
 
 def followed_roster(site: Site, number: int) -> Roster | None:
-    """Return the roster that a session follows. None if it has opened or that is incomplete."""
+    """Return the roster that a session follows.
+
+    Return None if the session has opened, is not the council's, or the roster is incomplete.
+    """
     schedule = site.sessions.schedule()
     outline = schedule.outlines.get(number)
     if outline is None or outline.begun:

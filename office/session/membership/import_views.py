@@ -1,4 +1,8 @@
-"""Imports a list of delegates into the roster, after a preview of who is new, changed or gone."""
+"""Imports a list of delegates into the roster, after a preview of who is new, changed or gone.
+
+The roster is the council's dated register of delegates. `work` is the state of the import in
+progress, and its doubts are the rows that may or may not be a known person.
+"""
 
 from datetime import date
 from typing import NamedTuple
@@ -69,6 +73,7 @@ UPLOADS = ParsedUploads("roster", ListImportState, DAY)
 
 
 def index(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show the form for uploading a list."""
     day = parse_day(request.form.get("day", "")) or requested_day(request)
     return render(request, "membership/front.html", refusal=error, form=request.form, shown=day)
 
@@ -114,6 +119,7 @@ def _likely_day(request: PageRequest, stated: str) -> date:
 
 
 def preview(request: PageRequest) -> Response:
+    """Show what the uploaded list would change in the roster."""
     work = UPLOADS.find(request).read
     prepared = _prepare(request, work)
     if prepared.work != work:
@@ -251,12 +257,16 @@ def _save(request: PageRequest, prepared: Preview) -> Response:
 
 
 def _ends_a_term(request: PageRequest, day: date) -> bool:
-    """Return whether the hand-over follows this list, and so closes the leavers' accounts."""
+    """Return whether a list from `day` ends a term of office.
+
+    The hand-over page then follows, and closes the accounts of those who leave.
+    """
     with request.site.office.connect() as connection:
         return ends_a_term(connection, request.today, day)
 
 
 def _page(request: PageRequest, prepared: Preview, error: UserError | None = None) -> Response:
+    """Render the preview, with status 400 if there is an `error`."""
     work = prepared.work
     reading = work.placed.reading
     stated = work.placed.plan.session.term

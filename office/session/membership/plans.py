@@ -1,4 +1,8 @@
-"""Put the roster's delegates into the plan of a session."""
+"""Put the roster's delegates into the plan of a session.
+
+The roster is the council's dated register of delegates and posts. A plan is a session's details,
+agenda, people and rooms. Respondents are the office holders who answer the delegates' questions.
+"""
 
 from collections.abc import Collection, Iterable, Mapping
 from datetime import date
@@ -170,7 +174,11 @@ def _merge(person: Person, listed: Mapping[str, Person], own_roles: set[Role]) -
 
 
 def _was_chosen(person: Person | None, chair: Delegate, listed: Mapping[str, Person]) -> bool:
-    """Return whether somebody presides by choice, and not because the list predates the chair."""
+    """Return whether `person` was deliberately chosen to preside instead of the roster's `chair`.
+
+    It is False if they preside only because the session's list is older than the chair's
+    appointment.
+    """
     known = listed.get(chair.person)
     if person and not person.mandate and Role.PRESIDIUM in person.roles:  # the outgoing chair
         return True

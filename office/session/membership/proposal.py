@@ -1,4 +1,7 @@
-"""Propose a roster from the council's stored sessions, for the clerk to confirm."""
+"""Propose a roster from the council's stored sessions, for the clerk to confirm.
+
+The roster is the council's dated register of delegates. It is proposed only while it is empty.
+"""
 
 from collections.abc import Mapping
 from datetime import date
@@ -130,7 +133,10 @@ def _steps(connection: Connection, plans: Mapping[date, Plan], today: date) -> l
 
 
 def _with_entered_posts(delegate: Delegate, stored: Mapping[str, Delegate]) -> Delegate:
-    """Keep the posts that an administrator has given since the session before."""
+    """Return the delegate with the posts added that are `stored` for them.
+
+    This keeps the posts that an administrator has given since the session before.
+    """
     for position in stored.get(delegate.person, delegate).positions:
         delegate = with_position(delegate, position)
     return delegate

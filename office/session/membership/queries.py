@@ -1,4 +1,7 @@
-"""The roster's delegates in the shapes that sessions and the matching of names use."""
+"""The roster's delegates in the shapes that sessions and the matching of names use.
+
+The roster is the council's dated register of delegates, kept by term of office.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
@@ -33,7 +36,11 @@ def known_people(
     day: date,
     recent: Iterable[Meeting | None],
 ) -> list[ExistingPerson]:
-    """Return whom a plan's rows may mean: the roster's delegates of all terms, and the others."""
+    """Return the people with whom the rows of an imported list (`plan`) are matched.
+
+    They are the roster's delegates of all terms, the people of the `recent` sessions, and everybody
+    in `names`.
+    """
     term = nearest_term(connection, day)
     label = plan.session.term
     sessions = [meeting for meeting in recent if meeting]
@@ -70,14 +77,17 @@ def known_people(
 def _as_term(
     term: Term, delegates: list[Delegate], known: Iterable[Group], births: Mapping[str, str]
 ) -> Meeting:
-    """Return a term's delegates for matching, with days or years of birth."""
+    """Return a stand-in meeting that lists a term's delegates, with days or years of birth."""
     listed = _as_meeting(delegates, known)
     people = {id: replace(person, born=births[id] or None) for id, person in listed.people.items()}
     return replace(listed, people=people, session=replace(listed.session, term=term.label))
 
 
 def stored_delegates(connection: Connection, day: date) -> dict[str, Delegate]:
-    """Return the delegates of a day, and others with the posts that they would bring along."""
+    """Return a day's delegates by person, with a nameless entry for each other holder of a post.
+
+    Such a person thus keeps their posts if a list makes them a delegate.
+    """
     holders = {
         person: Delegate(person=person, name="", positions=positions)
         for person, positions in positions_on(connection, day).items()

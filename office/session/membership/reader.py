@@ -24,7 +24,11 @@ def read_list(
     bodies: Mapping[str, str] | None = None,
     council: str = "",
 ) -> tuple[tuple[File, ...], Reading]:
-    """Return the files and their delegates. A mistake in a programme or a seat stops nothing."""
+    """Open `more` files, and return all files with the delegates that are read from them.
+
+    Problems that concern only the programme, guests or seats are dropped, since the council's
+    register of delegates (the roster) stores none of these.
+    """
     files, sources = open_files(files, more)
     reading = _read_delegates(sources, decisions)
     review = reading.review

@@ -1,4 +1,9 @@
-"""Gives each respondent's place in the questioning to whoever holds that post now."""
+"""Gives each respondent's place in the questioning to whoever holds that post now.
+
+A respondent (`OfficeHolder`) is somebody who answers the delegates' questions at a session, for one
+or more groups of issues. The roster is the council's dated register of delegates and posts, and a
+plan is a session's agenda and people.
+"""
 
 from collections.abc import Collection, Iterable, Mapping
 

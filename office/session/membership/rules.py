@@ -1,4 +1,8 @@
-"""Turn the people of a file or a session into the roster's delegates."""
+"""Turn the people of a file or a session into the roster's delegates.
+
+The roster is the council's dated register of delegates and posts. A plan is a session, stored or
+read from a file. `bodies` has the kinds of the council's bodies by name.
+"""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -36,6 +40,7 @@ def _role(person: Person, plan: Plan) -> str:
         return "secretary" if Role.SECRETARY in person.roles else "delegate"
     # Whoever presides may only be standing in for the chair.
     titled = _CHAIR.search(normalize_text(person.title))
+    # The title decides, unless it says "former" (group 1). Group 2 is "vice".
     is_chair = not titled[2] if titled and not titled[1] else person.id == plan.presiding
     return "chair" if is_chair else "vice_chair"
 

@@ -1,4 +1,8 @@
-"""Seats a session's newcomers, and gives the presidium's seats to the presidium."""
+"""Seats a session's newcomers, and gives the presidium's seats to the presidium.
+
+A plan is a session with its people and its seat plan (`plan.seats`). The presidium, here also the
+leaders, are those who may chair; they sit on the stage. A seat's label is its id.
+"""
 
 from collections.abc import Collection, Mapping
 
@@ -116,7 +120,10 @@ def _existing_seats(plan: Plan, wanted: Mapping[str, str | None]) -> dict[str, s
 
 
 def _drawn(plan: Plan, sections: Mapping[str, str]) -> SeatPlan:
-    """Draw the usual plan of these seats. One that the office uploaded differs from it."""
+    """Return the generated seat plan for these seats, given as their sections by id.
+
+    A seat plan that the office uploaded differs from it, which is how one is recognised.
+    """
     in_hall = (FLOOR, PRESIDIUM, SECRETARIES)
     seats = [
         PlannedDelegate(id=id, name=id, seat=id, room="" if section in in_hall else section)

@@ -1,4 +1,9 @@
-"""Warn where a session cannot follow the roster, and propose a roster where there is none."""
+"""Warn where a session cannot follow the roster, and propose a roster where there is none.
+
+The roster is the council's dated register of delegates; an unopened session takes its delegates
+from it. An offer is such a warning or proposal, as a to-do. A `subject` names what the page is
+about, such as `session:12`.
+"""
 
 import logging
 from collections.abc import Iterable, Iterator
@@ -55,7 +60,7 @@ def _warnings(request: PageRequest, numbers: Iterable[int]) -> Iterator[Todo]:
 
 
 def _leavers(request: PageRequest) -> Iterator[Todo]:
-    """Name those who left office during the last session, and whom the roster still counts."""
+    """Yield a to-do for each delegate who left during the last session but is still on the roster."""
     schedule = request.site.sessions.schedule()
     opened = {
         number: max(sitting.opened_at or 0 for sitting in outline.timetable)

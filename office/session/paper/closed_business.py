@@ -1,4 +1,8 @@
-"""Keep closed business out of a printout, or mark every page of it."""
+"""Keep closed business out of a printout, or mark every page of it.
+
+Closed business is what the council dealt with in a private sitting. A meeting has `privacy.veils`
+if any of its record is hidden for that reason.
+"""
 
 from __future__ import annotations
 
@@ -21,7 +25,10 @@ if TYPE_CHECKING:
 
 
 def filtered_report(make: Callable[[PrintRequest], Printout], request: PrintRequest) -> Printout:
-    """Return a report's public part, or the marked whole if the request asks for it."""
+    """Return the report that `make` builds, without its closed business.
+
+    If the request asks for closed business, return the whole report, marked as confidential.
+    """
     whole = make(request)
     if not request.meeting.privacy.veils:
         return whole
@@ -51,6 +58,7 @@ def marked_form(printout: Printout, request: PrintRequest) -> Printout:
 
 
 def _marked(printout: Printout, request: PrintRequest) -> Printout:
+    """Return the printout marked as confidential."""
     mark = " · ".join(filter(None, (request.say("mark_closed"), printout.mark)))
     return replace(printout, mark=mark, closed_business="included")
 

@@ -1,4 +1,8 @@
-"""Counts that come back from paper and hands: one person enters them, another confirms."""
+"""The page for votes by paper or show of hands: one person enters the count, another confirms.
+
+A personnel ballot (an election or a confidence vote) has a `sheet`, its list of names, and is
+entered on a page of its own.
+"""
 
 from __future__ import annotations
 
@@ -57,6 +61,7 @@ def confirm(request: PageRequest) -> Response:
 
 
 def _command(vote: Vote, numbers: dict[str, int], *, hall_only: bool) -> EnterHands | EnterPaper:
+    """Return the command that enters the figures of a show of hands or of paper ballots."""
     if vote.form is Form.HANDS:
         return EnterHands(
             vote=vote.id,
@@ -79,7 +84,7 @@ def _command(vote: Vote, numbers: dict[str, int], *, hall_only: bool) -> EnterHa
 
 
 def counted_vote(request: PageRequest, context: SessionContext) -> Vote:
-    """Return the vote that the address names, if people count it."""
+    """Return the vote in the path. Raise UserError unless it is counted by hand."""
     vote = context.meeting.votes.get(request.path["vote"])
     if vote is None or vote.form not in FIELDS:
         raise UserError("unknown_vote")
@@ -92,6 +97,7 @@ def _front(
     refusal: UserError | None = None,
     refused: str = "",
 ) -> Response:
+    """Render the page of counts. `refused` is the id of the vote whose form caused `refusal`."""
     votes = context.meeting.votes.values()
     by_hand = [vote for vote in votes if vote.form in FIELDS and vote.sheet is None]
     return render(

@@ -1,4 +1,9 @@
-"""Lets a counter identify themselves at the desk by card and PIN, and enter figures there."""
+"""Lets a counter identify themselves at the desk by card and PIN, and enter figures there.
+
+A counter is somebody who counts a vote's hands or paper ballots. The desk is the console from which
+the sitting is run, where somebody else is signed in. A proof is an encrypted token that says who
+has just identified themselves there.
+"""
 
 from __future__ import annotations
 

@@ -31,7 +31,7 @@ if TYPE_CHECKING:
 
 
 class Figures(Struct, frozen=True):
-    """The delegates in total, present and needed: as frozen by the vote, or else as of now."""
+    """The delegates in total, present and needed: as fixed for the vote, or else as of now."""
 
     total: int
     present: int
@@ -94,7 +94,7 @@ def counted_of(vote: Vote | None, *, counts: bool) -> Counted | None:
 
 
 def _box(vote: Vote) -> Counted | None:
-    """Return the count of an electronic box, which nobody has entered, once it is declared."""
+    """Return the count of an electronic secret ballot, or None until it is declared."""
     if vote.stage is not VoteStage.DECLARED or not (vote.tally and vote.frozen):
         return None
     counts = {name: getattr(vote.tally, name) for name in (*_CHOICES, "invalid")}
@@ -103,6 +103,7 @@ def _box(vote: Vote) -> Counted | None:
 
 
 def _ballot_lines(figures: Figures, counted: Counted | None, t: _Say, *, hands: bool) -> _Rows:
+    """Return labels and values for the delegates and, except in a show of `hands`, the ballots."""
     rows = [(t("total"), t("delegates", count=figures.total)),
             (t("present"), t("delegates", count=figures.present or DOTS))]  # fmt: skip
     if not hands:
@@ -114,6 +115,7 @@ def _ballot_lines(figures: Figures, counted: Counted | None, t: _Say, *, hands: 
 
 
 def _result_lines(figures: Figures, counted: Counted | None, t: _Say, language: str) -> _Rows:
+    """Return labels and values for each choice's votes and share, and for the votes needed."""
     values = [(key, _count_of(counted, key)) for key in _CHOICES]
     rows = [
         (

@@ -1,4 +1,8 @@
-"""Tell the office of stored confidence results that the law in force would judge differently."""
+"""Tell the office of stored confidence results that the law in force would judge differently.
+
+A vote is misjudged if its result was declared under a repealed rule, which set the limits as shares
+of all delegates, and the present law gives somebody another outcome.
+"""
 
 from __future__ import annotations
 
@@ -93,6 +97,7 @@ def _sessions_with_repealed_rule(connection: Connection) -> set[int]:
 
 
 def _notify(connection: Connection, meeting: Meeting, link: str, now: int) -> None:
+    """Notify those who keep a meeting's record, if it has a misjudged vote."""
     if not misjudged_votes(meeting):
         return
     for person in meeting.people.values():

@@ -1,4 +1,8 @@
-"""Writes the annexes on votes in series, amendments and the programme's versions."""
+"""Writes the annexes on votes in series, amendments and the programme's versions.
+
+A series is a set of votes that belong together: on one draft issue by issue, or on a list of drafts
+at once. Each issue or draft is a part. A block is a paragraph or table of the printout.
+"""
 
 from __future__ import annotations
 
@@ -107,12 +111,14 @@ class Annex:
         return Table(tuple(heads), tuple(rows), WIDTHS)
 
     def _amendments(self, item: str) -> list[TableRow]:
+        """Return a numbered table row for each amendment to an item's draft."""
         procedure = self.meeting.procedure
         amendments = (procedure.amendments[key] for key in procedure.order)
         ours = (amendment for amendment in amendments if amendment.item == item)
         return [self._amendment(number, amendment) for number, amendment in enumerate(ours, 1)]
 
     def _amendment(self, number: int, amendment: Amendment) -> TableRow:
+        """Return an amendment's row: number, text with its proposer, outcome and counts."""
         by = self.say("proposed", name=amendment.body or self.name(amendment.person))
         content = ": ".join(part for part in (amendment.place, amendment.text) if part)
         ended = amendment_outcome(self.meeting, amendment)
@@ -133,6 +139,7 @@ class Annex:
         return [*rows, ("", called, *self._came_to(outcome_of(vote), vote))]
 
     def _part(self, series: Series, number: int, part: Draft) -> TableRow:
+        """Return a part's row. It has no counts if the vote on the whole list decided it."""
         vote = deciding_vote(self.meeting, deciding(series, part), part.item)
         title = part.title
         if part.out_by:
@@ -204,6 +211,7 @@ class Annex:
         return self.say("from_to", field=field, was=was, now=now)
 
     def _value(self, field: str, value: str) -> str:
+        """Return a changed field's value for display: a sitting's title in place of its id."""
         sitting = self.meeting.sittings.get(value) if field == "sitting" else None
         return sitting.title if sitting else value or NOTHING
 

@@ -1,4 +1,7 @@
-"""Every result that the council has declared, on one sheet."""
+"""Builds the printout of every result that the council has declared.
+
+A question is an ordinary vote. A ballot on persons has a `sheet`, its list of names.
+"""
 
 from __future__ import annotations
 

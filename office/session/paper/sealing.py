@@ -36,7 +36,10 @@ def number_in_words(number: int) -> str:
 
 
 def sealed_count(vote: Vote | None, *, counts: bool) -> int | None:
-    """Return how many paper ballots came back. `counts` allows a figure that is not declared."""
+    """Return how many paper ballots came back, or None if that is unknown or may not be shown.
+
+    Without `counts`, the figure is shown only once the result is declared.
+    """
     if vote is None or vote.form is not Form.PAPER:
         return None
     if not counts and vote.stage is not VoteStage.DECLARED:

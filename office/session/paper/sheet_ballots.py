@@ -1,4 +1,8 @@
-"""The paper ballot of a personnel vote: who stands on it, and the boxes to mark."""
+"""The paper ballot of a personnel vote: who stands on it, and the boxes to mark.
+
+A personnel vote is an election or a confidence vote. Its `Sheet` is the ballot's content: a line
+for each person and, in an election, a part for each post.
+"""
 
 from __future__ import annotations
 
@@ -43,6 +47,7 @@ def _sections(sheet: Sheet, language: str) -> list[BallotSection]:
 
 
 def _post(part: SheetPart, language: str) -> str:
+    """Return the heading of one post's table, with its seats if there are several."""
     key = "post_one" if part.seats == 1 else "post_seats"
     return text(language, f"ballots.{key}", post=part.name, seats=part.seats)
 
@@ -59,6 +64,7 @@ def _grid(sheet: Sheet, rows: tuple[int, ...], language: str) -> Table:
 
 
 def _person(sheet: Sheet, row: int) -> str:
+    """Return the name and posts of the person on a line."""
     line = sheet.lines[row]
     return f"{line.name}, {line.posts}" if line.posts else line.name
 

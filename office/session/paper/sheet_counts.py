@@ -1,4 +1,9 @@
-"""A personnel ballot's paper is counted twice: each enters alone, then differences are shown."""
+"""The page on which two people each enter their count of a personnel ballot on paper.
+
+Each enters alone, and then the differences are shown. A personnel ballot is an election or a
+confidence vote. Its sheet has a line for each person, and a mark is a choice that a voter can make
+on a line.
+"""
 
 from __future__ import annotations
 
@@ -80,7 +85,7 @@ def _entry(vote: Vote, form: Mapping[str, str]) -> EnterSheets:
 
 
 def by_line(sheet: Sheet) -> bool:
-    """Say whether a line may be invalid by itself, so that it has a column of its own."""
+    """Return whether a single line can be invalid, so that the form needs a column for that."""
     return sheet.invalid_scope is InvalidScope.LINE
 
 
@@ -102,6 +107,7 @@ def _vote(request: PageRequest, context: SessionContext) -> Vote:
 def _page(
     request: PageRequest, context: SessionContext, vote: Vote, error: UserError | None = None
 ) -> Response:
+    """Render the form with the user's own saved count, or with what they typed after an `error`."""
     me = request.session.person
     mine = vote.sheet_entries.get(me)
     return render(
@@ -140,10 +146,11 @@ def _vote_context(context: SessionContext, vote: Vote) -> dict[str, object]:
 
 
 def _field(what: str, line: int | None) -> str:
+    """Return the name of a figure's form field. `line` is None for a figure of the whole ballot."""
     return what if line is None else f"{what}-{line}"
 
 
 def may_enter(vote: Vote, person: str) -> bool:
-    """Return whether a person may enter a count: as one of the first two, until it stands."""
+    """Return whether a person may enter a count: only two may, and only until it is confirmed."""
     running = vote.stage in (VoteStage.OPEN, VoteStage.CLOSED) and vote.sheet_tally is None
     return running and (person in vote.sheet_entries or len(vote.sheet_entries) < 2)

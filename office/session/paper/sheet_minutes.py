@@ -1,4 +1,9 @@
-"""The counting committee's record of a personnel ballot: the same on paper and electronic."""
+"""The counting committee's record of a personnel ballot: the same on paper and electronic.
+
+A personnel ballot is an election or a confidence vote. Its sheet has a line for each person and, in
+an election, a part for each post. A mark is a choice that a voter can make on a line. Dots are
+printed where something must be written by hand.
+"""
 
 from __future__ import annotations
 
@@ -76,6 +81,7 @@ class CountingRecord:
         )
 
     def _committee(self) -> tuple[Paragraph, ...]:
+        """Return the lines with the time of the vote and the counting committee's names."""
         members = self._members()
         time = "time_voting" if self.vote.verifiable else "time"  # its count waits for the keys
         rows = [(self.say(time), self._span()), (self.say("head"), members[0])]
@@ -83,6 +89,7 @@ class CountingRecord:
         return fact_lines(rows)
 
     def _members(self) -> list[str]:
+        """Return the counting committee's names, the head first, or three rows of dots."""
         committee = self.vote.committee
         people = told_apart(self.meeting)
         names = [people[member].name for member in committee.members] if committee else []
@@ -111,6 +118,7 @@ class CountingRecord:
         return fact_lines(rows)
 
     def _results(self) -> Table:
+        """Return the table with each person's count for each mark."""
         marks = MARKS[self.sheet.kind]
         heads = tuple(text(self.language, f"ballots.mark.{mark}") for mark in marks)
         by_line = bool(self.tally and any(line.invalid for line in self.tally.lines))
@@ -121,6 +129,7 @@ class CountingRecord:
         return Table((*first, *heads, *more), rows, widths)
 
     def _row(self, row: int, *, by_line: bool) -> tuple[str, ...]:
+        """Return one person's cells. `by_line` adds how often their line was invalid."""
         line = self.sheet.lines[row]
         figures = [self._figure(row, mark) for mark in MARKS[self.sheet.kind]]
         invalid = [str(self.tally.lines[row].invalid)] if by_line and self.tally else []
@@ -131,6 +140,7 @@ class CountingRecord:
         return person_words(line.name, line.posts, self._post(line), self.language)
 
     def _post(self, line: SheetLine) -> str:
+        """Return the post for which the person on a line stands, or an empty text."""
         return next((part.name for part in self.sheet.parts if part.id == line.part), "")
 
     def _figure(self, row: int, mark: str) -> str:

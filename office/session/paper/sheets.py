@@ -1,4 +1,8 @@
-"""The sheets: roll call, named vote, ballots and the counting board's minutes."""
+"""Builds the printed sheets: attendance, named vote, ballots, counting records and annexes.
+
+A sheet here is one printout, chosen by its key. `vote.sheet` is something else: the list of names
+of an election or a confidence vote. Closed business is what was dealt with in private.
+"""
 
 from __future__ import annotations
 
@@ -72,7 +76,7 @@ class PrintRequest(Struct, frozen=True, kw_only=True):
     with_closed: bool = False  # whether a report includes closed business
 
     def say(self, key: str, **values: object) -> str:
-        """Return words of the paper."""
+        """Return the text `office.paper_<key>` in the printout's language."""
         return text(self.language, f"office.paper_{key}", **values)
 
     @property
@@ -279,16 +283,19 @@ def _sealing(print_request: PrintRequest) -> Printout:
 
 
 def _results(print_request: PrintRequest) -> Printout:
+    """Return the annex of all declared results."""
     blocks = Results(print_request.meeting, print_request.language).blocks()
     return _annex(blank("results", print_request), blocks, "office.annex_no_results")
 
 
 def _series(print_request: PrintRequest) -> Printout:
+    """Return the annex on amendments and on drafts that were voted on in parts."""
     blocks = Annex(print_request.meeting, print_request.language).series()
     return _annex(blank("series", print_request), blocks, "office.annex_no_series")
 
 
 def _programme(print_request: PrintRequest) -> Printout:
+    """Return the annex on the programme's adopted versions."""
     printout = replace(blank("programme", print_request), title=print_request.meeting.session.name)
     return _annex(
         printout,
@@ -314,4 +321,5 @@ def _former_delegates(meeting: Meeting) -> list[Person]:
 
 
 def _heads(print_request: PrintRequest, *names: str) -> tuple[str, ...]:
+    """Return the translated headings of these columns."""
     return tuple(print_request.say(f"head_{name}") for name in names)

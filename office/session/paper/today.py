@@ -1,4 +1,7 @@
-"""Counts by hand on "Việc hôm nay": the hall waits until one is entered and confirmed."""
+"""To-dos for votes that are counted by hand, on the office's first page ("Việc hôm nay").
+
+They are urgent, because the sitting waits until the count is entered and confirmed.
+"""
 
 from collections.abc import Iterator
 from functools import partial
@@ -14,17 +17,19 @@ from office.session.paper.counts import WAITING
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
-    """Yield each count that does not stand yet; whoever entered it waits for a second person."""
+    """Yield a to-do for each unconfirmed count. Whoever entered it sees it as waiting."""
     for context in upcoming_sessions(request):
         if context.roles & VOTE_COUNT_ROLES:
             yield from _todos(request, context)
 
 
 def _todos(request: PageRequest, context: SessionContext) -> Iterator[Todo]:
+    """Yield one session's to-dos: to enter a count or, once it is entered, to confirm it."""
     t = partial(text, request.user.language)
     for vote in context.meeting.votes.values():
         if vote.form in FIELDS and vote.stage in WAITING and not (vote.tally or vote.sheet_tally):
             by = [vote.entry.entered_by] if vote.entry else list(vote.sheet_entries)
+            # An election or confidence vote (it has a `sheet`) is entered by `TIMES` people.
             entered = len(by) == (TIMES if vote.sheet else 1)
             yield Todo(
                 title=t("paper.confirm" if entered else "paper.enter"),

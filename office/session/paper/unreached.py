@@ -1,4 +1,7 @@
-"""The words that all papers use for delegates who were present at a vote and not reached."""
+"""The words that all papers use for delegates who were present but whose vote did not arrive.
+
+Their device was cut off, or their remote room never reported its hands.
+"""
 
 from __future__ import annotations
 

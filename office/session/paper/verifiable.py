@@ -1,4 +1,9 @@
-"""What papers say of a verifiable vote, so that all of them say it in the same words."""
+"""What papers say of a verifiable vote, so that all of them say it in the same words.
+
+In a verifiable vote, tablets encrypt the secret ballots and anybody can recount them. The box is
+its electronic ballot box, which trustees open with their keys; a sealing is one set of such keys. A
+tracker is the code by which a voter finds their ballot.
+"""
 
 from __future__ import annotations
 
@@ -62,10 +67,10 @@ def form_blocks(vote: Vote | None, language: str) -> tuple[Block, ...]:
 
 
 def box_blocks(meeting: Meeting, vote: Vote | None, language: str) -> tuple[Block, ...]:
-    """Return the counting record's part on the box.
+    """Return the counting record's part on the box, or nothing if the vote has no such box.
 
-    It is annexed to minutes that may be published, so it lacks `election`, which opens the ballots'
-    address to anybody.
+    It is annexed to minutes that may be published, so it leaves out the box's `election` value,
+    with which anybody could open the address of the ballots.
     """
     if vote is None or (box := box_record(vote)) is None:
         return ()

@@ -1,4 +1,9 @@
-"""The pages that print sheets from the meeting's present state."""
+"""The pages that print sheets from the meeting's present state.
+
+A sheet is one printout, such as the attendance list. `vote.sheet` is the list of names of a
+personnel ballot (an election or a confidence vote). Closed business is what was dealt with in
+private.
+"""
 
 from __future__ import annotations
 
@@ -56,7 +61,7 @@ def index(request: PageRequest) -> Response:
 
 
 def _sheets(meeting: Meeting) -> dict[str, Any]:
-    """Return the personnel ballots that may be printed, and the one that the hall has up."""
+    """Return the page's values on personnel ballots: the printable ones, and the current one."""
     paper = [
         vote for vote in reversed(meeting.votes.values()) if _needs_paper_ballots(meeting, vote)
     ]
@@ -82,7 +87,11 @@ def show_sheet(request: PageRequest) -> Response:
 def render_printout(
     request: PageRequest, context: SessionContext, printout: Printout, **values: Any
 ) -> Response:
-    """Show a printout. It does not print by itself over a notice about closed business."""
+    """Show a printout, which `?print` sends to the printer at once.
+
+    It is not printed at once if closed business was omitted or included, so that the user sees the
+    notice about that first.
+    """
     return render(
         request,
         "paper/sheet.html",
@@ -162,9 +171,9 @@ def _build_printout(request: PageRequest, context: SessionContext) -> Printout:
 
 
 def _vote(context: SessionContext, name: str) -> Vote | None:
-    """Return the vote with this id if it may be printed.
+    """Return the vote with this id, or None if it is unknown or may not be printed.
 
-    A secret one only with a counting record.
+    An electronic secret vote may be printed only if it has a counting record.
     """
     vote = context.meeting.votes.get(name)
     return vote if vote and (vote.form is not Form.SECRET or _has_counting_record(vote)) else None

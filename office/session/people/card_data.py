@@ -4,7 +4,7 @@ from msgspec import Struct
 
 
 class PrintedCard(Struct, frozen=True, kw_only=True):
-    """What stands on one card and its slip; empty digits leave that half out."""
+    """The text of one sign-in card and its PIN slip. An empty `card` or `pin` omits that half."""
 
     name: str
     number: str
@@ -26,7 +26,7 @@ class Printing(Struct, frozen=True, kw_only=True):
 
 
 def print_cards(cards: list[PrintedCard], printing: Printing) -> bytes:
-    """Return the sheets; only the child of `make_file` loads the library for it."""
+    """Return the cards as a PDF. The library is imported here, so only a child process loads it."""
     from office.session.people.cards import cards_pdf
 
     return cards_pdf(cards, printing)

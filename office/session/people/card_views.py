@@ -27,11 +27,15 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
 
 FIELDS = 1100  # one box for each person
+# By the form's choice: whether a card, and whether a PIN, is issued.
 WHAT = {"both": (True, True), "card": (True, False), "pin": (False, True)}
 
 
 def issue(request: PageRequest) -> Response:
-    """Print new cards and put them in force; the sheets are kept nowhere."""
+    """Download a PDF of new cards for the ticked people, and make those cards valid.
+
+    The PDF is not stored. If earlier cards would stop working, ask for confirmation first.
+    """
     context = get_session(request)
     card, pin = WHAT.get(request.form.get("what", ""), (False, False))
     known = _accounts(request)
@@ -43,6 +47,7 @@ def issue(request: PageRequest) -> Response:
         request.site.auth, [person.id for person in chosen], card=card, pin=pin
     )
     earlier = cards.find_replaced(request.site.auth, new_cards)
+    # `mark` identifies the cards that would be replaced; a confirmation sends it back.
     if earlier.mark not in ("", request.form.get("instead_of")):
         return _ask_first(request, context, chosen, earlier)
     # Printed before it is in force: if printing failed, the earlier cards would still be good.

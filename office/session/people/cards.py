@@ -54,6 +54,7 @@ def _draw_cuts(paper: A4PdfWriter, rows: int) -> None:
 def _draw_card(
     paper: A4PdfWriter, x: float, y: float, card: PrintedCard, printing: Printing
 ) -> None:
+    """Draw a card with its name, number and QR code. `x` and `y` are its top left corner."""
     language = printing.language
     wide, beside = WIDTH - 2 * PAD, QR_X - PAD - 2
     _draw_line(paper, x + PAD, y + 3.5, wide, printing.council, SANS, 8.5)
@@ -72,6 +73,7 @@ def _draw_card(
 def _draw_slip(
     paper: A4PdfWriter, x: float, y: float, card: PrintedCard, printing: Printing
 ) -> None:
+    """Draw the slip with a person's PIN. `x` and `y` are its top left corner."""
     language, wide = printing.language, WIDTH - 2 * PAD
     _draw_line(paper, x + PAD, y + 3.5, wide, printing.council, SANS, 8.5)
     _draw_line(paper, x + PAD, y + 10, wide, card.name, SERIF, 12)

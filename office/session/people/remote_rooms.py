@@ -1,4 +1,7 @@
-"""Adds a remote room to a session, and removes one that was added by mistake."""
+"""Adds a remote room to a session, and removes one that was added by mistake.
+
+A remote room (điểm cầu) is a room elsewhere that joins the hall by video.
+"""
 
 from itertools import count
 
@@ -39,6 +42,7 @@ def change(request: PageRequest) -> Response:
 
 
 def _add(request: PageRequest, context: SessionContext) -> None:
+    """Add a remote room under the form's name, and refuse a name that a room already has."""
     rooms = context.meeting.rooms
     name = within(" ".join(request.form.get("room_name", "").split()), MAX_TITLE_LENGTH)
     if any(wording(room.name) == wording(name) for room in rooms.values()):

@@ -1,4 +1,7 @@
-"""Who is listed and how a filled-in form becomes a person."""
+"""Filters a session's list of people, and turns a filled-in form into a person.
+
+A remote room is a room elsewhere that joins the hall by video.
+"""
 
 from __future__ import annotations
 
@@ -111,7 +114,7 @@ def free_seats(meeting: Meeting, person: Person | None) -> list[str]:
 
 
 def gets_card(meeting: Meeting, person: Person) -> bool:
-    """Say whether somebody comes in with a card: at a seat, or at a desk's machine."""
+    """Return whether somebody needs a sign-in card, to attend or to help run the sitting."""
     return bool((ATTENDING | LEADING) & roles_anywhere(meeting, person.id))
 
 

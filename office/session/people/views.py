@@ -226,6 +226,7 @@ def render_people(
 def _render_person(
     request: PageRequest, context: SessionContext, person: Person, error: UserError | None = None
 ) -> Response:
+    """Render one person's page, with their account and the form that corrects them."""
     accounted = {account.person: account for account in accounts.list_accounts(request.site.auth)}
     return render(
         request,

@@ -1,4 +1,8 @@
-"""The report of questioning as a paper: figures, every question, what is owed and promised."""
+"""Builds the printed report on questioning: figures, questions, owed answers and promises.
+
+Questioning (chất vấn) is the part of a session in which delegates question office holders. A form
+is a question handed in in writing, and a promise is a commitment made in an answer.
+"""
 
 from __future__ import annotations
 
@@ -40,6 +44,7 @@ def paper(print_request: PrintRequest, results: PromiseResults) -> Printout:
 def _blocks(
     print_request: PrintRequest, questioning: Report, results: PromiseResults
 ) -> tuple[Block, ...]:
+    """Return the report's body: the totals, then the tables of questions and of promises."""
     return (
         *fact_lines(
             (report_text(print_request, f"sum_{key}"), str(getattr(questioning.figures, key)))
@@ -56,7 +61,7 @@ def _blocks(
 
 
 def report_text(print_request: PrintRequest, key: str, **values: object) -> str:
-    """Return words of the report."""
+    """Return the text `office.questioning_<key>` in the report's language."""
     return text(print_request.language, f"office.questioning_{key}", **values)
 
 
@@ -72,6 +77,7 @@ def _questions(print_request: PrintRequest, questioning: Report) -> Table:
 
 
 def _row(print_request: PrintRequest, number: int, line: ReportedQuestion) -> tuple[str, ...]:
+    """Return a question's cells: number, asker, who was asked, its text and its outcome."""
     question = line.question
     content = ". ".join(value for value in (question.topic, line.text) if value)
     group = print_request.meeting.questioning.groups.get(question.group or "")

@@ -1,4 +1,9 @@
-"""Turns each form of the questioning page into a command."""
+"""Turns each form of the questioning page into a command.
+
+Questioning is the part of a session in which delegates question office holders. A group is a topic
+chosen for it, and sorting a question assigns it to a group. `ticked` has the values of the form's
+checkboxes.
+"""
 
 from __future__ import annotations
 
@@ -60,6 +65,7 @@ def _sort_question(form: Form, ticked: Ticked) -> Command:
 
 
 def _defer_answer(form: Form, ticked: Ticked) -> Command:
+    """Return the command that has a question answered in writing, for the form's reason."""
     try:
         reason = InWriting(form.get("why", ""))
     except ValueError:

@@ -1,4 +1,7 @@
-"""To-dos for written answers: the office waits until they are due, and then sends reminders."""
+"""To-dos for the written answers that office holders owe to delegates' questions.
+
+Each is shown as waiting until it is due, and then asks the office to send a reminder.
+"""
 
 from collections.abc import Iterator
 from datetime import date

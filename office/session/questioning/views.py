@@ -1,4 +1,9 @@
-"""The pages of questioning: preparing it, following it up, and its report on paper."""
+"""The pages of questioning: preparing it, following it up, and its report on paper.
+
+Questioning is the part of a session in which delegates question office holders (respondents). A
+group is a topic chosen for it, and sorting a question assigns it to a group. A promise is a
+commitment made in an answer.
+"""
 
 from __future__ import annotations
 
@@ -114,7 +119,7 @@ def _report_context(request: PageRequest, context: SessionContext) -> PrintReque
 
 
 def _promise_results(request: PageRequest, context: SessionContext) -> PromiseResults:
-    """Return what has become of the session's promises, from the slice that follows them up."""
+    """Return what has become of the session's promises, from the package that follows them up."""
     for office_slice in active_slices():
         if office_slice.promise_results:
             return office_slice.promise_results(request, context.number)
@@ -138,6 +143,7 @@ def _front(
     refusal: UserError | None = None,
     refused: str = "",
 ) -> Response:
+    """Render the questioning page. `refused` is the action whose form caused `refusal`."""
     meeting, print_request = context.meeting, _report_context(request, context)
     people = sorted(told_apart(meeting).values(), key=lambda person: sort_key(person.name))
     return render(
@@ -217,6 +223,7 @@ def _choices(meeting: Meeting) -> dict[str, object]:
 
 
 def _rights(context: SessionContext) -> dict[str, bool]:
+    """Return whether the user may adopt groups, and record the receipt of written answers."""
     return {
         "may_adopt": bool(AdoptGroups.allowed & context.roles),
         "may_receive": bool(ReceiveAnswer.allowed & context.roles),

@@ -1,4 +1,8 @@
-"""A session prepared as a file, read and looked over before anything of it is stored."""
+"""Reads a session from uploaded files and checks it, before anything is stored.
+
+Where a file is unclear, the reader assumes the likely answer and adds a question for the clerk to
+the `Review`, which the import's preview shows. `Decisions` are the clerk's answers and corrections.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""From the rows of a file to a session's records: the session itself, its people and its rooms."""
+"""From the rows of a file to a session's records: the session itself, its people and its rooms.
+
+`row.report` notes a problem for the import's preview, and `row.needed` reports an empty field.
+`Entries` are records, each paired with its row. A delegation is a delegate group: the delegates of
+one constituency.
+"""
 
 from __future__ import annotations
 
@@ -150,6 +155,7 @@ def _ids(tables: Tables, table: str, form: str) -> dict[Row, str]:
 
 
 def _delegate(row: Row, key: str, role: DelegateRole, rooms: dict[str, str]) -> PlannedDelegate:
+    """Return a row's delegate. A group that has only a number is given a name."""
     number, district = row.ordinal("delegation_no"), row.text("district")
     delegation = row.text("delegation")
     if number is not None and not delegation:
@@ -185,6 +191,7 @@ def _name(row: Row) -> str:
 
 
 def _sex(row: Row) -> str:
+    """Return a row's sex in its usual spelling. An unknown value is reported and kept."""
     value = row.text("sex")
     known = choose("sexes", value)
     if value and not known:
@@ -193,6 +200,7 @@ def _sex(row: Row) -> str:
 
 
 def _groups(delegates: Entries[PlannedDelegate]) -> tuple[DelegateGroup, ...]:
+    """Return the delegate groups that the delegates' rows name, in the order of their numbers."""
     names: dict[int, str] = {}
     for _, delegate in delegates:
         if delegate.delegation_no is not None:
@@ -224,6 +232,7 @@ def _discussion_groups(
 
 
 def _discussion_group(row: Row) -> DiscussionGroup | None:
+    """Return a row's discussion group. If it has no number, report that and return None."""
     no = row.ordinal("no")
     if no is None:
         row.report("office.import.missing", "no")

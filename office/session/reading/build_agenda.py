@@ -1,4 +1,8 @@
-"""From the rows of a file to the sittings, the agenda and the resolutions to be decided on."""
+"""From the rows of a file to the sittings, the agenda and the resolutions to be decided on.
+
+`row.report` notes a problem for the import's preview, and `row.needed` reports an empty field.
+`Entries` are records, each paired with its row. An item's label is its number as written.
+"""
 
 from __future__ import annotations
 
@@ -52,6 +56,7 @@ def sittings_of(tables: Tables) -> tuple[Entries[PlannedSitting], Places]:
 
 
 def _sitting(row: Row) -> PlannedSitting:
+    """Return the sitting in a row of the table of sittings, and report a missing date."""
     key, day = row.needed("id"), row.date("date")
     if day is None and not row.has("date"):
         row.report("office.import.missing", "date")
@@ -167,13 +172,17 @@ def _stretched(sitting: PlannedSitting, row: Row, start: time | None) -> Planned
 
 
 def agenda_of(tables: Tables, places: Places) -> Entries[PlannedItem]:
-    """Return the agenda in its own order; equal hours of discussion groups run side by side."""
+    """Return the agenda's items in order, each with its sitting and parent.
+
+    Group discussions that begin at the same hour are marked as parallel.
+    """
     entries: Entries[PlannedItem] = []
     for row in tables.of("agenda"):
         item = _item(row, len(entries) + 1, places.of_row.get(row, ""))
         if item:
             entries.append((row, item))
     entries = _side_by_side(_numbered(entries))
+    # Only a JSON file comes without parents; they are then found from its numbers.
     if tables.parents is None:
         return _related(sorted(entries, key=lambda entry: entry[1].order))
     orders = {row: item.order for row, item in entries}
@@ -182,6 +191,7 @@ def agenda_of(tables: Tables, places: Places) -> Entries[PlannedItem]:
 
 
 def _item(row: Row, position: int, sitting: str) -> PlannedItem | None:
+    """Return a row's agenda item, or None if it has no title."""
     title = row.needed("title")
     start = row.clock("start")
     minutes = row.minutes("minutes")
@@ -221,7 +231,10 @@ def _kind(row: Row, title: str) -> ItemKind:
 
 
 def _numbered(entries: Entries[PlannedItem]) -> Entries[PlannedItem]:
-    """Return the items under their whole numbers, if every one has its own."""
+    """Return the items with their written numbers as `order`, if all are distinct integers.
+
+    Otherwise return them unchanged.
+    """
     labels = [item.label for _, item in entries]
     if not all(label.isascii() and label.isdigit() for label in labels):
         return entries
@@ -286,6 +299,7 @@ def _resolution_title(item: PlannedItem) -> str:
 
 
 def _resolution(row: Row) -> PlannedResolution | None:
+    """Return a row's draft resolution, or None if it lacks its number or title."""
     no, title = row.ordinal("no"), row.needed("title")
     if no is None:
         row.report("office.import.missing", "no")

@@ -1,4 +1,8 @@
-"""From the rows of a file to questioning: who can be questioned, on what, and who answers."""
+"""From the rows of a file to questioning: who can be questioned, on what, and who answers.
+
+Questioning is the part of a session in which delegates question office holders. A group of issues
+is a topic chosen for it. `row.report` notes a problem for the import's preview.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +33,7 @@ class Holders:
     def find(self, row: Row, field: str, value: str) -> str:
         """Return the id of the person whom a value names.
 
-        Report it if it names nobody or several.
+        If it names nobody or several, report that and return an empty id.
         """
         result = self.named.get(normalize_text(value), ())
         if len(result) == 1:

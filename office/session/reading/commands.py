@@ -1,4 +1,8 @@
-"""Turns a session that was read from files into the `Plan` that the hub stores."""
+"""Turns a session that was read from files into the `Plan` that the hub stores.
+
+A `SessionPlan` is the session as its files state it. The functions here convert its records, one
+kind each, to those of the hub (the server that runs sittings).
+"""
 
 from __future__ import annotations
 
@@ -42,7 +46,10 @@ _ROLES = {
 
 
 def plan_of(plan: SessionPlan, *, seats: SeatPlan | None = None, mark: Mark | None = None) -> Plan:
-    """Return the plan of a session that was read; without a plan of the hall one is made."""
+    """Return a session that was read as a `Plan`. Without `seats`, a seat plan is generated.
+
+    `mark` makes it a demonstration or a rehearsal.
+    """
     delegates = assign_seats((*plan.delegates, *_with_seats(plan)))[: len(plan.delegates)]
     chair = next(
         (delegate.id for delegate in delegates if delegate.role is DelegateRole.CHAIR), None

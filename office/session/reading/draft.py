@@ -43,7 +43,11 @@ TABLES = (
 
 @dataclass
 class Tables:
-    """What a file holds, row by row; sheets come in order, with the `parents` of items."""
+    """A file's rows by table, and the problems and questions that reading them has raised.
+
+    `parents` maps the row of a sub-item to that of its item. It is None for a JSON file, whose
+    items are not yet ordered or nested.
+    """
 
     findings: Findings
     rows: dict[str, list[Row]] = field(default_factory=dict)
@@ -72,6 +76,7 @@ class SessionDraft:
     stated: set[str]
 
     def plan(self) -> SessionPlan:
+        """Return the records without their rows."""
         return SessionPlan(
             session=self.session,
             sittings=tuple(sitting for _, sitting in self.sittings),

@@ -53,12 +53,18 @@ def _choices(subject: str) -> dict[str, str]:
 
 
 def choose(subject: str, text: str) -> str | None:
-    """Return which kind, role, duty or sex a text names exactly."""
+    """Return the key that a text spells exactly, or None.
+
+    `subject` names the list of spellings: "kinds", "roles", "duties" or "sexes".
+    """
     return _choices(subject).get(normalize_text(text))
 
 
 def guess_item_kind(text: str) -> str | None:
-    """Return the kind of business that a text speaks of; a report on questioning is a report."""
+    """Return the kind of agenda item that a title suggests, or None.
+
+    Its leading words are tried first, so a report on questioning is a report.
+    """
     return first_matching_key(WORDINGS.kind_leads, text) or first_matching_key(
         WORDINGS.kind_hints, text
     )

@@ -1,4 +1,9 @@
-"""Reads when items begin and how long they take, and puts them in order by it."""
+"""Reads when items begin and how long they take, and puts them in order by it.
+
+The rows are those of an imported programme. `part` is the part of the day: "sáng" (morning),
+"chiều" (afternoon) or "tối" (evening). `row.put` sets a field, and `row.fill` only an empty one. A
+run is an item with a stated hour or length, and the items below it that have neither.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +24,10 @@ DAWN = time(6)  # no council sits before it: `1h30` is a length, or half past on
 
 
 def read_hours(row: Row, announced: time | None, part: str) -> time | None:
-    """Fill `start` and `minutes` from wherever the row has them; return the start."""
+    """Fill `start` and `minutes` from wherever the row has them, and return the start or None.
+
+    `announced` is the hour from a heading above, which is used if the row has none.
+    """
     _sort_cells(row, part)
     hours = _hours(row, "start") or _hours(row, "time") or _hours(row, "date")
     hours = [_as_24_hours(entry, part) for entry in hours + (_hours(row, "end") if hours else [])]
@@ -135,13 +143,18 @@ def _share(run: list[Row], until: time | None, headings: set[Row]) -> None:
 
 
 def _is_merged(row: Row) -> bool:
+    """Return whether one of a row's time cells is merged with the cell above."""
     return any(
         row.fields[value].merged for value in ("time", "start", "minutes") if value in row.fields
     )
 
 
 def in_order(rows: list[Row]) -> list[Row]:
-    """Return the rows in the file's order, or ask if their hours or numbers suggest another."""
+    """Return the rows in the order of the agenda.
+
+    If their hours or numbers suggest another order than the file's, the clerk is asked. Until they
+    answer, the hours prevail over the file's order, and that over the numbers.
+    """
     timed = _by_hours(rows)
     labels = [row.written("order") for row in rows]
     counted = len(set(labels)) == len(rows) and all(

@@ -1,4 +1,9 @@
-"""Reads from a person's own row whether they vote, and asks where a remark leaves a doubt."""
+"""Reads from a person's own row whether they vote, and asks where a remark leaves a doubt.
+
+The rows are those of an imported list of people, and `row.key` is the name. `row.doubt` asks the
+clerk on the preview and returns the answer; its first choice holds until then. The answers are
+DELEGATES, PEOPLE (guests and staff), KEEP and SKIP.
+"""
 
 from __future__ import annotations
 
@@ -45,6 +50,7 @@ def ask_remarks(row: Row) -> str | None:
 
 
 def _remarks(row: Row) -> list[str]:
+    """Return the texts of a row in which a remark about the person may stand."""
     return [*row.texts, *map(row.written, ("standing", "note", "role_vi", "delegation_no"))]
 
 

@@ -1,4 +1,10 @@
-"""Says which rows of a programme are items, which are headings, and what is part of what."""
+"""Says which rows of a programme are items, which are headings, and what is part of what.
+
+A block is one table of an imported file. `row.key` is a row's title, `row.texts` are its cells, and
+`row.across` says that one text spans several columns. `row.why` is the reason why a row is left
+out, and `row.wanted` says that the clerk has chosen to keep it. `doubt` and `put_question` ask the
+clerk on the preview; the first choice holds until they answer.
+"""
 
 from __future__ import annotations
 
@@ -233,7 +239,7 @@ def _heads(row: Row, below: Row | None) -> bool:
 
 
 def parents(rows: list[Row]) -> dict[Row, Row]:
-    """Return the item that each part stands under. A row without a number is nobody's part."""
+    """Map each sub-item's row to that of its parent item. A row without a number has no parent."""
     result: dict[Row, Row] = {}
     open_items: list[tuple[int, Row]] = []
     for row in rows:

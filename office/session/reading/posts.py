@@ -1,4 +1,8 @@
-"""Infers from the delegates' posts who chairs this council. They may also chair another one."""
+"""Infers from the delegates' posts who chairs this council. They may also chair another one.
+
+The rows are those of an imported list. Posts are compared in lower case without accents: "chu tich"
+is chair, "pho" vice, "hdnd" People's Council, "chu toa" presiding and "thu ky" secretary.
+"""
 
 from __future__ import annotations
 

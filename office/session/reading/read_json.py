@@ -97,6 +97,10 @@ def _allowed_keys(table: str) -> set[str]:
 
 
 def _row(table: str, number: int, record: Mapping[str, object], findings: Findings) -> Row:
+    """Return a JSON record as a row, without its unknown keys and its provenance (`prov`).
+
+    It is marked as left out if the clerk has chosen to skip it.
+    """
     fields = {
         name: Cell(_flat(value), heading=name)
         for name, value in record.items()

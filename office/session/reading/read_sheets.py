@@ -1,4 +1,9 @@
-"""Reads a session from sheets and documents as an office writes them."""
+"""Reads a session from sheets and documents as an office writes them.
+
+A block is one table on a sheet, and its caption is the lines above it. `findings` collects problems
+and questions for the import's preview. `row.why` is the reason why a row is left out, and
+`row.across` says that one text spans several columns.
+"""
 
 from __future__ import annotations
 

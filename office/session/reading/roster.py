@@ -1,4 +1,11 @@
-"""Says of each row of a list of people whether it is a delegate, a guest, or nobody."""
+"""Sorts the rows of an imported list of people into delegates, guests and rows to leave out.
+
+A block is one table of the file, and a section is the rows under one heading. `row.key` is the
+name, `row.texts` are the cells, and `row.across` says that one text spans several columns.
+`row.why` is the reason why a row is left out, and `row.wanted` says that the clerk has chosen to
+keep it. `doubt` and `put_question` ask the clerk on the preview; the first choice holds until they
+answer. `is_nobody` says that a text is not a person's name.
+"""
 
 from __future__ import annotations
 
@@ -37,7 +44,11 @@ _TELLING = ("id", "birth_year", "born", "delegation_no", "district", "seat", "se
 
 @dataclass(frozen=True)
 class Section:
-    """What the last heading says of the rows below it."""
+    """What the last heading says of the rows below it.
+
+    `table` is DELEGATES, PEOPLE (guests and staff) or SKIP, and `last` is the latest person's row.
+    `signed` and `summed` say that a signature or a total has been passed.
+    """
 
     table: str
     group: str = ""
@@ -283,7 +294,11 @@ def _place(row: Row, section: Section) -> None:
 
 
 def _is_odd(row: Row, block: Block, *, numbered: bool, detailed: bool) -> bool:
-    """Return whether a row has less than its neighbours, as a name under a signature has."""
+    """Return whether a row looks unlike the list's people, as a name under a signature does.
+
+    `numbered` says that most people's rows have a number, and `detailed` that they have several
+    cells.
+    """
     bare = all(map(is_person, row.texts)) and not row.has("note")
     last = all(entry.why for entry in block.rows[block.rows.index(row) + 1 :])
     serves = search_words(WORDINGS.staff, row.written("role_vi"))

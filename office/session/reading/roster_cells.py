@@ -1,4 +1,9 @@
-"""Puts together what lists of people spread over cells: names, sex and year, groups."""
+"""Puts together what lists of people spread over cells: names, sex and year, groups.
+
+The rows are those of an imported list. `row.key` is the name, `row.why` the reason why a row is
+left out, and `row.corrected` the cells that the clerk has retyped. `row.put` sets a field, and
+`row.fill` only an empty one. Questions go to the clerk, on the import's preview.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +38,10 @@ _GROUPS = re.compile(r"tổ (số )?\d+( ?([,;/&+]|và) ?(tổ (số )?)?\d{1,2}
 
 
 def one_each(row: Row) -> list[Row]:
-    """Return a row for each person where one cell names several."""
+    """Return the row, followed by a row for each person if its cell names several.
+
+    The original row is then marked as left out.
+    """
     names = [] if row.why or row.wanted else names_in(row.lines("name"))
     parts = []
     for at, name in enumerate(names):
@@ -96,7 +104,10 @@ def _ask_unmarked(rows: list[Row]) -> None:
 
 
 def _join(row: Row, *, sorting: bool) -> None:
-    """Join the columns of family, middle and given name into `name`."""
+    """Join the columns of family, middle and given name into `name`.
+
+    `sorting` says that the column of given names only repeats the end of the whole names.
+    """
     if "given" not in row.fields or (sorting and row.has("name")):
         return
     if row.numbered and row.has("family") and not is_nobody(row.written("family")):
@@ -106,7 +117,10 @@ def _join(row: Row, *, sorting: bool) -> None:
 
 
 def _strip(row: Row, *, titled: bool) -> None:
-    """Remove honorifics, posts and remarks from `name`, and move them to their own fields."""
+    """Remove honorifics, posts and remarks from `name`, and move them to their own fields.
+
+    `titled` says that most names in the list begin with an honorific.
+    """
     lines = row.lines("name")
     below = " ".join(lines[1:])
     whole = (" " if is_capitalised(below) and not search_words(COMMON.post, below) else ", ").join(
@@ -130,7 +144,10 @@ def _strip(row: Row, *, titled: bool) -> None:
 
 
 def ask_cut_names(rows: list[Row]) -> None:
-    """Ask whether a column of the names is missing if many begin or end with `Thị`."""
+    """Ask whether a column of the names is missing if many begin or end with `Thị`.
+
+    `Thị` is a middle name, so such names have probably lost their first or last part.
+    """
     cut = [row for row in rows if search_words("thị$", row.key) and not row.key.isascii()]
     headless = [row for row in rows if search_words("^thị", row.key)]
     if len(odd := cut + headless) > max(1, len(rows) / 20):
@@ -174,6 +191,7 @@ def _full_date(row: Row, field: str) -> str | None:
 
 
 def _year(row: Row, field: str) -> int | None:
+    """Return the year in a cell's text or date, or None."""
     if match := re.search(r"\b(19|20)\d\d\b", row.written(field)):
         return int(match[0])
     day = as_date(row.value(field))[0]

@@ -1,4 +1,7 @@
-"""Checks that a session's records agree with each other, and reports each conflict at its row."""
+"""Checks that a session's records agree with each other, and reports each conflict at its row.
+
+A draft is the session as read from imported files, with each record beside its row.
+"""
 
 from __future__ import annotations
 
@@ -65,6 +68,7 @@ def _everybody(draft: SessionDraft) -> Entries[PlannedDelegate | PlannedPerson]:
 
 
 def check_unique_numbers(draft: SessionDraft) -> None:
+    """Report resolutions, groups and agenda items that share a number."""
     drafts = ((row, str(resolution.no), "no") for row, resolution in draft.resolutions)
     _report_duplicates(drafts, "office.import.duplicate_number")
     groups = (
@@ -89,6 +93,7 @@ def _report_duplicates(named: Iterable[tuple[Row, str, str]], key: str) -> None:
 
 
 def check_sitting_hours(draft: SessionDraft) -> None:
+    """Report sittings that end before they begin, lie outside the session's days or overlap."""
     for row, sitting in draft.sittings:
         if sitting.start and sitting.end and sitting.end <= sitting.start:
             row.report("office.import.ends_before_start", "end")
@@ -118,6 +123,7 @@ def _at(hour: time | None) -> datetime:
 
 
 def check_items_fit_sittings(draft: SessionDraft) -> None:
+    """Report empty or overfull sittings, and items that overlap or lie outside their sitting."""
     items: dict[str, Entries[PlannedItem]] = {}
     for row, item in draft.agenda:
         items.setdefault(item.sitting, []).append((row, item))
@@ -198,6 +204,7 @@ def check_names(draft: SessionDraft) -> None:
 
 
 def check_seats_and_groups(draft: SessionDraft) -> None:
+    """Report delegates without a seat where others have one, or in an unknown discussion group."""
     seated = any(delegate.seat for _, delegate in draft.delegates)
     known = {group.no for _, group in draft.discussion_groups}
     for row, delegate in draft.delegates:
@@ -228,6 +235,7 @@ def check_single_chair(draft: SessionDraft) -> None:
 
 
 def check_substitutes(draft: SessionDraft) -> None:
+    """Report people who attend on behalf of an unknown delegate, or of nobody."""
     delegates = {delegate.id.casefold() for _, delegate in draft.delegates}
     for row, person in draft.people:
         if person.represents and person.represents.casefold() not in delegates:

@@ -103,6 +103,7 @@ def _label(kind: str, number: int) -> str:
 
 
 def _capacity(row: int) -> int:
+    """Return how many seats a row has by default. Row 0 is nearest to the stage."""
     return _IN_ORDER[min(row, len(_IN_ORDER) - 1)]
 
 

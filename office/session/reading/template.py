@@ -112,6 +112,7 @@ def _guide(book: Workbook, language: str) -> None:
 
 
 def _write_titles(sheet: Worksheet, table: str, plan: SessionPlan | None, language: str) -> None:
+    """Write the council's name and the table's title in a sheet's first two rows."""
     council = (plan or _blank_plan()).session.council.upper()
     _put(sheet, 1, 1, council)
     _put(sheet, 2, 1, text(language, f"office.template.title_{table}"))

@@ -1,4 +1,9 @@
-"""Gives every item of a programme its day and sitting, wherever the file says them."""
+"""Gives every item of a programme its day and sitting, wherever the file says them.
+
+A block is one table of an imported file. `row.why` is the reason why a row is not an item, such as
+"day" for one that announces a day. A part, or half-day, is one of `PARTS`: morning, afternoon or
+evening. `put_question` asks the clerk on the preview; the first choice holds until they answer.
+"""
 
 from __future__ import annotations
 
@@ -166,7 +171,7 @@ class Timetable:
         row.fill("closes", self.closes.get(self.above))
 
     def _follow(self, start: time) -> None:
-        """Begin another sitting where the hours have left the half-day."""
+        """Move on to the half-day in which `start` lies, if that is not the current one."""
         part = part_at(start)
         if part != self.part:
             self.name = "" if extract_times(self.name).part else self.name

@@ -102,6 +102,7 @@ def _parse_line(line: str) -> TitleFacts:
 
 
 def _level(written: str) -> str:
+    """Return a council's level in lower case, with `TP` spelt out."""
     return "thành phố" if written.lower().startswith("tp") else written.lower()
 
 

@@ -1,4 +1,8 @@
-"""Compares the sums that a list states with the rows that were read."""
+"""Compares the sums that a list states with the rows that were read.
+
+A block is one table of an imported file. `row.why` is the reason why a row is left out: "total" for
+one that states a sum, and empty for an ordinary record.
+"""
 
 from __future__ import annotations
 

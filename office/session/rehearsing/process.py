@@ -1,4 +1,8 @@
-"""Runs `nghitruong rehearse` as a process beside the hub, and reads its state from files."""
+"""Runs `nghitruong rehearse` as a process beside the hub, and reads its state from files.
+
+A rehearsal is a simulated sitting that tests the hall's machine, network and tablets. The hub is
+the server process.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""The page that starts a rehearsal, shows the QR code for tablets, and keeps the verdict."""
+"""The page that starts a rehearsal, shows the QR code for tablets, and keeps the verdict.
+
+A rehearsal is a simulated sitting that tests the hall's machine, network and tablets.
+"""
 
 from __future__ import annotations
 
@@ -98,6 +101,7 @@ def _refuse_beside_a_sitting(request: PageRequest) -> None:
 
 
 def _number(request: PageRequest, name: str, least: int, most: int) -> int:
+    """Return a whole number from the form, or raise UserError if it is out of range."""
     raw_value = request.form.get(name, "")
     if not (raw_value.isdecimal() and len(raw_value) < 9 and least <= int(raw_value) <= most):
         raise UserError("office.number_wrong", least=least, most=most)

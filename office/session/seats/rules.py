@@ -72,6 +72,7 @@ def generated(meeting: Meeting) -> tuple[SeatPlan, list[ChangePerson]]:
 
 
 def _planned(person: Person, meeting: Meeting) -> PlannedDelegate:
+    """Return a person as the record that the generator of seat plans takes."""
     room = meeting.rooms.get(person.room)
     return PlannedDelegate(
         id=person.id,
@@ -83,6 +84,7 @@ def _planned(person: Person, meeting: Meeting) -> PlannedDelegate:
 
 
 def _role(person: Person, meeting: Meeting) -> DelegateRole:
+    """Return the role that decides where a person is seated. The presidium count as vice-chairs."""
     if meeting.rooms[HALL].presiding == person.id:
         return DelegateRole.CHAIR
     if Role.PRESIDIUM in person.roles:

@@ -57,6 +57,7 @@ class SeatPages:
     def _preview(
         self, request: PageRequest, context: SessionContext, error: UserError | None = None
     ) -> Response:
+        """Render the uploaded seat plan with the session's people on it."""
         parsed_upload = self.uploads.find(request)
         return render(
             request,
@@ -124,6 +125,10 @@ def _seats(
     plan_refusal: UserError | None = None,
     seat: str = "",
 ) -> Response:
+    """Render the seat plan with the form of the chosen seat.
+
+    `error` belongs to that form, and `plan_refusal` to uploading or generating a plan.
+    """
     people = told_apart(context.meeting).values()
     picture = picture_of(context.meeting.plan, people)
     chosen = seat or request.query.get("seat", "")

@@ -1,4 +1,8 @@
-"""Writes a body's changed rules into the journals of its unopened meetings."""
+"""Writes a body's changed rules into the journals of its unopened meetings.
+
+A body is the council, or a committee or the like. Each meeting has its own copy of the body's rules
+in its journal, the log of its events.
+"""
 
 import secrets
 from collections.abc import Callable
@@ -27,7 +31,10 @@ class _RuleUpdate(Record, frozen=True):
 
 
 def apply_rules(site: Site, number: int, wanted: RuleSet) -> None:
-    """Give a session these rules. If it opens meanwhile, it refuses them for lack of a reason."""
+    """Give an unopened session these rules, and do nothing to one that has opened.
+
+    If it opens at this very moment, UserError is raised, because a change then needs a reason.
+    """
     meeting = site.sessions.meeting(number, OPEN_SECONDS)
     commands: list[tuple[str, Command]] = [
         (secrets.token_hex(16), command) for command in RuleSet.of(meeting).commands_to(wanted)

@@ -1,4 +1,9 @@
-"""All that a body decides about its meetings, and how a meeting's copy differs from it."""
+"""All that a body decides about its meetings, and how a meeting's copy differs from it.
+
+A body is the council, or a committee or the like. A citation is the legal basis shown for a setting
+or a refusal, which is its subject. Rules and citations have versions, by the day on which they take
+effect.
+"""
 
 import json
 from collections.abc import Iterator, Mapping
@@ -98,9 +103,11 @@ class RuleSet(Struct, frozen=True):
                 yield ChangeSettings(changes={}, citations={subject: citation})
 
     def _rule_versions(self) -> dict[tuple[str, str], Rule]:
+        """Return the voting rules by their id and the day on which they take effect."""
         return {(rule.id, rule.effective_from): rule for rule in self.rules}
 
     def _citation_texts(self, subject: str) -> dict[str, str]:
+        """Return a subject's citations by the day on which they take effect."""
         return {entry.effective_from: entry.text for entry in self.citations.get(subject, ())}
 
 

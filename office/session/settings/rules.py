@@ -113,7 +113,11 @@ class ParsedSettings(Struct, frozen=True):
 def setting_rows(
     settings: Settings, usual: Settings, wrong: Mapping[str, UserError], *, chair_only: bool = False
 ) -> dict[str, tuple[SettingRow, ...]]:
-    """Return every setting in its group. `chair_only` locks the binding ones."""
+    """Return the page's rows by group. `usual` are the values to compare with.
+
+    `chair_only` locks the settings marked as binding, which only the chair may change once the
+    session has opened.
+    """
     return {
         group: tuple(
             SettingRow(

@@ -1,4 +1,9 @@
-"""What the rules page edits: the council's rules, or one meeting's exceptions to its body's."""
+"""What the rules page edits: the council's rules, or one meeting's exceptions to its body's.
+
+A scope is one of these two; the page treats both alike. A body is the council, or a committee or
+the like, and an exception is a value in which a meeting differs from its body's rules. `held` is
+the meeting with the user's roles in it, or None for the council.
+"""
 
 import logging
 from contextlib import suppress

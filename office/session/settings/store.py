@@ -1,4 +1,8 @@
-"""Reads and saves the rule sets of the council and its bodies."""
+"""Reads and saves the rule sets of the council and its bodies.
+
+A rule set is the settings, voting rules and legal citations for a body's meetings. A meeting's
+`Host` names the bodies that hold it, and is None for a session of the council.
+"""
 
 import logging
 

@@ -1,4 +1,8 @@
-"""The rules page, for the council or for one meeting."""
+"""The rules page, for the council or for one meeting.
+
+The scope says which of the two is edited. A meeting's exceptions are the values in which it differs
+from the rules of the body that holds it.
+"""
 
 from collections.abc import Mapping
 from typing import Any
@@ -114,6 +118,7 @@ def cite(request: PageRequest) -> Response:
 
 
 def _saved(request: PageRequest, scope: Scope, part: str = "") -> Response:
+    """Redirect to the rules page after saving, with `part` unfolded."""
     return request.redirect(f"{scope.page}?saved" + (f"={part}#{part}" if part else ""))
 
 

@@ -32,7 +32,11 @@ MOST = 1000
 
 
 class RuleLine(Struct, frozen=True):
-    """One version of a rule: whose it is, whether it is in force, and what it means today."""
+    """One version of a voting rule on the page.
+
+    `own` says that it is not the law's. `needed` is the number of votes that it asks for, or None
+    if that does not follow from the total of delegates.
+    """
 
     rule: Rule
     own: bool

@@ -1,4 +1,4 @@
-"""Gathers a session's checklist from its own state and from the slices' hooks."""
+"""Gathers a session's checklist from its own state and from the office's packages (slices)."""
 
 import logging
 from functools import partial

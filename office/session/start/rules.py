@@ -1,4 +1,8 @@
-"""What has to be done before a session can sit, in order, and which of it is done."""
+"""What has to be done before a session can sit, in order, and which of it is done.
+
+Each step is one line of the session's checklist. The desk is the console from which the chair runs
+the sitting, and the displays are the hall's screens.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +31,10 @@ if TYPE_CHECKING:
 
 
 class Step(Struct, frozen=True):
-    """One step of the preparation: `count` of `whole` are done, on the page at `path`."""
+    """One step of the preparation: `count` of `whole` are done, on the page at `path`.
+
+    `key` and `how` choose its sentence, and `name` and `mark` are filled into that.
+    """
 
     key: str
     count: int
@@ -116,7 +123,7 @@ def _groups(meeting: Meeting, path: str) -> tuple[Step, ...]:
 
 
 def _days(meeting: Meeting, path: str) -> tuple[Step, ...]:
-    """Return a line for sittings still to come that lie outside the session's days, if any do."""
+    """Return a step for correcting planned sittings outside the session's days, if there are any."""
     wrong = [
         sitting
         for sitting in sittings_outside(meeting, meeting.session)

@@ -1,4 +1,7 @@
-"""What the current session puts on "Việc hôm nay": its open steps, its sittings, how it stands."""
+"""The next session's to-dos and panel on the office's first page ("Việc hôm nay").
+
+A step is one line of the checklist for preparing the session.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Works out what typed figures would decide, or which field makes them impossible."""
+"""Works out what typed figures would decide, or which field makes them impossible.
+
+The figures are those of an ordinary vote, a confidence rating or a vote of confidence. A base is
+the number of which shares are taken, such as all delegates or the returned ballots.
+"""
 
 from __future__ import annotations
 
@@ -128,6 +132,7 @@ class _FigureParser:
 
 
 def _rule(meeting: Meeting, typed: Mapping[str, str]) -> Rule:
+    """Return the voting rule that the form chose, or raise Impossible."""
     rules = [rule for rule in rules_of(meeting) if rule.id == typed.get("rule")]
     if not rules:
         raise Impossible("missing", "rule")
@@ -135,6 +140,7 @@ def _rule(meeting: Meeting, typed: Mapping[str, str]) -> Rule:
 
 
 def _base(typed: Mapping[str, str]) -> PercentBase:
+    """Return the base that the form chose for percentages, or raise Impossible."""
     if typed.get("base") not in set(PercentBase):
         raise Impossible("missing", "base")
     return PercentBase(typed["base"])
@@ -196,6 +202,7 @@ def _person(meeting: Meeting, kind: str, base: PercentBase, figures: Shares, giv
 def _person_trial(
     kind: str, base: PercentBase, papers: BallotFigures, counts: Shares, outcome: PersonOutcome
 ) -> Trial:
+    """Return one person's outcome as bars, with the legal limits marked on the lowest rating."""
     other = shares(counts, outcome.base) if base is not PercentBase.TOTAL else None
     total, marks = papers.total, _limit_marks(outcome.limits, papers.decisive)
     return Trial(
