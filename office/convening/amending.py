@@ -1,4 +1,10 @@
-"""Changes a session's venue, day and hour to those that its issued notice states."""
+"""Changes a session's venue, day and hour to those that its issued notice states.
+
+The notice convenes a session's delegates. `Summons` is its content, and an `Event` one of its
+sittings. A reviewer may ask for another venue, day or hour; the session follows once the notice is
+issued. An edition is the notice's entry in the register of outgoing papers, and a paper's subject
+is the key of what it is about, such as `convening:12`.
+"""
 
 from __future__ import annotations
 

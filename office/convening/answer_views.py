@@ -1,4 +1,7 @@
-"""Who will come: the clerk counts, reminds, and records what is said on the telephone."""
+"""Who will come: the clerk counts, reminds, and records what is said on the telephone.
+
+An issue is a session's convening notice as it was last sent, and its `summons` is the content.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""The notice on a session's checklist."""
+"""The convening notice's step on a session's checklist.
+
+`summons` is the notice as it would be sent now, and `issue` the notice as it was last sent.
+"""
 
 from collections.abc import Iterator
 from functools import partial

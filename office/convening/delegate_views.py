@@ -1,4 +1,7 @@
-"""A delegate reads the notice, takes its files and replies."""
+"""A delegate reads the notice, takes its files and replies.
+
+An issue is a session's convening notice as it was last sent, and its `summons` is the content.
+"""
 
 from __future__ import annotations
 

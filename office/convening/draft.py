@@ -1,4 +1,9 @@
-"""Words the notice that is signed, and carries the clerk's edits into the delegates' copies."""
+"""Words the notice that is signed, and carries the clerk's edits into the delegates' copies.
+
+The notice convenes a session's delegates, and `Summons` is its content. It is signed as one
+official paper addressed to all, while each delegate gets a copy with their name. An edition is that
+paper's entry in the outgoing register, where its subject is `convening:<session>`.
+"""
 
 from __future__ import annotations
 
@@ -182,7 +187,10 @@ def _is_programme(block: Block, summons: Summons) -> bool:
 
 
 def withhold(tx: Change, session: int, items: Collection[str]) -> None:
-    """Withhold a notice whose programme has an item that is now a secret."""
+    """Hide a session's notice because an item of its programme has become secret.
+
+    If no file was made of it yet, its stored texts are erased instead.
+    """
     subject = f"{queries.SUBJECT}{session}"
     subjects = store.with_corrections(tx.connection, [subject])
     typeset = outgoing.c.subject.in_(subjects), outgoing.c.docx.is_not(None)

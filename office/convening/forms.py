@@ -14,6 +14,8 @@ REASON_LETTERS = 500
 
 
 class DaysField(NumberField):
+    """A number of days, up to `MOST_DAYS`."""
+
     def parse(self, raw_value: str) -> int:
         if (days := super().parse(raw_value)) > MOST_DAYS:
             raise Invalid(self, "convening.days_unreadable", most=MOST_DAYS)
@@ -44,6 +46,8 @@ class CustomsForm(Form):
 
 
 class DetailsForm(Form):
+    """A convening notice's details. The caller sets `opening`, the last day allowed for replies."""
+
     number = TextField("convening.number")
     day = DateField("convening.day")
     place = TextField("convening.place")

@@ -1,4 +1,9 @@
-"""Sends a notice, words its letters in the worker, and reminds those who have not answered."""
+"""Sends a notice, words its letters in the worker, and reminds those who have not answered.
+
+The notice convenes a session's delegates. `Summons` is its content, and an issue is the notice as
+it was last sent. A letter is an e-mail; its occasion says why it is sent: a version of the notice,
+the signed file or a reminder. The worker is the process that runs queued jobs.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,8 @@
-"""Makes the notice as a DOCX.
+"""Makes the convening notice as a DOCX.
 
-The functions that load the Word libraries run in the worker or in a child of `make_file`.
+`Summons` is the notice's content, `Papers` are the session's documents by agenda item, and a
+`Wording` is the text as the clerk has edited it. The functions that load the Word libraries run in
+the background worker or in a child process of `make_file`.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""The words in square brackets that a template may hold, and what takes their place."""
+"""The words in square brackets that a template may hold, and what takes their place.
+
+The template is that of the convening notice. `Summons` is the notice's content, and an `Event` one
+of its sittings.
+"""
 
 import re
 from collections.abc import Mapping

@@ -1,4 +1,8 @@
-"""Reads the settings, a notice as it would go out now, and as it went out."""
+"""Reads the settings, a notice as it would go out now, and as it went out.
+
+The notice convenes a session's delegates. `Summons` is its content, and an issue is the notice as
+it was last sent. A masked item shows only its number and sitting.
+"""
 
 from __future__ import annotations
 
@@ -116,7 +120,7 @@ def _find_details(connection: Connection, session: int) -> StoredDetails | None:
 
 
 def annulled_number(connection: Connection, session: int) -> str:
-    """Return the notice's stored number if the register has annulled it."""
+    """Return the notice's stored number if the outgoing register has annulled it, else ""."""
     notice = _find_details(connection, session)
     if notice is None or not notice.number:
         return ""

@@ -1,4 +1,9 @@
-"""Enters a notice in the outgoing register, which gives it a number or accepts a typed one."""
+"""Enters a notice in the outgoing register, which gives it a number or accepts a typed one.
+
+The notice convenes a session's delegates, and `Summons` is its content. An edition is one of its
+entries in the register, where the subject `convening:<session>` identifies it. A notation is a
+paper's full number as written.
+"""
 
 from __future__ import annotations
 
@@ -93,7 +98,7 @@ def enter(tx: Change, session: int, summons: Summons) -> int:
 
 
 def _standing_editions(connection: Connection, session: int) -> list[Edition]:
-    """Return the notice's editions that are on their way or issued, with their corrections."""
+    """Return the notice's editions that are in progress or issued, with their corrections."""
     is_this_notice = outgoing.c.subject.in_(with_corrections(connection, [f"{SUBJECT}{session}"]))
     return load_editions(connection, is_this_notice, outgoing.c.state.in_(operations.STANDING))
 

@@ -1,4 +1,7 @@
-"""What a notice says of a session, what it must not say, and which items need a look."""
+"""The content of a convening notice, the masking of its secret items, and their documents' state.
+
+A masked item shows only its number and sitting.
+"""
 
 import re
 from collections.abc import Iterable, Sequence

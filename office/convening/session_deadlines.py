@@ -41,7 +41,10 @@ _SPECIAL = re.compile(
 
 
 def section(request: PageRequest, subject: str) -> list[Due] | None:
-    """Return the deadlines for a session's page, the earliest first, or None to show no panel."""
+    """Return the deadlines for a session's page, the earliest first, or None to show no panel.
+
+    `subject` is what the page is about; it is not used, since the path names the session.
+    """
     context = get_session(request)
     if not context.roles & ORGANIZERS or context.meeting.host:
         return None
@@ -73,7 +76,11 @@ def todos(connection: Connection, request: PageRequest, context: SessionContext)
 
 
 def notice_due(connection: Connection, meeting: Meeting, opening: date) -> Due:
-    """Return the last day to convene. By default no session needs longer than a regular one."""
+    """Return the last day for sending the convening notice.
+
+    For a special session, a period that the council has entered applies. Without one, it is the
+    usual period for such sessions, but never longer than that of a regular one.
+    """
     deadlines, days = Deadlines(connection), load_notice_settings(connection).notice_days
     if _is_regular(meeting):
         return _by_setting(deadlines, "session_notice", days, opening)

@@ -1,4 +1,7 @@
-"""The council's settings for notices: its days, its reminders and its own template."""
+"""The council's settings for notices: its days, its reminders and its own template.
+
+The notices are those that convene a session. `customs` are these settings.
+"""
 
 import io
 from collections.abc import Mapping

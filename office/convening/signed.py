@@ -1,4 +1,8 @@
-"""Finds the signed notice that delegates may have."""
+"""Finds the signed notice that delegates may have.
+
+An issue is a session's convening notice as it was last sent to the delegates. An edition is the
+signed paper's entry in the outgoing register.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The notice on "Việc hôm nay": for the clerk to send and follow up, for a delegate to answer."""
+"""To-dos about the convening notice on the office's first page ("Việc hôm nay").
+
+The clerk sends it and follows it up, and a delegate answers it. An issue is the notice as it was
+last sent.
+"""
 
 from collections.abc import Iterator
 from datetime import date, timedelta

@@ -1,4 +1,8 @@
-"""The clerk's pages for reviewing a notice, mailing a trial copy and sending it."""
+"""The clerk's pages for reviewing a notice, mailing a trial copy and sending it.
+
+The notice convenes a session's delegates. `Summons` is its content, and an issue is the notice as
+it was last sent. A folder holds the documents of one agenda item.
+"""
 
 from __future__ import annotations
 
@@ -152,6 +156,7 @@ def trial(request: PageRequest) -> Response:
 
 
 def details(request: PageRequest) -> Response:
+    """Show the form for the notice's number, date, signer and deadline for replies."""
     context = get_session(request)
     with request.site.office.connect() as connection:
         form = _details_form(connection, request, context)
@@ -159,6 +164,7 @@ def details(request: PageRequest) -> Response:
 
 
 def save_details(request: PageRequest) -> Response:
+    """Save the notice's details, and pass its signer on to its entry in the outgoing register."""
     context = get_session(request)
     with change(request.site.office, request.acting_user, request.now) as tx:
         stored = queries.load_details(tx.connection, context.number, context.meeting)
@@ -287,6 +293,7 @@ def _require_draft(
 def _require_sendable(
     connection: Connection, request: PageRequest, context: SessionContext, summons: Summons
 ) -> None:
+    """Raise UserError while the mails would state another venue or time than the signed notice."""
     notice = paper_of(connection, context.number, summons)
     if why := why_unsendable(connection, notice, request.user.language):
         raise UserError("convening.not_sent_yet", why=why)

@@ -72,6 +72,8 @@ def filled(
     """Return the notice. A template without a place for the agenda gets it on a page of its own.
 
     A row of `agenda` with one cell is a heading; the first row names the columns.
+
+    `mark` is the label of a rehearsal or demonstration, which is added at the end.
     """
     return filled_copies(template, [(values, agenda)], mark)
 

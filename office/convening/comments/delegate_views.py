@@ -1,4 +1,7 @@
-"""A delegate chooses a subject, and writes, changes or takes back a comment."""
+"""A delegate chooses a subject, and writes, changes or takes back a comment.
+
+A subject is what a comment is about: the session, an agenda item, or one version of a document.
+"""
 
 from sqlalchemy import Connection
 from starlette.responses import Response
@@ -98,5 +101,6 @@ def _form_values(subject: CommentSubject) -> dict[str, str]:
 def _page(
     request: PageRequest, context: SessionContext, subject: CommentSubject, form: CommentForm
 ) -> Response:
+    """Render the comment form, with status 400 if it is invalid or was sent too late."""
     status = 400 if form.errors or (request.form and not subject.is_open) else 200
     return render(request, "comments/own.html", status, held=context, subject=subject, form=form)

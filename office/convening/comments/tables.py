@@ -1,4 +1,7 @@
-"""One comment for each delegate and subject. It is not logged, so a withdrawn one is gone."""
+"""The delegates' comments: one for each delegate and session, item or version of a document.
+
+The table is not written to the change log, so a withdrawn comment is gone.
+"""
 
 from sqlalchemy import BigInteger, Boolean, Column, Integer, Table, Text, UniqueConstraint
 

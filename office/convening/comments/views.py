@@ -1,4 +1,8 @@
-"""The office reads the comments item by item, and exports them as a table."""
+"""The office reads the comments item by item, and exports them as a table.
+
+Delegates write them before a session. A subject is what a comment is about: the session, an agenda
+item, or one version of a document.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
