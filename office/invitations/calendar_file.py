@@ -25,7 +25,7 @@ def calendar_file(
 ) -> bytes:
     """Return an iCalendar file with one event for each invitation.
 
-    Calendars sync to clouds, so it holds no agenda and no guest's key.
+    Calendars sync to clouds, so it holds neither the agenda nor the secret key of a guest's link.
     """
     events = [
         Appointment(

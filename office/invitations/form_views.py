@@ -1,4 +1,9 @@
-"""The one form that sets up a meeting and later changes it."""
+"""The one form that sets up a meeting and later changes it.
+
+The meeting is that of a body, such as a committee. An occurrence is one meeting that the form
+creates or changes, alone or in a series. A matter is business that waits for a place on the body's
+agenda. An announcement is what the invitees were last told of a meeting.
+"""
 
 from collections.abc import Iterator, Sequence
 from typing import Any

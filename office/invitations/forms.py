@@ -71,6 +71,7 @@ class AgendaField(LongTextField):
         return "\n".join(parse_lines(super().tidy(plain).splitlines()))
 
     def parse(self, raw_value: str) -> tuple[str, ...]:
+        """Return the titles, and refuse too many or too long ones."""
         titles = tuple(raw_value.splitlines())
         if len(titles) > MAX_LINES or max(map(len, titles)) > MAX_TITLE:
             raise Invalid(self, "invitations.too_many_lines", lines=MAX_LINES, length=MAX_TITLE)
@@ -87,9 +88,11 @@ class GuestsField(LongTextField):
     longest = 20_000
 
     def tidy(self, raw_value: str) -> str:
+        """Turn the rows of a pasted table into comma-separated lines without their numbers."""
         return super().tidy(re.sub(r"(?m)^\d{1,3}\t", "", raw_value).replace("\t", ", "))
 
     def parse(self, raw_value: str) -> tuple[OutsideGuest, ...]:
+        """Return the guests. Refuse too many, one listed twice, or a line that names several."""
         lines = parse_lines(raw_value.splitlines())
         if len(lines) > MAX_LINES:
             raise Invalid(self, "invitations.too_many_lines", lines=MAX_LINES, length=MAX_NAME)
@@ -102,6 +105,7 @@ class GuestsField(LongTextField):
         return guests
 
     def _parse_line(self, line: str) -> OutsideGuest:
+        """Split a line into name, title and e-mail address, or raise Invalid."""
         typed = next((word for word in re.split(r"[\s,;<>()]", line) if "@" in word), "")
         rest = re.sub(r"<>|\(\)", "", line.replace(typed, "")).strip(" ,;-–")
         # Only the dash after the name separates: "Văn hóa - Xã hội" is one department.
@@ -162,6 +166,7 @@ class MeetingForm(Form):
         return self._stored is None or self._sent.get("scope") == "following"
 
     def has_changed(self, *fields: Field) -> bool:
+        """Return whether any of these fields differs from the value with which the form began."""
         return any(field.format(field.data) != field.format(field.object_data) for field in fields)
 
     def validate_until(self, field: Field) -> None:

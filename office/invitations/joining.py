@@ -28,7 +28,7 @@ def may_join(request: PageRequest, person: str, number: int) -> bool:
 
 
 def join(request: PageRequest, person: str, number: int) -> Response:
-    """Sign a guest in at the seat door, and redirect them into the meeting."""
+    """Sign a guest in as a participant at a seat, and redirect them into the meeting."""
     if not may_join(request, person, number):
         raise UserError("doors.not_allowed")
     auth = request.site.auth

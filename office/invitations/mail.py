@@ -1,4 +1,8 @@
-"""Mails invitations, changes and cancellations. A mail says what holds when it is sent."""
+"""Mails invitations, changes and cancellations. A mail says what holds when it is sent.
+
+A notice is one of the four kinds of message below, named by the key of its text. The key of a
+guest's link is something else: the secret that opens their invitation without signing in.
+"""
 
 from collections.abc import Sequence
 from datetime import datetime

@@ -1,4 +1,8 @@
-"""Compares meetings with what was last announced, and tells each person the difference once."""
+"""Compares meetings with what was last announced, and tells each person the difference once.
+
+An announcement is the stored name, time and place that the invitees were last told. A notice is a
+message on a person's own pages in this application, and Zalo is a messaging app.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
@@ -108,6 +112,7 @@ def _update_announcement(
         return
     invited = invitees(meeting)
     changed = differs(before, meeting)
+    # Those who have left the list, or are back on it after a withdrawal.
     switched = [row for row in known.values() if row.withdrawn == (row.person in invited)]
     if changed or switched:
         tx.update(announcements, before.id, sequence=before.sequence + 1, **facts)

@@ -1,4 +1,9 @@
-"""Turns the form into one meeting or a series, and stores replies."""
+"""Turns the form into one meeting or a series, and stores replies.
+
+A draft is what an organizer chooses for one meeting. A meeting's usual day is the one that its
+series' pattern gives, before any move for a holiday. A matter is business that waits for a place on
+the body's agenda.
+"""
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime, time
@@ -295,7 +300,7 @@ def save(
 
 
 def _record_excused(request: PageRequest, number: int) -> None:
-    """Mark on a meeting's roll those whom their replies excuse."""
+    """Mark those who declined with a reason, or send a substitute, as excused in the attendance."""
     with request.site.office.connect() as connection:
         people = queries.excused(connection, number)
     record_excuses(request.site, number, people)

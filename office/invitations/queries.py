@@ -1,4 +1,7 @@
-"""Reads announcements, invitations and series, and lists who can be invited."""
+"""Reads announcements, invitations and series, and lists who can be invited.
+
+An announcement is the stored name, time and place that a meeting's invitees were last told.
+"""
 
 from collections.abc import Sequence
 
@@ -143,9 +146,10 @@ def directory(request: PageRequest) -> dict[str, str]:
 
 
 def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[Matter]:
-    """Return the matters that wait for the next meeting of these bodies.
+    """Return the business that waits for a place on the agenda of these bodies' next meeting.
 
-    A hook may yield only a title, from which the matter's subject is then derived.
+    Other packages supply it through their `agenda_start` hook. If one yields only a title, the
+    matter's key (its subject) is derived from that.
     """
     hooks = filter(None, (entry.agenda_start for entry in active_slices()))
     return [

@@ -1,4 +1,7 @@
-"""An invitation and its reply: on a person's own page, by a guest's link, or through the office."""
+"""An invitation and its reply: on a person's own page, by a guest's link, or through the office.
+
+A guest's link holds a secret key that opens their invitation without signing in.
+"""
 
 from pathlib import PurePath
 from typing import Any
@@ -267,7 +270,8 @@ def _linked_invitation(request: PageRequest) -> InvitationDetails:
 def _linked_meeting(request: PageRequest, invitation: InvitationDetails) -> SessionContext:
     """Return the meeting of a link, with the guest's roles in it.
 
-    A link never gives more than a guest's role, and only while the journal still does.
+    A link never gives more than a guest's role. Raise NotFound if the meeting no longer lists the
+    person as a guest.
     """
     sessions = request.site.sessions
     roles = truthy_or_404(

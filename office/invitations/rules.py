@@ -1,4 +1,8 @@
-"""The days of a series, an edited agenda, and who or what is booked twice."""
+"""The days of a series, an edited agenda, and who or what is booked twice.
+
+A series is a meeting that repeats. `works` says whether a day is a working day. A matter is
+business from elsewhere in the office, such as a draft, that is linked to an agenda item.
+"""
 
 import re
 from calendar import monthrange
@@ -194,4 +198,5 @@ def same_room(first: str, second: str) -> bool:
 
 
 def _room_words(name: str) -> list[str]:
+    """Return a room name's normalised words, without "số" (number) and leading zeros."""
     return [word.lstrip("0") for word in normalize_text(name).split() if word != "so"]

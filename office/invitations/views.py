@@ -45,6 +45,7 @@ from office.session.access import SessionContext
 
 
 def index(request: PageRequest) -> Response:
+    """List the coming or past meetings of bodies that the user may know of."""
     return render(
         request,
         "invitations/list.html",
@@ -87,6 +88,7 @@ def _listing(request: PageRequest) -> dict[str, Any]:
 
 
 def detail(request: PageRequest) -> Response:
+    """Show a meeting with its invitees' replies, and to its managers what is left to prepare."""
     context = get_meeting(request)
     manages = may_manage(request, context.number)
     values = describe(request, context, findable(reader_of(request)))
@@ -116,7 +118,7 @@ def detail(request: PageRequest) -> Response:
 
 
 def _progress(connection: Connection, number: int) -> dict[str, Any]:
-    """Return the counts of files still in intake, the mails' failures and the contacts."""
+    """Return the counts of uploads still being read or reviewed, mail failures, and contacts."""
     stages = count_by_stage(connection, number)
     query = select(mails).join(invitations).filter_by(session=number).order_by(mails.c.id)
     return {
