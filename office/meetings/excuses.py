@@ -1,4 +1,4 @@
-"""Puts the replies of those who cannot come onto a meeting's roll."""
+"""Marks those who replied that they cannot come as excused on a meeting's roll (its attendance)."""
 
 import secrets
 

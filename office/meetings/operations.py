@@ -1,4 +1,8 @@
-"""Creates a body's meeting, and changes it until it opens. Callers check the organizer's rights."""
+"""Creates a body's meeting, and changes it until it opens. Callers check the organizer's rights.
+
+A body is a committee or the like, and a meeting's `Host` names the bodies that hold it. A draft is
+what the organizer chooses; the plan is the whole meeting made from it, with members and rules.
+"""
 
 import secrets
 from datetime import date, datetime, timedelta
@@ -36,7 +40,10 @@ USUAL_LENGTH = timedelta(hours=2)
 
 
 def create_meeting(site: Site, organizer: str, draft: MeetingDraft, key: str = "") -> int:
-    """Store a meeting that is ready to open, and return its number. One `key` makes one meeting."""
+    """Store a meeting that is ready to open, and return its number.
+
+    A repeated call with the same `key` creates no second meeting.
+    """
     plan = plan_meeting(site, organizer, draft)
     return site.sessions.make(CommandContext(organizer, site.now()), PlanSession(plan=plan), key)
 

@@ -1,4 +1,8 @@
-"""The bodies that can meet on a day, with their members and rules."""
+"""The bodies that can meet on a day, with their members and rules.
+
+A unit is an entry in the office's directory of organisations, and a post is a person's position in
+one. A body is a unit whose members meet, or a team that another package supplies.
+"""
 
 from collections import defaultdict
 from collections.abc import Sequence

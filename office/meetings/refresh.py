@@ -1,4 +1,8 @@
-"""Keeps the members and rules of unopened meetings equal to those of their day."""
+"""Keeps the members and rules of unopened meetings equal to those of their day.
+
+A body's meeting takes its members from the posts held on its day. A session of the council takes
+its delegates from the roster, the dated register of delegates.
+"""
 
 import logging
 from datetime import date
@@ -132,6 +136,7 @@ def _outdated(connection: Connection, schedule: Schedule, clerks: list[str]) -> 
 
 
 def _questioners_changed(connection: Connection, outline: Outline) -> bool:
+    """Return whether the delegates who may put questions at a meeting as non-members have changed."""
     if not (outline.host and outline.host.questioners):
         return False
     others = other_delegates(connection, outline.host, date.fromisoformat(first_day(outline)))

@@ -1,4 +1,8 @@
-"""Each kind of body's default rules, and the list of people of a meeting."""
+"""Each kind of body's default rules, and the list of people of a meeting.
+
+A body is a committee or the like, and a meeting's `Host` names the bodies that hold it. The first
+of them leads. An instant meeting is an online call that is started without notice.
+"""
 
 import re
 from collections.abc import Collection, Iterable, Mapping
@@ -115,6 +119,7 @@ def list_people(
     people: dict[str, Person] = {}
 
     def add(key: str, role: Role, **changes: object) -> None:
+        """List a person with one more role. Raise UserError if they have no account."""
         person = people.get(key) or directory.get(key)
         if person is None:
             raise UserError("unknown_person")

@@ -1,4 +1,7 @@
-"""Brings today's suspensions into the meetings that have opened, whose lists are not replaced."""
+"""Applies today's suspensions of delegates to the meetings that have already opened.
+
+Their lists of people are no longer replaced from the roster, the dated register of delegates.
+"""
 
 import secrets
 from collections.abc import Mapping

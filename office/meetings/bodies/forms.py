@@ -33,7 +33,7 @@ class RulesForm(Form):
     invited = LongTextField("bodies.field_invited", longest=2000)
 
     def row(self) -> dict[str, object]:
-        """Return the values for the table."""
+        """Return the form's values as a row of the table of the bodies' rules."""
         names = dict.fromkeys(line.strip() for line in self.invited.data.splitlines())
         switches = {name: self.data[name] == "yes" for name in SWITCHES}
         return {**self.data, **switches, "invited": "\n".join(filter(None, names))}

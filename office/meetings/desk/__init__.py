@@ -1,1 +1,4 @@
-"""What the desk of a body's meeting asks of the office. It also works without an answer."""
+"""Suggestions that the office gives to the desk, the console that runs a body's meeting.
+
+The desk also works if the office does not answer.
+"""

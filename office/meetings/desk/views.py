@@ -1,4 +1,7 @@
-"""Lists the units' names, so that a conclusion names its body as the tasks do."""
+"""Lists the units' names, to suggest who should act on a meeting's conclusion.
+
+A unit is an agency, committee or other body. The conclusion thus names it as the tasks do.
+"""
 
 from sqlalchemy import select
 from starlette.responses import Response
