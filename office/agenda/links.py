@@ -1,4 +1,8 @@
-"""Stores the links from subjects to agenda items, and finds the items again."""
+"""Stores the links from subjects to agenda items, and finds the items again.
+
+A subject is the key of the business that an item stands for, such as `draft:12`. It has at most one
+item in each meeting. `wording` is a fingerprint of the title that the item was given.
+"""
 
 from __future__ import annotations
 
@@ -51,7 +55,7 @@ def forget_links(connection: Connection, subject: str) -> None:
 def item_column(
     subject: str | ColumnElement[str], session: int | ColumnElement[int]
 ) -> ScalarSelect[str]:
-    """Return the id of the linked item as SQL. The item may have been dropped."""
+    """Return an SQL expression for the id of the linked item, which may have been dropped."""
     query = select(links.c.item).where(links.c.subject == subject, links.c.session == session)
     return query.correlate_except(links).scalar_subquery()
 

@@ -1,4 +1,10 @@
-"""Puts a matter on a meeting's agenda, moves it to another and takes it off again."""
+"""Puts a matter on a meeting's agenda, moves it to another and takes it off again.
+
+A matter is a piece of business that needs an agenda item, and its subject is its key, such as
+`draft:12`. The item is stored in the meeting's journal, and the link to it in the office's
+database. A `change` is a transaction of that database. The notice is the one that convenes the
+session.
+"""
 
 from __future__ import annotations
 
@@ -134,7 +140,11 @@ class Agenda:
             self._send(ChangeItem(item=item.id, title=matter.title))
 
     def remove(self, subject: str, reason: str) -> None:
-        """Drop the subject's item, if any. Once the meeting has opened, only its desk may."""
+        """Drop the subject's item, if it has one.
+
+        Raise UserError once the meeting has opened: only those who run the sitting may then drop
+        it.
+        """
         if (item := self._linked(subject)) is None:
             return
         if has_begun(self._meeting()):

@@ -1,4 +1,7 @@
-"""The link from a subject to its item. Not logged: the journal says who changed an agenda."""
+"""The link from a subject (the key of some business, such as `draft:12`) to its agenda item.
+
+It is not written to the change log, since the meeting's journal says who changed an agenda.
+"""
 
 from sqlalchemy import Column, Integer, Table, Text, UniqueConstraint
 

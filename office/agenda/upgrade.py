@@ -2,6 +2,8 @@
 
 The titles are in the journals, which a migration of the office cannot read. The words and the
 tables below are that release's.
+
+A subject is the key of the business that an item stands for, such as `minutes:12`.
 """
 
 import re
@@ -58,6 +60,7 @@ class _Titles:
                 self._exact[f"{start} {title}"] = f"minutes:{session}"
 
     def subjects(self, title: str, session: int, *, is_council: bool) -> Iterator[str]:
+        """Yield the subjects that an item with this title stood for, or none if it is not known."""
         if title in self._exact:
             yield self._exact[title]
         elif conclusion := _CONCLUSION.match(title):
