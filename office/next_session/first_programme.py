@@ -1,4 +1,7 @@
-"""The usual programme of a term's first session, worded so that the desk can lead through it."""
+"""The usual programme of a term's first session.
+
+It is worded so that the chair's console recognises the items and can lead through them.
+"""
 
 from datetime import date
 
@@ -11,7 +14,10 @@ from office.roster.queries import bodies_on
 
 
 def first_programme(connection: Connection, profile: Profile, day: date) -> str:
-    """Return one item a line. Only a province's or city's council elects lay assessors."""
+    """Return the programme as text, one item a line.
+
+    The election of lay assessors is left out for a commune: only a province or city elects them.
+    """
     usual = [
         body.name for body in usual_bodies(profile) if body.kind == "committee" and body.ticked
     ]

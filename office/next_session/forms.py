@@ -36,6 +36,8 @@ MAX_NUMBER = 999
 
 
 class HourField(Field):
+    """A time of day, typed in any usual way and stored as `HH:MM`."""
+
     def parse(self, raw_value: str) -> str:
         try:
             return f"{time.fromisoformat(to_iso_datetime('1/1/2000', raw_value)[11:]):%H:%M}"
@@ -72,6 +74,12 @@ class DayForm(Form):
 
 
 class NextSessionForm(DayForm):
+    """The session's details, programme, chair and secretary.
+
+    `signer` signs its convening notice, and `outgoing` is the name of the last term's chair, who
+    presides over a term's first session.
+    """
+
     hour = HourField("next_session.hour", required=True, width=2)
     ends = DateField("office.ends", width=2)
     programme = ProgrammeField("next_session.programme")
@@ -181,6 +189,7 @@ class NextSessionForm(DayForm):
         return used_numbers(self.proposal.sessions, self.term.data, self.proposal.term_began)
 
     def validate_starts(self, field: Field) -> None:
+        """Refuse a day on which the council has no delegates."""
         if not self.proposal.delegates:
             raise Invalid(field, "next_session.nobody_then")
 
@@ -198,6 +207,7 @@ class NextSessionForm(DayForm):
             raise Invalid(field, "next_session.number_differs")
 
     def validate_outgoing(self, field: Field) -> None:
+        """Accept a typed outgoing chair only for a first session, and if they are to preside."""
         if self.number.data != 1:
             raise Invalid(field, "next_session.outgoing_only_first")
         if self.chair.data != self.proposal.unused_id:

@@ -1,4 +1,7 @@
-"""The next session's number, name and signers."""
+"""The next session's number, name and signers.
+
+The signers are its chair and secretary. A plan is the session as it will be stored.
+"""
 
 import re
 from collections.abc import Iterable
