@@ -39,6 +39,7 @@ class RelatedRows(Struct, frozen=True):
 
 
 def related_to(connection: Connection, session: int) -> RelatedRows:
+    """Return what the office keeps about a session. Kinds without any row are left out."""
     counts = {
         kind: connection.scalar(select(func.count()).where(table.c.session == session))
         for kind, table in TABLES.items()
