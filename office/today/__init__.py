@@ -1,1 +1,1 @@
-"""The first page of the office, "Việc hôm nay": what all slices have for the visitor."""
+"""The office's first page, "Việc hôm nay": the visitor's to-dos from all of its packages."""

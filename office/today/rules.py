@@ -35,7 +35,7 @@ class AreaLine(NamedTuple):
 
 
 class DayPlan(NamedTuple):
-    """All to-dos, each in one part of the page. `first` gets the gold key."""
+    """All to-dos, each in one part of the page. `first` gets the highlighted button."""
 
     appointments: list[Todo]
     urgent: list[Todo]

@@ -1,4 +1,8 @@
-"""Gathers what every slice has for the visitor today."""
+"""Gathers the visitor's to-dos and panels from every slice (one package of the office).
+
+An office may serve both the council and the National Assembly delegation. A workspace is the work
+of one of the two.
+"""
 
 from __future__ import annotations
 
@@ -64,7 +68,10 @@ def index(request: PageRequest) -> Response:
 
 
 def waiting(request: PageRequest) -> Response:
-    """Answer with the entries' counts. A page with counted tabs asks `only` for their paths."""
+    """Answer with the numbers that stand beside the menu's entries, as JSON.
+
+    A page that needs only some of them lists their paths in `?only=`.
+    """
     counts = entry_counts(request, request.query.get("only", "").split())
     return with_cookies(request.site, request.user, JSONResponse(counts))
 
