@@ -1,4 +1,7 @@
-"""The job that checks stored documents for hidden content, the published ones first."""
+"""The job that checks stored documents for hidden content, the published ones first.
+
+A rendition is an uploaded file as it was converted for reading.
+"""
 
 from datetime import timedelta
 
@@ -14,6 +17,7 @@ from office.publishing.tables import edition_files
 
 
 def _audit_all(job: Job) -> None:
+    """Check each unchecked rendition and make its public copy, yielding to other jobs in between."""
     is_published = renditions.c.pdf.in_(select(edition_files.c.file))
     with job.office.connect() as connection:
         ordered = UNCHECKED.order_by(is_published.desc(), renditions.c.id.desc())

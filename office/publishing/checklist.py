@@ -19,7 +19,11 @@ from office.session.access import SessionContext
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
-    """Yield the step that says whether a session and its resolutions are published."""
+    """Yield the step that says whether a session and its resolutions are published.
+
+    The session counts as "early" if it was last published before it closed, and as "partly" public
+    while some of its resolutions are not.
+    """
     t = partial(text, request.user.language)
     key = str(context.number)
     released = select(func.max(acts.c.at)).filter_by(kind=SESSIONS, key=key, state=State.PUBLISHED)

@@ -1,6 +1,12 @@
-"""The one store of what is public. An edition never changes: a correction is a new version.
+"""The one store of what is public on the portal.
 
-publish(c, "promises", "3-120", Draft(title=title, day=day, content=promise))
+An edition is one version of a public thing, which its kind and key identify. It never changes: a
+correction is a new version. Its head is its row without the content, and `shape` is the type into
+which the content is decoded. An edition "waits for its hour" if it is published but its `shows_at`
+is still ahead. `acts` logs who changed an edition's state. A rendition is an uploaded document as
+it was converted for reading.
+
+publish(tx, "promises", "3-120", EditionDraft(title=title, day=day, content=promise))
 found = one(connection, "promises", "3-120", now, Promise)  # `found.content` is a Promise
 """
 
@@ -191,6 +197,7 @@ def opened(
 
 
 def edition_condition(kind: str, key: str) -> ColumnElement[bool]:
+    """Return the SQL condition for all editions of one thing."""
     # An address may hold a NUL, which PostgreSQL refuses.
     return (editions.c.kind == kind) & (editions.c.key == key.replace("\0", " "))
 

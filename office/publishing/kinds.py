@@ -1,4 +1,9 @@
-"""How a kind of thing joins the overview, with its keys to preview, publish and withdraw."""
+"""Defines how a kind of thing, such as resolutions, appears on the office's publishing page.
+
+That page is the overview. An offer is something that the office could publish now, and its draft is
+the content that would be stored as a new public version (an edition). Free texts are the parts that
+people wrote, which may hold personal data.
+"""
 
 from collections.abc import Callable, Iterable, Mapping
 from importlib import import_module

@@ -22,7 +22,11 @@ FURTHEST = 366 * 86_400 * SECOND
 
 
 def about(connection: Connection, request: PageRequest, kind: Kind, offer: Offer) -> dict[str, Any]:
-    """Return what the macros of `publishing/parts.html` need."""
+    """Return the values for the panel in `publishing/parts.html`: a thing's status and history.
+
+    `offer` is the thing that could be published. `acts` are the latest 20 times that it was
+    published, withdrawn or erased.
+    """
     heads = list_heads(connection, kind.name, offer.key)
     done = select(acts).filter_by(kind=kind.name, key=offer.key).order_by(acts.c.id.desc())
     return base_context(request) | {

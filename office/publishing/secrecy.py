@@ -1,4 +1,9 @@
-"""Erases every edition that holds a state secret, in the change that makes it one."""
+"""Erases every edition that holds a state secret, in the change that makes it one.
+
+An edition is one stored, unchangeable version of something published on the portal. It rests on
+agenda items and on renditions, which are uploaded documents as converted for reading. A change is a
+transaction of the office's database.
+"""
 
 from __future__ import annotations
 
@@ -49,6 +54,10 @@ def refuse_secrets(connection: Connection, *drafts: EditionDraft) -> None:
 
 
 def _erase(tx: Change, ids: list[int]) -> None:
+    """Erase these editions, and queue the job that overwrites what the database has left of them.
+
+    Earlier versions of a session that would show more than the erased one are withdrawn first.
+    """
     for some in chunked(ids):
         withdraw_abridged(tx, some)
         erase(tx, editions.c.id.in_(some))

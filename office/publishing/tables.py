@@ -1,4 +1,8 @@
-"""Who published or withdrew what is logged. Content is not, so that a state secret can go."""
+"""The tables of editions: the stored, unchangeable versions of what is published on the portal.
+
+Who published or withdrew what is written to the change log. Content is not, so that a state secret
+can be erased.
+"""
 
 from sqlalchemy import (
     JSON,

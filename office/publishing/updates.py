@@ -102,6 +102,7 @@ def of_petition(petition: PublishedPetition, language: str) -> News:
 
 
 def of_case(case: PublicCase, language: str) -> News:
+    """Return the entry of a citizen's public report, dated by its latest step."""
     title = case.title or text(language, f"feedback.kind_{case.kind}")
     at = max(localtime(case.received_at), start_of(case.moved_on))
     summary = joined(text(language, f"feedback.mark_{case.mark}"), case.body)
@@ -109,6 +110,7 @@ def of_case(case: PublicCase, language: str) -> News:
 
 
 def of_meeting(meeting: Meeting, language: str) -> News:
+    """Return the entry of a meeting with delegates. It is a new one if it is cancelled."""
     assert meeting.published
     off = text(language, "feeds.cancelled") if meeting.cancelled else ""
     summary = joined(f"{meeting.starts} {format_value(meeting.day)}", meeting.venue, meeting.hosts)
@@ -131,6 +133,7 @@ def attends(delegate: Delegate, meeting: Meeting) -> bool:
 
 @lru_cache(maxsize=2048)
 def _words(names: str) -> str:
+    """Return names normalised and between spaces, so that only whole words match."""
     return f" {normalize_text(names)} "
 
 

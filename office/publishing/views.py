@@ -1,4 +1,9 @@
-"""The overview of what is public, and the keys that publish and withdraw any kind of thing."""
+"""The overview of what is public, and the buttons that publish and withdraw any kind of thing.
+
+An offer is something that the office could publish now, and its draft is the content that would be
+stored as a new public version (an edition). Free texts are the parts that people wrote; they are
+flagged if they may hold personal data.
+"""
 
 from __future__ import annotations
 
@@ -35,6 +40,7 @@ if TYPE_CHECKING:
 
 
 def overview(request: PageRequest, error: UserError | None = None) -> Response:
+    """List the things of one kind with their publication status, filtered as the query asks."""
     kind, flagged_only = _listed(request), bool(request.query.get("flagged"))
     wanted, words = request.query.get("state", ""), request.query.get("q", "")
     every = _load_statuses(request, kind)
@@ -54,6 +60,7 @@ def overview(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def _filtered(request: PageRequest, statuses: list[PublicationStatus]) -> list[PublicationStatus]:
+    """Return the statuses that match the query's state, search words and `flagged` filter."""
     words = normalize_text(request.query.get("q", ""))
     return [
         status
@@ -122,6 +129,7 @@ def preview(request: PageRequest, error: UserError | None = None) -> Response:
 
 
 def publish(request: PageRequest) -> Response:
+    """Publish one thing as its preview showed it, or show the preview again with the refusal."""
     kind, key = _kind(request.path["kind"]), request.path["key"]
     offers = kind.expand(request, [offer for offer in kind.offers(request) if offer.key == key])
     token = request.form.get("confirmed")

@@ -1,1 +1,4 @@
-"""The conclusions of supervisions as the public reads them."""
+"""The conclusions of supervisions as the public reads them.
+
+A supervision is an inquiry by the council or one of its bodies; the conclusion is its final paper.
+"""

@@ -1,4 +1,9 @@
-"""Offers issued conclusions on the office's overview."""
+"""Lists the issued conclusions of supervisions for the office's publishing page.
+
+A supervision is an inquiry by the council or one of its bodies. An offer is something that the
+office could publish now, and its draft is the content that would be stored as a new public version
+(an edition).
+"""
 
 from __future__ import annotations
 

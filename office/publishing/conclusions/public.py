@@ -1,4 +1,9 @@
-"""What the portal may read of conclusions: words as published, progress as of now."""
+"""What the portal may read of conclusions: words as published, progress as of now.
+
+A conclusion is the final paper of a supervision, an inquiry by the council or one of its bodies.
+Its notation is its official number. An edition is one stored, unchangeable version of something
+published on the portal.
+"""
 
 from __future__ import annotations
 
@@ -49,7 +54,10 @@ class Conclusion(Struct, frozen=True, kw_only=True):
 
 
 def issued_numbers(connection: Connection) -> dict[str, str]:
-    """Return the number of each issued conclusion, by key. An edition with another is void."""
+    """Return the number of each issued conclusion, by key.
+
+    An edition that states another number is no longer shown.
+    """
     rows = connection.execute(select(*papers.c["supervision", "notation"]).where(CONCLUDED))
     return {str(row.supervision): row.notation for row in rows}
 

@@ -1,6 +1,9 @@
 """What a letter's code shows: its days and steps.
 
 Nothing is read of its writer, its class, its content or the body that handles it.
+
+A letter is a citizen's complaint, denunciation or the like. Its writer gets a secret code with
+which to follow it on the portal.
 """
 
 from __future__ import annotations

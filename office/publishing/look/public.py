@@ -1,4 +1,7 @@
-"""The council's look, all of which is public."""
+"""The council's look on the portal: its names, contacts, emblem and accessibility statement.
+
+All of it is public.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""This package's migrations make the kit's table, which holds the profile beside the look."""
+"""Re-exports the table of the council's look and profile, which `office.kit` defines.
+
+This package's migrations create it.
+"""
 
 from office.kit.council.tables import looks
 

@@ -1,4 +1,7 @@
-"""The pages on which the office gives the portal its council's look."""
+"""The pages on which the office gives the portal its council's look.
+
+The look is its names, contacts, emblem and statement of accessibility.
+"""
 
 from __future__ import annotations
 
@@ -55,6 +58,7 @@ def _form_class(request: PageRequest) -> type[Form]:
 
 
 def _render_page(request: PageRequest, kind: type[Form], **values: object) -> Response:
+    """Render the page with the form of class `kind`."""
     with request.site.office.connect() as connection:
         form, values["look"] = _form(kind, request, connection), look_of(connection)
     outcome = "look.saved" if "saved" in request.query else "look.public"
@@ -79,6 +83,7 @@ def _form(kind: type[Form], request: PageRequest, connection: Connection) -> For
 
 
 def _save_form(tx: Change, form: Form, /, **more: object) -> int:
+    """Store the form's values and the columns in `more`. The size is stored as the flag `small`."""
     values = dict(form.data) | more
     if size := values.pop("size", ""):
         values["small"] = size == "commune"
@@ -86,6 +91,7 @@ def _save_form(tx: Change, form: Form, /, **more: object) -> int:
 
 
 def emblem(request: PageRequest) -> Response:
+    """Send the stored emblem, or redirect to the page if there is none."""
     with request.site.office.connect() as connection:
         digest = look_of(connection).emblem
     return (
@@ -118,6 +124,7 @@ def _chosen_emblem(request: PageRequest) -> dict[str, str | None]:
 
 
 def _shrunk(content: bytes) -> bytes:
+    """Return an uploaded picture as a small PNG, or raise UserError if it is no picture."""
     from office.official.pictures import icon
 
     if png := icon(content, EMBLEM_SIDE):

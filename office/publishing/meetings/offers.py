@@ -1,4 +1,8 @@
-"""The meetings and days of reception that the office can publish."""
+"""The meetings and days of reception that the office can publish.
+
+At both, citizens can meet delegates. An offer is something that the office could publish now, and
+its draft is the content that would be stored as a new public version (an edition).
+"""
 
 from __future__ import annotations
 
@@ -29,7 +33,10 @@ AHEAD = timedelta(days=92)  # a series of reception days may fill a year
 
 
 def planned_meetings(connection: Connection, now: int) -> list[Meeting]:
-    """Return the meetings that are settled for the next months or already public, as of now."""
+    """Return the meetings that can be published, as the office's plan has them now.
+
+    They are the settled ones of the next three months, and the coming ones that are public already.
+    """
     today = localtime(now).date()
     shown = {meeting.key for meeting in upcoming_meetings(connection, now)}
     rows = store.list_meetings(connection, meetings.c.day >= today)

@@ -1,4 +1,8 @@
-"""What the portal may read of the occasions to meet delegates."""
+"""What the portal may read of the occasions to meet delegates.
+
+These are voters' meetings, and the days on which a delegate receives citizens. An edition is one
+stored, unchangeable version of something published on the portal.
+"""
 
 from __future__ import annotations
 
@@ -77,6 +81,7 @@ def meetings_not_over(connection: Connection, now: int) -> list[Meeting]:
 
 
 def meeting(connection: Connection, key: str, now: int, version: int = 0) -> Meeting | None:
+    """Return a public meeting, in its newest version unless one is named, or None."""
     edition = editions.one(connection, MEETINGS, key, now, Meeting, version)
     return _read(connection, [edition], now)[0] if edition else None
 

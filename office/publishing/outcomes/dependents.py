@@ -1,4 +1,9 @@
-"""Names the public pages that depend on a source, and adds to-dos once the source has changed."""
+"""Names the public pages that depend on a source, and adds to-dos once the source has changed.
+
+A source is the office's own record from which a public page was made, and a subject is its key,
+such as `petition:12`. An edition is one published version of the page; `acts` logs who published or
+withdrew it. The private generators yield a page's kind, key and name.
+"""
 
 from __future__ import annotations
 
@@ -86,7 +91,10 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 
 def _renumbered(connection: Connection) -> Iterator[tuple[str, str, str]]:
-    """Yield the resolutions that left the portal with a number, and have not come back."""
+    """Yield the resolutions that left the portal when their number was corrected.
+
+    One that has been published again under its new number is left out.
+    """
     if not (former := former_names(connection)):
         return
     last = _last_decisions(connection, RESOLUTIONS)

@@ -1,4 +1,8 @@
-"""The page on which a clerk chooses the reports' files that go public with a thing."""
+"""The page on which a clerk chooses the reports' files that go public with a thing.
+
+The thing is a resolution, promise, conclusion or petition. The reports are those on its tasks, and
+the answers to a petition. A chosen file is called a proof.
+"""
 
 from __future__ import annotations
 
@@ -39,7 +43,11 @@ MOST_NEW = 20  # in one press: cleaning a photo takes up to a second
 
 
 class ProofChoices:
-    """The files of the reports and answers that a thing shows, and those that are chosen."""
+    """The files of the reports and answers that a thing shows, and those that are chosen.
+
+    `papers` has each report's or answer's title, number and files. `chosen` has the stored proofs
+    by attachment.
+    """
 
     def __init__(self, request: PageRequest) -> None:
         kind = kinds().get(request.path["kind"])

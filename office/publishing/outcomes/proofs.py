@@ -1,4 +1,7 @@
-"""The files that prove a report in public. None is public unless a clerk has chosen it."""
+"""Proofs: the attachments that are published with a task's report or a petition's answer.
+
+None is public unless a clerk has chosen it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""What the portal may read of the reports' files."""
+"""What the portal may read of the reports' files.
+
+A proof is an attachment that was published with a task's report or a petition's answer.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""The free texts of what is published, and the clerk's edits of them."""
+"""The free texts of what is published, and the clerk's edits of them.
+
+A free text is one that people wrote, and so may hold personal data. An edit replaces it on the
+portal only; its source is the text in the office's register. An offer is something that could be
+published now, and an edition is one version that was.
+"""
 
 from __future__ import annotations
 
@@ -96,6 +101,7 @@ def read_edits(connection: Connection, path: str = "") -> defaultdict[str, dict[
 
 
 def save_edits(connection: Connection, path: str, edits: Mapping[str, str]) -> None:
+    """Replace the edits of the page at `path`, given by the fingerprints of their sources."""
     connection.execute(public_texts.delete().filter_by(path=path))
     for source, text in edits.items():
         connection.execute(public_texts.insert().values(path=path, source=source, text=text))
@@ -128,6 +134,8 @@ class Corrections:
             for head, old in zip(heads, editions.opened(connection, heads, shape), strict=True):
                 offer = self._offers[head.key]
                 removed = free_texts(old.content).keys() - offer.texts.keys()
+                # A text that is gone counts only if the clerk has made edits, or if it may hold
+                # personal data.
                 self._is_corrected[head.id] = bool(
                     removed and (offer.edits or flagged_kinds(removed))
                 )

@@ -1,4 +1,7 @@
-"""What the office adds for the portal. No table here is logged, so that a state secret can go."""
+"""What the office adds to resolutions, promises and petitions for the portal.
+
+No table here is written to the change log, so that a state secret can be erased.
+"""
 
 from sqlalchemy import Column, ForeignKey, Integer, Table, Text
 

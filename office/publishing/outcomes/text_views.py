@@ -1,4 +1,8 @@
-"""The page on which a clerk edits the public texts. The register keeps its own."""
+"""The page on which a clerk edits texts for the portal, such as to remove personal data.
+
+The office's register keeps the originals, here called sources. An offer is the thing that could be
+published.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""A task as the public sees it: its words as published, its state as the office has it now."""
+"""A task as the public sees it: its words as published, its state as the office has it now.
+
+A task is what a body must do because of a resolution, promise, conclusion or petition; `Work` is
+the office's record of one. A proof is a published attachment of the body's report.
+"""
 
 from __future__ import annotations
 
@@ -126,6 +130,7 @@ def build_public_tasks(connection: Connection, work: Sequence[Work]) -> tuple[Pu
 
 
 def _without_texts(work: Work) -> PublishedTask:
+    """Return a task's state, dates and amounts, without the texts that need a clerk's review."""
     return PublishedTask(
         id=work.id,
         body=work.body,

@@ -1,4 +1,9 @@
-"""Builds the public form of all petitions, in a few queries."""
+"""Builds the public form of all petitions, in a few queries.
+
+A petition is a request that voters raised, which the office sends to a body for an answer. Like
+petitions are merged into one, their head; each is then an origin of it. A voice is what the voters
+of one origin said of the result.
+"""
 
 from __future__ import annotations
 
@@ -63,6 +68,7 @@ def _origins(connection: Connection) -> dict[int, list[Origin]]:
 
 
 def _answers(connection: Connection) -> dict[int, list[PublishedStatement]]:
+    """Return by petition its answers, without personal data and with their published files."""
     result, chosen = defaultdict(list), proofs_of(connection, None, answers)
     for row in connection.execute(GIVEN):
         statement = PublishedStatement(
@@ -73,6 +79,7 @@ def _answers(connection: Connection) -> dict[int, list[PublishedStatement]]:
 
 
 def _tasks(connection: Connection) -> dict[str, list[PublishedTask]]:
+    """Return the petitions' tasks as they would be published, by keys such as `petition:12`."""
     subjects = connection.scalars(select(tasks.c.subject).where(OF_PETITIONS).distinct()).all()
     work, result = work_for(connection, subjects), defaultdict(list)
     for entry, task in zip(work, build_public_tasks(connection, work), strict=True):

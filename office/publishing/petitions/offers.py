@@ -1,4 +1,8 @@
-"""Offers petitions on the office's overview."""
+"""Lists the voters' petitions for the office's publishing page.
+
+An offer is something that the office could publish now, and its draft is the content that would be
+stored as a new public version (an edition).
+"""
 
 from __future__ import annotations
 

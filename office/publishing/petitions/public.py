@@ -1,4 +1,9 @@
-"""What the portal may read of petitions: words as published, their course as of now."""
+"""What the portal may read of petitions: words as published, their course as of now.
+
+A petition is a request that voters raised, and its course is how far its handling has got. Its key
+is its code, such as `KN-0012`. An answer is "returned" if it was sent back to the body that gave
+it. An edition is one stored, unchangeable version of something published on the portal.
+"""
 
 from __future__ import annotations
 

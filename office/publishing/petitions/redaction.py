@@ -1,4 +1,8 @@
-"""Takes a person out of what was published of a petition."""
+"""Takes a person out of what was published of a petition.
+
+An edition is one stored, unchangeable version of something published on the portal. An edit is a
+clerk's replacement, for the portal, of a text in the register of petitions.
+"""
 
 from __future__ import annotations
 

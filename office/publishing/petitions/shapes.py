@@ -1,4 +1,8 @@
-"""All that is public of a petition. It names places and offices, never a voter."""
+"""All that is public of a petition. It names places and offices, never a voter.
+
+A petition is a request that voters raised. An edition is one stored, unchangeable version of
+something published on the portal.
+"""
 
 from datetime import date
 
@@ -15,7 +19,10 @@ def path_of(code: str) -> str:
 
 
 class Origin(Struct, frozen=True):
-    """A petition of a merged family. `remark` is what its voters said of the result."""
+    """One of the petitions that were merged into the published one.
+
+    `remark` is what its voters said of the result.
+    """
 
     code: str
     place: str

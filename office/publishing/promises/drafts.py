@@ -1,4 +1,9 @@
-"""Reads the promises from the ledger, which holds nothing of a closed sitting or a secret."""
+"""Reads the promises from the ledger, which holds nothing of a closed sitting or a secret.
+
+The ledger is the register of the promises made in answer to delegates, and of their tasks. A thread
+is what belongs together in it: a question with its promises, petitions, resolutions' articles and
+tasks.
+"""
 
 from __future__ import annotations
 
@@ -42,6 +47,7 @@ def drafts(connection: Connection) -> list[PublishedPromise]:
 
 
 def _promise(stored: LedgerPromise, thread: Thread) -> PublishedPromise:
+    """Return a promise in its public form, without tasks. `thread` must hold only this promise."""
     articles = tuple(
         (key_of(article.resolution.notation, article.resolution.day), article.number)
         for article in thread.articles

@@ -1,4 +1,8 @@
-"""What the portal may read of promises: words as published, progress as of now."""
+"""What the portal may read of promises: words as published, progress as of now.
+
+The ledger is the register of the promises made in answer to delegates, and of their tasks. An
+edition is one stored, unchangeable version of something published on the portal.
+"""
 
 from __future__ import annotations
 

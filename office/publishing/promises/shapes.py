@@ -1,4 +1,9 @@
-"""All that is public of a promise."""
+"""All that is public of a promise.
+
+A promise is a commitment made in answer to a delegate's question, and the ledger is the office's
+register of them. Its verdict says whether it was kept. An edition is one stored, unchangeable
+version of something published on the portal.
+"""
 
 from datetime import date
 from enum import StrEnum, auto

@@ -1,4 +1,7 @@
-"""Proposes a resolution's text after an amendment. A clerk checks it before it is kept."""
+"""Proposes a resolution's text after an amendment. A clerk checks it before it is kept.
+
+A block is a paragraph or table, and a notation is a resolution's official number.
+"""
 
 from __future__ import annotations
 
@@ -16,6 +19,7 @@ if TYPE_CHECKING:
 
 
 def pieces_of(blocks: Sequence[Block]) -> list[Piece]:
+    """Return the blocks with keys by position, as the code that applies amendments takes them."""
     return [Piece(f"p{at}", block) for at, block in enumerate(blocks)]
 
 

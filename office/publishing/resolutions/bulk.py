@@ -1,4 +1,9 @@
-"""Publishes or withdraws all imported acts of the overview's list with one action."""
+"""Publishes or withdraws all imported acts of the overview's list with one action.
+
+An imported act is a legal document that was imported into the law library. The overview is the
+office's publishing page. The table `acts` is something else: the log of decisions to publish or
+withdraw. A digest is the hash of the content that the clerk saw.
+"""
 
 from __future__ import annotations
 
@@ -100,6 +105,7 @@ def _choices(request: PageRequest, statuses: list[PublicationStatus]) -> dict[st
 
 
 def _last_job(connection: Connection) -> StoredJob | None:
+    """Return the latest job that publishes or withdraws acts, whoever started it, or None."""
     query = select(jobs).where(jobs.c.kind.in_((PUBLISH_ACTS.name, WITHDRAW_ACTS.name)))
     return fetch_first(connection, StoredJob, query.order_by(jobs.c.id.desc()).limit(1))
 
@@ -150,6 +156,7 @@ def _publish(job: Job[ActsArgs]) -> Outcome:
 
 
 def _withdraw(job: Job[ActsArgs]) -> Outcome:
+    """Withdraw the job's acts from the portal, batch by batch."""
     for keys in _batches(job):
         with change(job.office, _acting_user(job), job.now) as tx:
             job.require_lease(tx.connection)

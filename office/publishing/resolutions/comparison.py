@@ -1,4 +1,8 @@
-"""Lays two texts of a resolution over each other, and says which amendment made each change."""
+"""Lays two texts of a resolution over each other, and says which amendment made each change.
+
+A `Wording` is the resolution's whole text as issued or after one amendment. A block is a paragraph
+or table, and a `Place` is its article, clause and point.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +23,11 @@ if TYPE_CHECKING:
 
 
 class Passage(NamedTuple):
-    """A paragraph or table. `by` is empty if it is unchanged; else one side may be missing."""
+    """A paragraph or table in its old and its new form.
+
+    `by` has the texts whose amendments changed it, and is empty if it is unchanged. `old` is None
+    for an addition, and `new` for a removal.
+    """
 
     place: Place
     old: Block | None
@@ -28,6 +36,7 @@ class Passage(NamedTuple):
 
     @property
     def words(self) -> list[tuple[str, str]]:
+        """Both forms as one text, in stretches that are "removed", "added" or kept ("")."""
         return merged_words(text_of(self.old), text_of(self.new))
 
 

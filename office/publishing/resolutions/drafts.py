@@ -1,4 +1,10 @@
-"""Reads from the office's registers the resolutions that may be public."""
+"""Reads from the office's registers the resolutions that may be public.
+
+A resolution is recorded (`kept`) if it was adopted in a session that was held here, and typed if a
+clerk entered it by its number. An imported act is a legal document that was imported into the law
+library. A notation is an official number, and force is whether an act applies. The public key names
+an act on the portal, and differs from its key in the register.
+"""
 
 from __future__ import annotations
 

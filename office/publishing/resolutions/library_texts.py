@@ -1,4 +1,8 @@
-"""The text of an imported act, as the portal shows it and as it is checked for personal data."""
+"""The text of an imported act, as the portal shows it and as it is checked for personal data.
+
+An imported act is a legal document that was imported into the law library; `act` is its key there.
+A wording is its whole text from a certain day on.
+"""
 
 from __future__ import annotations
 
@@ -59,6 +63,7 @@ def flagged_paragraphs(
     closing = body[-1] if len(body) > 1 and not body[-1].article else None
     for section in sections:
         flagged = {text: kinds for text in section.paragraphs if (kinds := flagged_kinds([text]))}
+        # The closing section may name one person in a short line, which is the signature.
         only_signer = section is closing and list(flagged.values()) == [["name"]]
         yield from (
             text for text in flagged if not only_signer or len(text.split()) > SIGNATURE_WORDS

@@ -1,4 +1,8 @@
-"""Offers resolutions on the office's overview."""
+"""Lists resolutions and the law library's acts for the office's publishing page.
+
+An offer is something that the office could publish now, and its draft is the content that would be
+stored as a new public version (an edition).
+"""
 
 from __future__ import annotations
 
@@ -46,6 +50,7 @@ def add_library_texts(request: PageRequest, chosen: list[Offer]) -> list[Offer]:
 
 
 def _with_text(connection: Connection, offer: Offer, act: str) -> Offer:
+    """Return the offer with the library's text in its preview, and any personal data flagged."""
     if not (offer.draft and isinstance(content := offer.draft.content, PublishedResolution)):
         return offer
     flagged = dict.fromkeys(flagged_paragraphs(connection, content, act), "publishing.act_text")

@@ -1,4 +1,10 @@
-"""What the portal may read of resolutions: words as published, force and progress as of now."""
+"""What the portal may read of resolutions: words as published, force and progress as of now.
+
+An act is a legal document in the law library, and a notation is its official number. Force is
+whether it applies, and a relation is what one act does to another, such as amending it. A wording
+is the whole text as issued or after an amendment. An edition is one stored, unchangeable version of
+something published on the portal.
+"""
 
 from __future__ import annotations
 
@@ -125,7 +131,10 @@ def load_standing(
 
 
 def grounds(connection: Connection, act: Act, asked: str, language: str, now: int) -> Grounds:
-    """Return what a status rests on. Only published acts are named, and published texts quoted."""
+    """Return the acts and passages that explain why an act, or its `asked` part, has its force.
+
+    Only published acts are named, and only published texts are quoted.
+    """
     public = {
         published.act: published
         for published in resolutions(connection, now, tasks=False)
@@ -152,6 +161,7 @@ def versions(connection: Connection, key: str, now: int) -> dict[int, date]:
 
 
 def _frozen(edition: editions.Edition[PublishedResolution]) -> PublishedResolution:
+    """Return an edition's resolution as it was published, with its version and time."""
     return replace(edition.content, version=edition.version, published_at=edition.shows_at)
 
 

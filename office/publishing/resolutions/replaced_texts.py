@@ -1,4 +1,8 @@
-"""Publishes an act again when a clerk takes another text for it in the library."""
+"""Publishes an act again when a clerk takes another text for it in the library.
+
+An act is a legal document in the law library. Flagged words are those that may be personal data,
+and an edition is one published version.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,10 @@
 """All that is public of a resolution, or of another act of the library.
 
 An `UNSET` field is not stored, so editions from before it existed keep their digests.
+
+An act is a legal document in the law library, and a notation is its official number. Force is
+whether it applies. An edition is one stored, unchangeable version of something published on the
+portal.
 """
 
 from datetime import date
@@ -119,7 +123,7 @@ class PublishedResolution(Struct, frozen=True, kw_only=True):
 
     @property
     def texts(self) -> tuple[Wording, ...]:
-        """The text as issued, then after each amendment. None is shown without the first."""
+        """The text as issued, then after each amendment. Empty if the text as issued is unknown."""
         if not self.official:
             return self.wordings if self.wordings and not self.wordings[0].key else ()
         blocks = list(self.official.blocks)

@@ -1,4 +1,8 @@
-"""A clerk enters a resolution's text, as issued or amended, its English title and guidance."""
+"""A clerk enters a resolution's text, as issued or amended, its English title and guidance.
+
+A wording is the whole text as issued or after one amendment. Guidance lists other bodies' papers on
+how the resolution is applied.
+"""
 
 from __future__ import annotations
 
@@ -109,6 +113,7 @@ def save(request: PageRequest) -> Response:
 
 
 def save_title(request: PageRequest) -> Response:
+    """Save a resolution's English title, or delete it if it is empty."""
     key = request.path["key"]
     if len(tidy(request.form.get("title", ""))) > LONGEST_TITLE:
         raise UserError("outcomes.text_too_long", limit=LONGEST_TITLE)
@@ -125,6 +130,7 @@ def save_title(request: PageRequest) -> Response:
 
 
 def save_guidance(request: PageRequest) -> Response:
+    """Save the list of a resolution's guidance papers, one a line, or delete it if it is empty."""
     key = request.path["key"]
     with write(request.site.office) as connection:
         resolution = truthy_or_404(Register(connection, request.today).open.get(key))

@@ -1,4 +1,8 @@
-"""Notes the annulled and replaced results of published sessions: the portal reads no journal."""
+"""Copies the ids of published sessions' annulled and replaced votes into the office's database.
+
+The portal needs them there, because it reads no journal (a session's log of events). Such a result
+is called overturned.
+"""
 
 from __future__ import annotations
 
@@ -30,6 +34,7 @@ _read: dict[int, tuple[journal.Head, bytes | None]] = {}
 
 
 def _watch(job: Job) -> None:
+    """Check the journal of every published session for overturned results."""
     with job.office.connect() as connection:
         published = list(map(int, connection.scalars(_PUBLISHED)))
     if not published:
@@ -40,7 +45,7 @@ def _watch(job: Job) -> None:
 
 
 def _follow(office: Engine, journals: Connection, session: int) -> None:
-    """Replay a session's journal if it has a new result or annulment, and note what fell."""
+    """Replay a session's journal if it has a new result or annulment, and store what is overturned."""
     event = journal.event.c
     deciding = select(event.digest).filter_by(meeting=session).where(event.name.in_(_DECIDING))
     head = journal.head(journals, session)
@@ -56,7 +61,11 @@ def _follow(office: Engine, journals: Connection, session: int) -> None:
 
 
 def overturned(meeting: Meeting) -> set[str]:
-    """Return the ids of results that no longer count, and "vote:item" for a part of a list."""
+    """Return the ids of the votes whose results no longer count.
+
+    A vote that was replaced only in part gives "vote:item" for the replaced draft, or "vote:" if
+    the part is not a draft.
+    """
     results = results_of(meeting)
     gone = {vote for vote in results.status if not results.counts(vote)}
     in_part = (

@@ -1,4 +1,9 @@
-"""What a clerk may choose to publish of a session, and what they chose last."""
+"""What a clerk may choose to publish of a session, and what they chose last.
+
+A version is one revision of a document, and an edition is one published state of the session. A
+public copy is a document's file as cleaned for the portal, and bars are the passages blacked out in
+it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""What a clerk is told beside a document's title before publishing it."""
+"""What a clerk is told beside a document's title before publishing it.
+
+A public copy is a document's file as cleaned for the portal, and bars are the passages blacked out
+in it. A remark is a finding about the file, such as hidden content.
+"""
 
 from __future__ import annotations
 

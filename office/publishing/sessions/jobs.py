@@ -1,4 +1,10 @@
-"""Prepares a session's edition in a job: proving a journal takes too long for a page."""
+"""Prepares a session for publication in a job, since verifying its journal is too slow for a page.
+
+An edition is one stored, unchangeable version of something published on the portal. An `Account` is
+the session's record as read from its journal (its log of events), here without what was closed or
+secret. A `Choice` is what the clerk has ticked. A public copy is a document's file as cleaned for
+the portal.
+"""
 
 from __future__ import annotations
 
@@ -128,6 +134,10 @@ def _public_papers(job: Job, session: Session, choice: Choice) -> list[OfferedVe
 def _draft(
     session: Session, day: date, papers: list[OfferedVersion], replaced: list[str]
 ) -> EditionDraft:
+    """Return the edition's draft, with the items, documents and files that it rests on.
+
+    `replaced` are the files of the documents' earlier public versions, which must be kept too.
+    """
     clips = (speech.clip for speech in session.speeches if speech.clip)
     return EditionDraft(
         title=session.name, day=day, content=session,
@@ -166,6 +176,7 @@ def _minutes(connection: Connection, account: Account, session: Session) -> Minu
 
 
 def _document(paper: OfferedVersion, earlier: list[VersionDetails]) -> PublishedDocument:
+    """Return a document's public form. `earlier` are the public versions that it replaces."""
     assert paper.file is not None  # `_public_papers` has checked it
     return PublishedDocument(
         session=paper.session, id=paper.id, item=paper.item, kind=paper.kind,

@@ -1,4 +1,8 @@
-"""Files a body's issued paper among its meeting's documents, where it can be published."""
+"""Files a body's issued paper among its meeting's documents, where it can be published.
+
+A body is a committee or the like, and an issued paper is one that is signed and numbered in the
+outgoing register.
+"""
 
 from msgspec import Struct
 from sqlalchemy import Connection, select
@@ -64,7 +68,10 @@ def file_paper(request: PageRequest) -> Response:
 
 
 def _share(job: Job[ShareArgs]) -> None:
-    """Issue the document once it has its pages, unless its paper was annulled meanwhile."""
+    """Release the filed document to its readers once its pages are rendered.
+
+    Do nothing if its paper was annulled meanwhile.
+    """
     in_force = select(outgoing.c.id).filter_by(id=job.args.paper, state=State.ISSUED)
     draft = (versions.c.id == job.args.version) & (versions.c.state == rules.State.DRAFT)
     with change(job.office, HUB, job.now) as tx:

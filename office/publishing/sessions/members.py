@@ -1,4 +1,8 @@
-"""Brings the published delegates up to date with the roster."""
+"""Brings the published delegates up to date with the roster.
+
+The roster is the council's dated register of delegates. A roll is the list of delegates that was
+published with one session.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
@@ -23,9 +27,10 @@ def delegate_key(person: str) -> str:
 
 
 def public_roster(connection: Connection, latest: Session, day: date) -> Roster | None:
-    """Return the roster that takes the place of the `latest` published roll.
+    """Return the roster that takes the place of the `latest` published session's roll.
 
-    A mandate that ended in that session stays ended, even before the roster is told.
+    Return None if the day has no complete roster. A mandate that ended in that session stays ended,
+    even before the roster is updated.
     """
     roster = roster_on(connection, day)
     if not (roster and is_complete(connection, roster, latest.term, len(latest.delegates))):
@@ -65,7 +70,10 @@ def by_roster(
 def with_communes(
     connection: Connection, delegates: Iterable[Delegate], day: date
 ) -> Iterator[Delegate]:
-    """Return delegates with the communes that their group meets as their constituency."""
+    """Yield the delegates with their constituency set to the communes assigned to their group.
+
+    A delegate whose group has no communes keeps the constituency that they had.
+    """
     met: dict[str, list[str]] = {}
     for commune in sorted(
         gazetteer(connection).by_id.values(), key=lambda entry: text_key(entry.name)

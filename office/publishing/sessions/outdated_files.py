@@ -1,4 +1,8 @@
-"""Lists the documents that hide content, or whose file on the portal is not their public copy."""
+"""Lists the documents that hide content, or whose file on the portal is not their public copy.
+
+Hidden content is what a file holds but its pages do not show. A public copy is the file as cleaned
+or blacked out for the portal. The overview is the office's publishing page.
+"""
 
 from __future__ import annotations
 
@@ -43,6 +47,7 @@ class AffectedFile(NamedTuple):
 
 @cached_sql
 def _candidates(reader: Reader) -> Select[*tuple[Any, ...]]:
+    """Return the query for the reader's versions that have a finding or a public copy."""
     wanted = select_versions(findable(reader) & (_HIDES | _HAS_COPY))
     light = (column for column in wanted.selected_columns if column.name != "outline")
     wanted = wanted.with_only_columns(*light, PUBLIC_FILE.label("file"), _HIDES.label("hides"))
@@ -81,6 +86,7 @@ def load(request: PageRequest) -> dict[str, object]:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield one to-do for the files that need work. It is urgent if one is on the portal."""
     with request.site.office.connect() as connection:
         affected_files = affected(connection, request)
     # A file that could not be checked stays on the list, but nobody can finish that work.

@@ -11,7 +11,10 @@ from office.session.access import get_session
 
 
 def load(request: PageRequest, subject: str) -> dict[str, object] | None:
-    """Return the publishing step for the page of a session's minutes or resolution, or None."""
+    """Return the publishing step for the page of a session's minutes or resolution, or None.
+
+    `subject` is the key of what the paper is about, such as `minutes:12`.
+    """
     kind, key = Subject.parse(subject)
     session = key.partition(":")[0]
     if kind not in ("minutes", "resolution") or request.path.get("session") != session:

@@ -1,5 +1,8 @@
-"""Corrects the delegates' keys in published sessions after the roster has parted or rejoined two
-people who were taken for one.
+"""Corrects the delegates' keys in published sessions after a mix-up of two people.
+
+The roster, the council's register of delegates, may have taken two people for one. A parting
+separates them from a certain day on, and rejoining undoes it. A key identifies a delegate on the
+portal, and a roll is a session's list of delegates.
 """
 
 from collections.abc import Iterable, Mapping

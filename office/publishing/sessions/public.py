@@ -1,4 +1,9 @@
-"""What the portal may read of sessions and delegates."""
+"""What the portal may read of sessions and delegates.
+
+An edition is one stored, unchangeable version of something published on the portal. A roll is the
+list of delegates published with one session, and the roster is the council's present register of
+them. A result is overturned if it was annulled or replaced by a later vote.
+"""
 
 from __future__ import annotations
 
@@ -211,6 +216,7 @@ def current_term(connection: Connection, now: int) -> str:
 
 
 def _roster(connection: Connection, published: Sequence[Session], now: int) -> Roster | None:
+    """Return today's roster, or None if no roll is published or the roster is incomplete."""
     latest = next((session for session in published if session.delegates), None)
     return public_roster(connection, latest, localtime(now).date()) if latest else None
 

@@ -1,4 +1,7 @@
-"""Leaves out of a frozen version what was taken off later. All else stays as it was stored."""
+"""Removes from a published version of a session whatever was taken off the portal later.
+
+The stored version never changes, so this is done each time it is read.
+"""
 
 from __future__ import annotations
 
@@ -37,7 +40,10 @@ def without_documents(session: Session, gone: Collection[int]) -> Session:
 
 
 def without_overturned(session: Session, noted: Collection[str]) -> Session:
-    """Return a version without the results that were annulled or replaced after it was made."""
+    """Return a version without the results that were annulled or replaced after it was made.
+
+    `noted` has the ids of those votes, and "vote:item" where only one draft of a vote was replaced.
+    """
     if not noted:
         return session
     gone = session.vote_by_id.keys() & noted

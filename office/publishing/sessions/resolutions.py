@@ -1,4 +1,9 @@
-"""Publishes with a session the resolutions whose signed papers were ticked."""
+"""Publishes with a session the resolutions whose signed papers were ticked.
+
+The clerk ticks them among the session's documents. An edition is one stored, unchangeable version
+of something published on the portal. It "waits for its hour" if it is set to appear at a later
+time.
+"""
 
 from collections.abc import Iterable
 

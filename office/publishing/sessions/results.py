@@ -1,4 +1,9 @@
-"""Puts a vote's result into words for the portal, its feeds and open data, and for news drafts."""
+"""Puts a vote's result into words for the portal, its feeds and open data, and for news drafts.
+
+A `Vote` is a published result, and `Declared` a live one from the sitting's bulletin. A ballot on
+persons is an election or a confidence vote, with a line for each person. A result is overturned if
+it was annulled or replaced. A vote's subjects are the drafts or the item that it was on.
+"""
 
 from __future__ import annotations
 
@@ -169,5 +174,6 @@ def _candidates(
 
 
 def _marks(language: str, line: Rated) -> Iterator[str]:
+    """Yield each choice on one person's line with its count, in words."""
     for mark, count in line.counts.items():
         yield f"{text(language, f'ballots.mark.{mark}').lower()} {count}"

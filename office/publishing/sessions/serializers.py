@@ -3,6 +3,10 @@
 The record is read without its closed parts, but still holds what only minutes may tell: reasons for
 absence, written questions, the staff, the groups' discussions and annulled votes. What is not named
 here is not published.
+
+An `Account` is that record with its indexes, and a happening is one event in it. `frozen` has a
+vote's numbers of delegates as they were fixed for it. A `sheet` is the ballot of an election or
+confidence vote. A key identifies a delegate on the portal.
 """
 
 from __future__ import annotations
@@ -92,6 +96,7 @@ class SessionSerializer:
         )
 
     def _item(self, item: ItemRecord) -> public.Item:
+        """Return an item's public form, with the last public vote that decided it."""
         votes = [
             decision.vote
             for decision in self.account.decisions
@@ -171,6 +176,7 @@ class SessionSerializer:
         )
 
     def _description(self, vote: VoteRecord) -> Description | None:
+        """Return what a vote was about, without the items that are not public, or None."""
         if not (description := self.account.descriptions.get(vote.id)):
             return None
         return replace(description, items=tuple(filter(self._public_item, description.items)))
@@ -331,6 +337,7 @@ def _is_closed(sitting: SittingRecord) -> bool:
 
 
 def _replaced(vote: VoteRecord) -> Replaced:
+    """Return the short form of an earlier result that a later vote has replaced."""
     return Replaced(
         at=to_local_time(vote.declared_at or vote.prepared_at),
         passed=vote.result.passed if vote.result else None,
@@ -363,6 +370,7 @@ def _papers(vote: VoteRecord) -> dict[str, int]:
 
 
 def _candidates(vote: VoteRecord) -> Iterator[public.Candidate]:
+    """Yield each person on a ballot on persons, with counts and outcome. Other votes have none."""
     for sheet_line in vote.sheet.lines if vote.sheet else ():
         counts = {mark.value: count for mark, count in (sheet_line.counts or {}).items()}
         yield public.Candidate(

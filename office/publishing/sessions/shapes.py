@@ -2,6 +2,9 @@
 
 A moment is a `datetime` in the hall's zone. A planned time is an ISO text as the office wrote it,
 with or without an hour, or empty. A percentage is in hundredths. `delegate` is a delegate's key.
+
+An edition is one stored, unchangeable version of something published on the portal. A digest is a
+hash; that of a file names it in the file store.
 """
 
 from datetime import date, datetime

@@ -1,4 +1,7 @@
-"""What the clerk last chose to publish of each session. Not logged: the edition is what counts."""
+"""What the clerk last chose to publish of each session.
+
+It is not written to the change log, since the published version is what counts.
+"""
 
 from sqlalchemy import JSON, Column, Integer, Table
 

@@ -1,4 +1,7 @@
-"""Tells the clerk when a published session needs a new version."""
+"""Tells the clerk when a published session needs a new version.
+
+An edition is one stored, unchangeable version of something published on the portal.
+"""
 
 from __future__ import annotations
 
@@ -56,6 +59,11 @@ def behind(connection: Connection, now: int) -> list[int]:
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do for each session to publish again, and one for outdated document files.
+
+    A session needs it if its newest edition was erased, holds a document that was taken back, or
+    holds a result that was annulled or replaced.
+    """
     with request.site.office.connect() as connection:
         results = [(why, key) for why, query in _WHY.items() for key in connection.scalars(query)]
         results += [("publishing.todo_annulled", id) for id in behind(connection, request.now)]

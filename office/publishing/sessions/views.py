@@ -1,4 +1,9 @@
-"""A clerk chooses what of a session is public, reads it through, and publishes exactly that."""
+"""A clerk chooses what of a session is public, reads it through, and publishes exactly that.
+
+An edition is one stored, unchangeable version of something published on the portal. It is first
+prepared, so that only the clerk sees it. An offer is a session's line on the office's publishing
+page.
+"""
 
 from __future__ import annotations
 
@@ -165,7 +170,7 @@ def withdraw(request: PageRequest) -> Response:
 
 
 def meeting_access(request: PageRequest, subject: str) -> dict[str, object]:
-    """Say on the page of a body's meeting whether it is public."""
+    """Return whether a body's meeting is public, for its page. `subject` is like `session:12`."""
     number = parse_id(subject.removeprefix("session:"))
     with request.site.office.connect() as connection:
         public = bool(editions.versions(connection, SESSIONS, str(number), request.now))
@@ -227,6 +232,7 @@ def _left_out(public: Session, new: Session, language: str) -> Iterator[tuple[st
 
 
 def _prepared(connection: Connection, context: SessionContext) -> list[EditionHead]:
+    """Return the session's prepared edition, without content, as a list of one or none."""
     condition = editions.prepared(SESSIONS, str(context.number))
     return fetch_all(connection, EditionHead, editions.HEADS.where(condition))
 

@@ -1,4 +1,8 @@
-"""The weeks that have lines marked public."""
+"""Lists the weeks of the work schedule that have entries marked public, for the publishing page.
+
+An offer is something that the office could publish now, and its draft is the content that would be
+stored as a new public version (an edition).
+"""
 
 from collections import defaultdict
 from datetime import date
@@ -37,6 +41,7 @@ def draft_of(week: Week) -> EditionDraft:
 
 
 def _line(entry: CalendarEntry, day: date) -> Line:
+    """Return a calendar entry as it appears on one of its days."""
     return Line(
         choice=entry.choice,
         day=day,

@@ -1,4 +1,7 @@
-"""What the portal may read of the weekly work schedule."""
+"""What the portal may read of the weekly work schedule.
+
+An edition is one stored, unchangeable version of something published on the portal.
+"""
 
 from datetime import date
 

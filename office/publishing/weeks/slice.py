@@ -1,4 +1,4 @@
-"""Tells the Office of weeks that wait for review or have changed since."""
+"""Adds to-dos for weeks of the work schedule that are unpublished or have changed since."""
 
 from collections.abc import Iterator
 
