@@ -1,4 +1,7 @@
-"""The editor's page, and the requests that its script makes."""
+"""The editor's page, and the requests that its script makes.
+
+The editor writes news articles and the portal's standing pages, such as the one on complaints.
+"""
 
 from __future__ import annotations
 
@@ -34,6 +37,8 @@ LONGEST_BODY = 200_000
 
 
 class BodyField(LongTextField):
+    """An article's text as HTML, which is cleaned when it is parsed."""
+
     longest = LONGEST_SOURCE
 
     def tidy(self, raw_value: str) -> str:
@@ -68,6 +73,7 @@ FORMS = {NEWS: ArticleForm, PAGES: PageForm}
 
 
 def new(request: PageRequest) -> Response:
+    """Show or save the form for a new article or, with `?kind=pages`, a standing page."""
     kind = PAGES if request.query.get("kind") == PAGES else NEWS
     build = partial(FORMS[kind], request.user.language, request.form or None)
 
@@ -81,6 +87,7 @@ def new(request: PageRequest) -> Response:
 
 
 def edit(request: PageRequest) -> Response:
+    """Show or save the form of an existing draft."""
     id = parse_id(request.path["id"])
 
     def build(connection: Connection) -> Form:

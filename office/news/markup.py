@@ -143,6 +143,7 @@ def _drop_empty(body: HtmlElement) -> None:
 
 
 def _digest(image: HtmlElement) -> str:
+    """Return the hash that names a photo's stored file, from the image's address."""
     return str(image.get("src")).removeprefix(f"{PHOTOS}/").removesuffix(".jpg")
 
 

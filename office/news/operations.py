@@ -1,4 +1,9 @@
-"""Takes a working copy from its first words to the portal."""
+"""Takes a working copy from its first words to the portal.
+
+A working copy is the editable draft of a news article or a standing page. Approving it stores an
+edition: an unchangeable version that the portal shows. A ready page is a standing page that is
+drafted from the office's data.
+"""
 
 from __future__ import annotations
 
@@ -31,6 +36,7 @@ _BLANK: dict[str, object] = {
 
 
 def create(connection: Connection, kind: str, now: int, **values: object) -> int:
+    """Store a new working copy, blank except for `values`, and return its id."""
     row = _BLANK | {"kind": kind, "state": State.DRAFT, "updated_at": now} | values
     return int(connection.execute(drafts.insert().values(row).returning(drafts.c.id)).scalar_one())
 

@@ -138,4 +138,5 @@ def _series(element: HtmlElement) -> str:
 
 
 def _number(value: str, default: int) -> int:
+    """Parse a list's `start` or `value` attribute, or return `default` if it is no number."""
     return int(value) if re.fullmatch("[0-9]{1,4}", value) else default

@@ -102,6 +102,7 @@ def _translate_style(element: HtmlElement) -> None:
 
 
 def _wrap_content(element: HtmlElement, tag: str) -> None:
+    """Move all of an element's content into a new child with this tag."""
     wrapper = Element(tag)
     wrapper.text, element.text = element.text, None
     wrapper.extend(list(element))

@@ -65,9 +65,9 @@ def read_photos(connection: Connection, described: Mapping[str, str]) -> dict[st
 
 
 def forget_unused(connection: Connection, added_before: int) -> None:
-    """Delete the old photos that no working copy uses.
+    """Delete the old photos that no article's draft uses.
 
-    Editions keep their own photos. The kit deletes the files of the others in time.
+    Published versions keep their own photos. The file store deletes unused files later.
     """
     in_use = exists().where(drafts.c.body.contains(photos.c.file))
     connection.execute(photos.delete().where(photos.c.added_at <= added_before, ~in_use))

@@ -1,4 +1,8 @@
-"""What the portal may read of news and standing pages: approved editions, and nothing else."""
+"""What the portal may read of news and standing pages: approved editions, and nothing else.
+
+A standing page is a permanent one, such as that on how to complain. An edition is one stored,
+unchangeable version of something published on the portal. A slug is the last part of its address.
+"""
 
 from __future__ import annotations
 

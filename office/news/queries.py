@@ -1,4 +1,9 @@
-"""Reads working copies, and makes from one the edition that would be public."""
+"""Reads working copies, and makes from one the edition that would be public.
+
+A working copy is the editable draft of a news article or a standing page. An edition is one stored,
+unchangeable version of something published on the portal. A ready page is a standing page that is
+drafted from the office's data.
+"""
 
 from __future__ import annotations
 
@@ -101,6 +106,7 @@ def public_texts(article: Article) -> list[str]:
 
 
 def offer_of(draft: ArticleDraft | ListedDraft, path: str = "") -> Offer:
+    """Return a working copy in the form that publishing needs to work out its status."""
     return Offer(key=edition_key(draft), title=draft.title, path=path, page=f"{PATH}/{draft.id}")
 
 

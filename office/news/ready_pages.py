@@ -71,6 +71,7 @@ def _complaints(connection: Connection, now: int) -> Iterator[str]:
 
 
 def _address(connection: Connection) -> str:
+    """Return the HTML of the council's address and phone. A missing address gets a placeholder."""
     look = look_of(connection)
     lines = [words("news.address", address=look.address or words("news.address_missing"))]
     lines += [words("news.phone", phone=look.phone)] if look.phone else []

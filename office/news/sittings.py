@@ -1,4 +1,8 @@
-"""Drafts an article about each sitting, from its published record and nothing else."""
+"""Drafts an article about each sitting, from its published record and nothing else.
+
+A working copy is an article's editable draft. A result is overturned if it was annulled or replaced
+by a later vote.
+"""
 
 from __future__ import annotations
 

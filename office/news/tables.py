@@ -1,6 +1,7 @@
-"""Working copies and their photos. They are not logged, so that a state secret can be erased.
+"""Working copies (the editable drafts of articles and standing pages) and their photos.
 
-Who approved or withdrew what is in the log of editions.
+They are not written to the change log, so that a state secret can be erased. Who approved or
+withdrew what is logged with the published versions, the editions.
 """
 
 from enum import StrEnum, auto

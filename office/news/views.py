@@ -1,4 +1,7 @@
-"""The list of articles, and the preview on which one is sent, approved or withdrawn."""
+"""The list of articles, and the preview on which one is sent, approved or withdrawn.
+
+A working copy is the editable draft of a news article or of a standing (permanent) page.
+"""
 
 from __future__ import annotations
 
@@ -51,6 +54,7 @@ LONGEST_REMARK = 1000
 
 
 def index(request: PageRequest) -> Response:
+    """List the articles or standing pages with their publication status, filtered by title."""
     kind, query = PAGES if request.query.get("kind") == PAGES else NEWS, request.query.get("q", "")
     with request.site.office.connect() as connection:
         listed = list_drafts(connection, kind)
@@ -85,6 +89,7 @@ def start_ready_page(request: PageRequest) -> Response:
 
 
 def preview(request: PageRequest, error: UserError | None = None) -> Response:
+    """Show a working copy as the portal would, with the step that this user can take next."""
     with request.site.office.connect() as connection:
         draft = get_draft(connection, parse_id(request.path["id"]))
         article = article_of(connection, draft)
@@ -148,6 +153,7 @@ def _require_as_seen(request: PageRequest, tx: Change, draft: ArticleDraft) -> l
 
 @_action
 def submit(request: PageRequest, tx: Change, draft: ArticleDraft) -> None:
+    """Send the text that the user has read for approval, unless it is past that step."""
     _require_as_seen(request, tx, draft)
     if _next_step(tx.connection, request, draft, alone=False) == "submit":
         operations.submit(tx, draft, hour_of(request), other_editors(request))
@@ -174,6 +180,7 @@ def send_back(request: PageRequest, tx: Change, draft: ArticleDraft) -> None:
 
 @_action
 def withdraw(request: PageRequest, tx: Change, draft: ArticleDraft) -> None:
+    """Take an article off the portal or, with `waiting`, only its scheduled version."""
     operations.take_down(tx, draft, only_waiting="waiting" in request.form)
 
 
