@@ -1,4 +1,8 @@
-"""Who may open a consultation in the office. The Office runs it, and its drafter answers."""
+"""Who may open a consultation in the office. The Office runs it, and its drafter answers.
+
+A consultation invites public comments on a draft resolution. The drafter is the unit that wrote the
+draft.
+"""
 
 from sqlalchemy import ColumnElement, Connection
 
@@ -30,7 +34,5 @@ def visible(request: PageRequest) -> ColumnElement[bool]:
 
 
 def get_consultation(connection: Connection, request: PageRequest) -> Consultation:
-    """Return the consultation that the address names, or raise NotFound if the user may not open
-    it.
-    """
+    """Return the consultation in the path, or raise NotFound if the user may not open it."""
     return or_404(queries.get(connection, parse_id(request.path["id"]), visible(request)))

@@ -1,4 +1,9 @@
-"""The pages on which comments are moderated, entered from paper, and answered."""
+"""The pages on which comments are moderated, entered from paper, and answered.
+
+The comments are the public's on a draft resolution, each on one part: an article, an annex or the
+whole. The drafter is the unit that wrote it and answers. A view is one of the lists in `VIEWS`, and
+a submission is what a citizen sent through the portal.
+"""
 
 from __future__ import annotations
 
@@ -174,6 +179,7 @@ def _approve_as_sent(tx: Change, request: PageRequest, chosen: list[CommentWithA
 
 
 def _reject(tx: Change, request: PageRequest, chosen: list[CommentWithAnswer]) -> None:
+    """Reject the comments for the form's reason, and notify their senders."""
     reason = read_remark(request, "reason")
     for comment in chosen:
         comments.reject(tx, comment, reason)
@@ -245,6 +251,7 @@ def _get_comment(connection: Connection, request: PageRequest) -> CommentWithAns
 def _comment_form(
     connection: Connection, request: PageRequest, id: int, initial: dict[str, str]
 ) -> CommentForm:
+    """Return the form for one comment, which offers the parts of consultation `id`."""
     form = CommentForm(request.user.language, request.form or None, initial)
     parts = queries.by_key(queries.parts_of(connection, id))
     name_of = partial(queries.name_of, request.user.language)

@@ -1,4 +1,9 @@
-"""Receives, moderates and answers comments."""
+"""Receives, moderates and answers comments.
+
+The comments are the public's on a draft resolution, each on one part: an article, an annex or the
+whole. A submission is what a citizen sent through the portal, which is stored encrypted. A comment
+that came on paper has none.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The draft resolutions on which a consultation can be opened, and their text."""
+"""The draft resolutions on which a consultation can be opened, and their text.
+
+A consultation invites public comments on a draft. A version is one revision of the draft's
+document. A piece is a paragraph or table of its text, and a part is an article or annex.
+"""
 
 from __future__ import annotations
 
@@ -114,7 +118,7 @@ def read_word(office: Engine, settings: Settings, version: VersionDetails) -> li
 def gaps_of(parts: Sequence[Part]) -> list[tuple[int, Part, str]]:
     """Return the pictures, equations and the like that were not carried over from the file.
 
-    Each comes after the number of its part and the part itself.
+    Each is a tuple of its part's number, the part, and the note that stands in its place.
     """
     return [
         (number, part, gap)

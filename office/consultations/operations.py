@@ -1,4 +1,8 @@
-"""Sets a consultation up, puts it on the portal, and takes it off."""
+"""Sets a consultation up, puts it on the portal, and takes it off.
+
+A consultation invites public comments on a draft resolution. The drafter is the unit that wrote it
+and answers. A piece is a paragraph or table of the text, and a part is an article or annex.
+"""
 
 from __future__ import annotations
 
@@ -82,7 +86,10 @@ def rewrite_part(tx: Change, consultation: Consultation, index: int, words: str)
 
 
 def confirm_pairs(tx: Change, consultation: int, outcome: Outcome, pairs: dict[str, str]) -> None:
-    """Store the adopted part of each consulted one, "" for none. It holds for this wording only."""
+    """Store which part of the adopted resolution each part of the draft became, "" for none.
+
+    The pairs hold only while the adopted text stays as it is now.
+    """
     tx.update(consultations, consultation, pairing={outcome.fingerprint: pairs})
 
 

@@ -1,4 +1,9 @@
-"""What the council did with a draft. Only published results and resolutions are read."""
+"""What the council did with a draft. Only published results and resolutions are read.
+
+The draft is a resolution on which the public was consulted. A part is an article or annex. The
+pairs say which adopted part each part of the draft became, and a fate says whether it was kept,
+changed or dropped. An edition is the session as it was published.
+"""
 
 from __future__ import annotations
 
@@ -80,6 +85,7 @@ class Outcome(Struct, frozen=True):
 
 
 def describe_fate(language: str, fate: Fate) -> str:
+    """Return the sentence on what became of a part. It says so if a changed part also moved."""
     old, new = (name_of(language, part) for part in (fate.old, fate.new or fate.old))
     moved = fate.kind == "changed" and fate.new and fate.new.article != fate.old.article
     return text(language, f"consultations.fate_{'moved' if moved else fate.kind}", old=old, new=new)
@@ -118,7 +124,10 @@ class Outcomes:
         return None
 
     def _adopted_under(self, consultation: Consultation) -> str:
-        """Return the item under which the draft was voted on, which need not be its dossier's."""
+        """Return the id of the agenda item under which the draft was adopted, or "".
+
+        It need not be the item under which the draft's document is filed.
+        """
         query = (
             select(resolutions.c.item, texts.c.title, versions.c.document)
             .select_from(resolutions.join(texts))

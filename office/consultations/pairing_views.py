@@ -1,4 +1,8 @@
-"""The page on which the clerk confirms which consulted article became which adopted one."""
+"""The page on which the clerk confirms which consulted article became which adopted one.
+
+The consulted text is the draft resolution on which the public commented. A part is an article or an
+annex.
+"""
 
 from __future__ import annotations
 

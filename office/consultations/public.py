@@ -1,4 +1,8 @@
-"""What the portal and the subscriptions may read of consultations."""
+"""What the portal and the subscriptions may read of consultations.
+
+A consultation invites public comments on a draft resolution. A part is an article, an annex or the
+whole draft. An event is a step such as its opening or the draft's adoption.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Reads consultations and their comments, and says which drafts may be shown at all."""
+"""Reads consultations and their comments, and says which drafts may be shown at all.
+
+A consultation invites public comments on a draft resolution, and its drafter answers them. A part
+is an article, an annex or the whole draft. The summary is the official paper of comments and
+answers. `SHELF` joins documents with their versions and files.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Splits a draft into the parts that take comments, and says what became of each."""
+"""Splits a draft into the parts that take comments, and says what became of each.
+
+The draft is a resolution on which the public is consulted. A piece is one paragraph or table of its
+text. A pair is a part of the draft and the part of the adopted resolution that it became.
+"""
 
 import re
 from collections import Counter
@@ -32,6 +36,8 @@ class State(StrEnum):
 
 
 class Verdict(StrEnum):
+    """How the drafter answers a comment: accepted, partly accepted, or only explained."""
+
     ACCEPTED = auto()
     PARTLY = auto()
     EXPLAINED = auto()
@@ -130,10 +136,12 @@ def _is_annex(run: Sequence[Piece]) -> bool:
 
 
 def _is_title(piece: Piece) -> bool:
+    """Return whether a piece has the style of a heading, as an article's title does."""
     return isinstance(piece.block, Paragraph) and piece.block.style is Style.HEADING
 
 
 def _is_heading(piece: Piece) -> bool:
+    """Return whether a piece is centred, in brackets, or a chapter's heading."""
     centred = isinstance(piece.block, Paragraph) and piece.block.style is Style.CENTRED
     return centred or piece.text.startswith(("(", "Chương "))
 

@@ -1,4 +1,8 @@
-"""Erases a consultation whose draft turns out to be a state secret. Its comments quote it."""
+"""Erases a consultation whose draft turns out to be a state secret. Its comments quote it.
+
+A consultation invites public comments on a draft resolution. Its summary is the official paper of
+the comments and their answers.
+"""
 
 from __future__ import annotations
 
@@ -58,6 +62,7 @@ def _erase_where(tx: Change, condition: ColumnElement[bool]) -> None:
 
 
 def _withdraw_summaries(tx: Change, summary: int | None) -> None:
+    """Withdraw every issued version of the document to which version `summary` belongs."""
     document = tx.connection.scalar(select(versions.c.document).filter_by(id=summary))
     issued = select(versions.c.id).filter_by(document=document, state=State.ISSUED)
     for version in tx.connection.scalars(issued).all():

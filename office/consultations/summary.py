@@ -1,4 +1,8 @@
-"""Writes the official summary of comments and answers, and files it beside the draft."""
+"""Writes the official summary of comments and answers, and files it beside the draft.
+
+The comments are the public's on a draft resolution, each on one part: an article, an annex or the
+whole. A verdict says whether the drafter accepted a comment.
+"""
 
 from __future__ import annotations
 
@@ -59,7 +63,7 @@ class Summary(Struct, frozen=True):
         return fingerprint_of((self.consultation.title, self.blocks))
 
     def obstacle(self, today: date) -> UserError | None:
-        """Return why it cannot be published yet."""
+        """Return why the summary cannot be published yet, or None if it can."""
         stage = self.consultation.stage(today)
         if stage != "closed":
             return UserError(f"consultations.summary_{'early' if stage == 'open' else 'unshown'}")
@@ -181,7 +185,7 @@ def publish(tx: Change, summary: Summary, pdf: str, docx: str) -> None:
 
 
 def _issue(job: Job[IssueArgs]) -> None:
-    """Issue the summary to the dossier's readers once it has its pages."""
+    """Release the summary to the readers of the session's documents, once its pages are rendered."""
     with change(job.office, HUB, job.now) as tx:
         connection = tx.connection
         job.require_lease(connection)

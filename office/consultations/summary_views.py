@@ -1,4 +1,7 @@
-"""The page on which the summary is read, downloaded and published."""
+"""The page on which the summary is read, downloaded and published.
+
+The summary is the official paper of the public's comments on a draft, and of their answers.
+"""
 
 from __future__ import annotations
 
@@ -26,6 +29,7 @@ if TYPE_CHECKING:
 
 
 def show(request: PageRequest, refusal: UserError | None = None) -> Response:
+    """Show the summary as it would read now, and whether the portal has that version."""
     with request.site.office.connect() as connection:
         summary = _get_summary(connection, request)
         filed = queries.summary_of(connection, summary.consultation)
@@ -49,6 +53,7 @@ def as_file(request: PageRequest) -> Response:
 
 
 def publish_summary(request: PageRequest) -> Response:
+    """Make the summary's files and publish them, if it is still what the organizer has read."""
     if not is_organizer(request):
         raise NotFound
     office, settings = request.site.office, request.site.auth.settings
@@ -74,6 +79,7 @@ def publish_summary(request: PageRequest) -> Response:
 
 
 def _get_summary(connection: Connection, request: PageRequest) -> Summary:
+    """Return the summary as it would read now. Raise NotFound for an unpublished consultation."""
     consultation = get_consultation(connection, request)
     if consultation.published_at is None:
         raise NotFound

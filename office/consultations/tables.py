@@ -1,6 +1,7 @@
-"""The tables of consultations, their texts, comments and answers.
+"""The tables of consultations (public comments on a draft), their texts, comments and answers.
 
-What the office decides is logged. No words are, so that all of them can be erased.
+What the office decides is written to the change log. No words are, so that all of them can be
+erased.
 """
 
 from sqlalchemy import JSON, BigInteger, Boolean, Column, Date, ForeignKey, Integer, Table, Text

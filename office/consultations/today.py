@@ -1,4 +1,9 @@
-"""Comments that wait for moderation or an answer, and summaries that are due."""
+"""Comments that wait for moderation or an answer, and summaries that are due.
+
+A consultation invites public comments on a draft resolution. Its `unit` answers them, or the Office
+if it has none. The summary is the official paper of comments and answers. Pairing says which
+adopted article each article of the draft became.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""What a commenter reads under their code, and the erasure of their comment."""
+"""What a commenter reads under their code, and the erasure of their comment.
+
+A citizen who comments on a draft resolution gets a code with which to follow that submission on the
+portal. A part is the article or annex that the comment is on, and the summary is the official paper
+of all comments and answers.
+"""
 
 from __future__ import annotations
 

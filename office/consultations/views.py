@@ -1,4 +1,8 @@
-"""The list of consultations, and the pages on which the Office prepares and publishes one."""
+"""The list of consultations, and the pages on which the Office prepares and publishes one.
+
+A consultation invites public comments on a draft resolution. A part is an article or annex. A gap
+is a picture, equation or the like that could not be carried over from the draft's file.
+"""
 
 from __future__ import annotations
 
@@ -86,6 +90,7 @@ def new(request: PageRequest) -> Response:
 
 
 def edit(request: PageRequest) -> Response:
+    """Show or save a consultation's details. Once it is public, personal data must be confirmed."""
     with request.site.office.connect() as connection:
         consultation = get_consultation(connection, request)
         stored = {
@@ -126,6 +131,7 @@ def _units(
 
 
 def _details(request: PageRequest, form: NewForm | DetailsForm, title: str) -> operations.Details:
+    """Return a form's details. Without a unit, the council is named as the drafter."""
     return operations.Details(
         title=title,
         unit=parse_id(form.unit.data) or None,
