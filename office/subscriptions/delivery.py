@@ -2,6 +2,9 @@
 
 A subscriber's `last_event` moves on only when a digest has arrived, so the next one makes up for
 a failure. Nobody has two open digests, so an outage does not end in a pile of them.
+
+A digest is one message with the news on what a citizen follows; it covers a range of numbered
+events. A channel is e-mail or Zalo, a messaging app.
 """
 
 from __future__ import annotations
@@ -141,7 +144,7 @@ def _queue_for_zalo(connection: Connection, digest: Digest, private_page: str) -
 
 
 def _close(connection: Connection, digest: Digest, sent_at: int | None) -> None:
-    """Record that a digest was sent, or without a time that it has failed."""
+    """Record that a digest was sent at `sent_at`, or that it has failed if that is None."""
     state = State.FAILED if sent_at is None else State.SENT
     closed = digests.update().filter_by(id=digest.id, state=digest.state)
     if not connection.execute(closed.values(state=state, next_at=None)).rowcount:

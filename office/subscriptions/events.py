@@ -1,4 +1,9 @@
-"""Everything public that a subscriber may be told, with the subjects that it concerns."""
+"""Everything public that a subscriber may be told, with the subjects that it concerns.
+
+A subject is something that a citizen can follow on the portal, such as a petition, a delegate, a
+commune or a field of policy. An event is sent once for each `key`, so whatever goes into the key
+makes it news again when it changes.
+"""
 
 from __future__ import annotations
 
@@ -153,8 +158,9 @@ class PublicEvents:
         return event._replace(subjects=subjects, words=petition.text) if published else event
 
     def _steps(self, course: PetitionProgress) -> Iterator[tuple[str, str]]:
-        """Yield a name and a summary for each step that a petition's page shows without a new
-        edition.
+        """Yield a name and a summary for each later step in a petition's handling.
+
+        These are the steps that its page shows without the petition being published again.
         """
         day = course.answered_on
         if course.answered and all(answer.day != day for answer in course.petition.answers):
@@ -170,6 +176,7 @@ class PublicEvents:
             yield f"result late {course.result_due}", self._t("lookup.missed_result")
 
     def _promises(self) -> Iterator[Event]:
+        """Yield each public promise, also for the followers of the delegate who asked."""
         askers = {
             (session.id, question.id): question.delegate
             for session in self._sessions
@@ -199,6 +206,7 @@ class PublicEvents:
                 yield Event(key, draft.path, draft.title, summary, subjects, draft.title)
 
     def _resolutions(self) -> Iterator[Event]:
+        """Yield each public resolution for the followers of its field, except old imported acts."""
         for resolution in resolutions(self._connection, self._now, tasks=False):
             if resolution.force == "uncertain":
                 continue  # a change that no clerk has confirmed is not news yet

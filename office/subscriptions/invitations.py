@@ -1,4 +1,8 @@
-"""Sends the first message to an address, with the link that confirms its subscriptions."""
+"""Sends the first message to an address, with the link that confirms its subscriptions.
+
+That message is the invitation. It goes by e-mail or by Zalo, a messaging app; these are the
+channels.
+"""
 
 from __future__ import annotations
 
@@ -58,7 +62,11 @@ def _next(connection: Connection, job: Job, *halted: Channel) -> Subscriber | No
 
 
 def _claim(connection: Connection, job: Job, subscriber: Subscriber) -> None:
-    """Lease a mail, so that other workers skip it. A Zalo message goes to its own queue."""
+    """Take an invitation, so that other workers skip it.
+
+    A Zalo message is handed to Zalo's own queue. Otherwise the next attempt is put off by
+    `RETRY_INTERVAL`, in case this one fails.
+    """
     is_queued = subscriber.channel == Channel.ZALO and send_to_citizen(
         connection,
         store.zalo_recipient(subscriber.id),

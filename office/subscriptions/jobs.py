@@ -1,4 +1,8 @@
-"""The background work: invitations, digests and the erasure of what has expired."""
+"""The background work: invitations, digests and the erasure of what has expired.
+
+An invitation asks an address to confirm its subscriptions, and a digest is its daily message of
+news. Both go by e-mail or by Zalo, a messaging app.
+"""
 
 from contextlib import suppress
 from datetime import timedelta
@@ -43,9 +47,10 @@ def _send(job: Job) -> None:
 
 
 def _next_message(connection: Connection, settings: Settings, _now: int) -> int | None:
-    """Return when the next invitation or digest is due, if any waits.
+    """Return when the next invitation or digest is due, or None if none waits.
 
-    New digests are planned at the hour at which a sleeping council wakes anyway.
+    This tells an idle council's process when to wake. It needs no time for planning new digests,
+    since it wakes at that hour anyway.
     """
     reachable = subscribers.c.channel.in_(store.channels(connection, settings))
     invitation = select(func.min(subscribers.c.invite_at))

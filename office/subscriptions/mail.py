@@ -1,4 +1,7 @@
-"""Writes and sends the e-mails to subscribers."""
+"""Writes and sends the e-mails to subscribers.
+
+`key` decrypts their addresses and signs their private links.
+"""
 
 from __future__ import annotations
 
@@ -43,6 +46,7 @@ def send_invitation(job: Job, key: Key, subscriber: Subscriber) -> None:
 def send_digest(
     job: Job, key: Key, subscriber: Subscriber, digest: int, events: Sequence[Event]
 ) -> None:
+    """Mail the daily digest with id `digest`: its first events, and a link to the rest."""
     t, origin = partial(text, subscriber.language), job.settings.portal_url
     private_url = origin + store.path_of(key, subscriber)
     paragraphs = [

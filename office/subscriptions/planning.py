@@ -1,4 +1,8 @@
-"""Decides once a day who gets a digest, and which events it covers."""
+"""Decides once a day who gets a digest, and which events it covers.
+
+A digest is one message with the news on what a citizen follows. Each piece of news is an event with
+a rising number, and a subscriber's `last_event` is the highest that is dealt with.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +30,10 @@ IS_OPEN = digests.c.state.in_([State.WAITING, State.QUEUED])
 
 
 def plan_digests(job: Job) -> None:
-    """Add a waiting digest for everybody who is due and has news. All matching is done unlocked."""
+    """Add a waiting digest for everybody who is due and has news.
+
+    Events are matched with subscriptions without holding the database's write lock.
+    """
     today = localtime(job.now).date()
     _correct_future_days(job, today)
     with job.office.connect() as connection:

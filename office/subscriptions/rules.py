@@ -1,4 +1,8 @@
-"""The limits and periods of subscriptions."""
+"""The limits and periods of subscriptions.
+
+An invitation asks an address to confirm its subscriptions, and a digest is its daily message of
+news. Zalo is a messaging app.
+"""
 
 from hub.auth.service import MINUTE
 

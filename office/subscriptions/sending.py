@@ -1,4 +1,8 @@
-"""What the queues of invitations and of digests share."""
+"""What the queues of invitations and of digests share.
+
+An invitation asks an address to confirm its subscriptions, and a digest is its daily message of
+news. A channel is e-mail or Zalo, a messaging app.
+"""
 
 from __future__ import annotations
 
@@ -43,6 +47,7 @@ def open_channels(
 
 
 def is_mail_used_up(connection: Connection, settings: Settings, now: int, share: float) -> bool:
+    """Return whether the mails to subscribers in the last 24 hours reach this share of the limit."""
     sent = connection.execute(select(func.count()).where(_in_last_day(now))).scalar_one()
     return sent >= ceil(settings.smtp_per_day * share)
 

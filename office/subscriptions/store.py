@@ -1,4 +1,9 @@
-"""Reads and writes subscribers. Addresses and subjects are sealed."""
+"""Reads and writes subscribers. Addresses and subjects are sealed, which means encrypted.
+
+A subject is what a citizen follows on the portal, such as a petition or a commune. A subscription
+is pending until its owner confirms it by the link in an invitation. A channel is e-mail or Zalo, a
+messaging app.
+"""
 
 from __future__ import annotations
 
@@ -177,6 +182,7 @@ def add_request(connection: Connection, settings: Settings, request: Request, no
 
 
 def _add_subscriber(connection: Connection, key: Key, request: Request, now: int) -> Subscriber:
+    """Store the request's address as a new subscriber, with the hashes by which it is found."""
     added = subscribers.insert().values(
         channel=channel_of(request.address),
         address=_seal(key, request.address),
@@ -263,4 +269,5 @@ def _seal(key: Key, value: str) -> bytes:
 
 
 def _request_hash(key: Key, request: Request) -> bytes:
+    """Return the hash by which a form that is sent twice is recognised."""
     return key.digest("request", json.encode(request))

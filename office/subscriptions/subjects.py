@@ -1,4 +1,8 @@
-"""What can be followed, and what it is called. Only public things have a name."""
+"""What can be followed, and what it is called. Only public things have a name.
+
+A subject is something that a citizen follows on the portal. A draft is one that is open for public
+comments, a field is an area of policy, and a category is one of the news.
+"""
 
 from __future__ import annotations
 

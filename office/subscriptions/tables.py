@@ -1,4 +1,7 @@
-"""Subscribers and their digests. No table is logged, so that an address can be erased."""
+"""Subscribers and their digests, the daily messages with the news on what they follow.
+
+No table is written to the change log, so that an address can be erased. Sealed means encrypted.
+"""
 
 from datetime import date
 from enum import StrEnum, auto

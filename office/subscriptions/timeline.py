@@ -1,6 +1,9 @@
 """Numbers public events, and finds those between two numbers that concern a subscriber.
 
 Progress is kept in these numbers and never in times, so a wrong clock loses or repeats nothing.
+
+An event is one piece of news. A subject is what a subscriber follows, such as a petition or some
+words, and a subscription's `since` is the last event before it was confirmed.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""The clerk's page: counts, sending now, and erasing an address on request."""
+"""The clerk's page: counts, sending now, and erasing an address on request.
+
+Subscribers follow subjects on the portal, such as a petition, and get a daily digest of news by
+e-mail or by Zalo, a messaging app.
+"""
 
 from msgspec import Struct
 from sqlalchemy import ColumnElement, Connection, func, select
@@ -31,6 +35,8 @@ class Counts(Struct, frozen=True, kw_only=True):
 
 
 def counts(connection: Connection, channel: Channel) -> Counts:
+    """Count one channel's subscribers and digests by state. `waiting` includes invitations."""
+
     def count(*where: ColumnElement[bool], of_digests: bool = False) -> int:
         source = digests.join(subscribers) if of_digests else subscribers
         query = select(func.count()).select_from(source).where(subscribers.c.channel == channel)
