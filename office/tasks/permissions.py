@@ -112,7 +112,7 @@ def decidable(actor: Actor, day: date) -> ColumnElement[bool]:
 def decides(
     connection: Connection, actor: Actor, task: Task | Mapping[Any, Any], day: date
 ) -> bool:
-    """Return whether somebody has the giver's rights to a task. Plug-ins may pass a raw row."""
+    """Return whether somebody has the giver's rights to a task, given as a record or a raw row."""
     id = task.id if isinstance(task, Task) else task["id"]
     query = select(tasks.c.id).filter_by(id=id).where(decidable(actor, day))
     return connection.scalar(query) is not None

@@ -35,7 +35,7 @@ PREFIX = f"{Source.REQUEST}:"
 
 @dataclass(frozen=True)
 class Request:
-    """A task that a procedure has asked for. Plug-ins read it, so it holds raw rows."""
+    """A task that a procedure has asked for, with its latest report, both as raw rows."""
 
     task: Row[Any]
     report: Row[Any] | None  # the lead's last that was handed in; files are attached to it

@@ -1,4 +1,4 @@
-"""The forms for a step against a late task, such as an urging letter, and for explaining a delay."""
+"""The forms for a step against a late task, such as an urging letter, and for explanations."""
 
 from __future__ import annotations
 

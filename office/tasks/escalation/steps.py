@@ -172,7 +172,7 @@ class Escalation(Struct, frozen=True):
         return max((day for day in days if day >= self.today), default=None)
 
     def is_outdated(self, step: StepWithPaper) -> bool:
-        """Return whether a step's paper is untrue: the task no longer fails, or has another lead."""
+        """Return whether a step's paper is untrue: the task no longer fails, or changed lead."""
         return not self.failing or step.body != self.task.body
 
     def is_owed(self, explanation: DelayExplanation) -> bool:

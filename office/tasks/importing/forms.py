@@ -55,7 +55,7 @@ class StatusField(ChoiceField):
 
 
 class RowForm(Form):
-    """Validates one row of an imported file. `extended` is the deadline after more time was given."""
+    """Validates one row of an imported file. `extended` is the extended deadline."""
 
     title = LongTextField("views.task", required=True, longest=8000)
     source_title = NameField("views.source_title")

@@ -153,7 +153,7 @@ def _discussion(account: Account) -> Share:
 
 
 def _questioning(export: Export, *, asked: bool) -> Share:
-    """Return the share that says whether a regular session held questioning; `(0, 0)` for others."""
+    """Return the share for whether a regular session held questioning; `(0, 0)` for others."""
     if not _REGULAR.search(normalize_text(export.session.kind or export.session.name)):
         return 0, 0
     taken = any(item.kind is ItemKind.QUESTIONING and item.started_at for item in export.agenda)
