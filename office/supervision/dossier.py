@@ -87,7 +87,7 @@ class Dossier(Struct, frozen=True):
         return paper_subject(self.supervision.id, kind)
 
     def say(self, key: str, **values: object) -> str:
-        """Return the catalogue's text for `key`, in the variant for a lone delegate where needed."""
+        """Return the catalogue's text for `key`, or its variant for a lone delegate."""
         alone = self.supervision.kind == DELEGATE and key in OF_A_TEAM
         return say(f"supervision.alone_{key}" if alone else f"supervision.{key}", **values)
 

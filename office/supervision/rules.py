@@ -119,7 +119,7 @@ class SupervisionStatus(Struct, frozen=True, kw_only=True):
 
     @property
     def bar(self) -> tuple[date, date, date]:
-        """The bar on the year's chart: its first day, the day up to which it has run, and its last."""
+        """The bar on the year's chart: its first day, how far it has run, and its last day."""
         first, ended = self.supervision.first_day, self.issued.get(Kind.CONCLUSION)
         if ended := ended or self.supervision.closed_on:
             return min(first, ended), ended, ended

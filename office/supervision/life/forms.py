@@ -149,7 +149,10 @@ class LinkForm(Form):
             raise Invalid(field, "resolutions.year_needed")
 
     def validate_until(self, field: Field) -> None:
-        """Allow a last day only for a suspension, an amendment or a part's end, and not too early."""
+        """Allow a last day only for a suspension, an amendment or the end of a part.
+
+        It may not lie before the relation takes effect.
+        """
         if self.kind.data not in (SUSPENDS, AMENDS, ENDS):
             raise Invalid(field, "life.until_suspends")
         if field.data < (self.day.data or self.effective):

@@ -93,7 +93,7 @@ def _todo(
     dated: bool = False,
     waiting: bool = False,
 ) -> Todo:
-    """Build a visit's to-do. `action` chooses its words; if `dated`, it is due on the visit's day."""
+    """Build a visit's to-do. `action` chooses its words; `dated` makes it due that day."""
     language, stored = request.user.language, visit.stored
     return Todo(
         title=store.title_of(language, stored),

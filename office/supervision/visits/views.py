@@ -170,7 +170,7 @@ def _omit(tx: Change, request: PageRequest) -> int:
 
 
 def _undo(request: PageRequest, visit: Visit) -> Response:
-    """Undo the user's last action, and redirect to the visit, or to its supervision if it is gone."""
+    """Undo the last action, and redirect to the visit, or to its supervision if it is gone."""
     undo_action(request, visits, entries)
     try:
         with request.site.office.connect() as connection:

@@ -71,7 +71,7 @@ def edit(request: PageRequest) -> Response:
     """Enter a proposal, or correct the one in the address."""
 
     def load(connection: Connection) -> tuple[Programme, ProgrammeProposal | None]:
-        """Return the programme and the proposal, if any. Raise NotFound if the user may not edit."""
+        """Return the programme and any proposal. Raise NotFound if the user may not edit."""
         programme = store.get_programme(connection, request)
         proposal = get_proposal(programme, request.path["id"]) if "id" in request.path else None
         allowed = (

@@ -128,7 +128,7 @@ class ReportWriter:
                 yield f"{programme.citation('vi', number)}: {describe_change(programme, proposal)}"
 
     def _outcome(self, line: Line, period: Period) -> str:
-        """Say what became of a planned activity: dropped, its latest paper, or recorded elsewhere."""
+        """Say what became of a planned activity: dropped, its last paper, or kept elsewhere."""
         if line.dropped:
             return say("year.dropped")
         id = line.proposal.supervision
