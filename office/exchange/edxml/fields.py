@@ -150,7 +150,7 @@ class Picker:
         return None
 
     def _code(self, element: Element) -> str:
-        """Return "number/notation" if an element gives a document's code in two parts, or else ""."""
+        """Return "number/notation" if an element gives a code in two parts, or else ""."""
         parts = (self.first_text(element, name) for name in ("CodeNumber", "CodeNotation"))
         return "/".join(filter(None, parts))
 

@@ -114,7 +114,7 @@ class Parser:
             self.payloads[element].close()
 
     def _text(self, text: str) -> None:
-        """Decode text into the open element's payload, if it has one, or else add it to the tree."""
+        """Decode text into the open element's payload if it has one, or add it to the tree."""
         if payload := self.payloads.get(self._open[-1][0]):
             payload.decode(text)
         else:

@@ -90,7 +90,7 @@ class EdocEnd(ABC):
         return len(self.waiting())
 
     def fetch(self, package: str, target: IO[bytes]) -> None:
-        """Write a package's bytes to `target`. Raise Refused if the answer holds no readable one."""
+        """Write a package's bytes to `target`. Raise Refused if the answer is garbled."""
         answer = self._ask(Call("getEdoc", {"docId": package}))
         try:
             digest_of(answer.package(), self.limit, target)
@@ -120,7 +120,7 @@ class EdocEnd(ABC):
                     yield entry
 
     def _ask(self, call: Call) -> Answer:
-        """Make a call and return its successful answer, or raise the error that fits the failure."""
+        """Make a call and return its successful answer, or raise the fitting error."""
         answer = self._read(call)
         status = answer.http_status
         if answer.is_success or (answer.is_empty and call.operation == "getReceivedEdocList"):

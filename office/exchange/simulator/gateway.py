@@ -137,7 +137,7 @@ def _received(system: System, request: Request) -> Fields:
 
 
 def _package(system: System, request: Request) -> Fields:
-    """Answer with a package as XML text, or in base64 if it is not such text or under `variants`."""
+    """Answer with a package as XML text, or in base64 if it is not text or with `variants`."""
     package = system.package(_key(request))
     if package.startswith(b"<") and not system.faults.variants:
         with suppress(UnicodeDecodeError):

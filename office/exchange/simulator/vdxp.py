@@ -118,7 +118,7 @@ def _agencies(call: Call) -> Fields:
 
 
 def _agencies_by_decision_20(call: Call) -> Fields:
-    """List the bodies as `getAgenciesListQD20` does: with `code102`, and without a superior's id."""
+    """List the bodies for `getAgenciesListQD20`: with `code102`, and no superior's id."""
     entries = [{**entry, "code102": ""} for entry in call.system.agencies()]
     for entry in entries:
         entry.pop("pid", None)
