@@ -1,4 +1,4 @@
-"""Build the portal's application from the routes of its parts."""
+"""Build the portal's application from the routes of its parts, which are its subpackages."""
 
 from __future__ import annotations
 
@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 
 
 def pages() -> list[Page]:
+    """Return all routes of the portal. Raise ValueError if two have the same path."""
     all_pages = [
         Page("/choose", set_preferences),
         Page("/static/{part}/{file:path}", serve_static, cache=3600),

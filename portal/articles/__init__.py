@@ -1,1 +1,1 @@
-"""News, standing pages and the sitemap."""
+"""News, permanent information pages ("standing pages") and the sitemap."""

@@ -1,4 +1,4 @@
-"""The addresses of news, standing pages and the sitemap."""
+"""The addresses of news, permanent information pages and the sitemap."""
 
 from functools import partial
 

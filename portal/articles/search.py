@@ -1,4 +1,4 @@
-"""What the search finds of news and standing pages."""
+"""Offers the news and the permanent information pages to the search."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ KINDS = {"news": "articles.news", "page": "articles.page"}
 
 
 def entries(request: PortalRequest) -> Iterator[Entry]:
+    """Yield a search entry for each public news article and each information page."""
     with request.office.connect() as connection:
         news, pages = articles(connection, request.now), standing_pages(connection, request.now)
     for article in news:

@@ -1,4 +1,7 @@
-"""News, standing pages and their photos."""
+"""News, standing pages and their photos.
+
+A standing page is a permanent information page, as opposed to dated news.
+"""
 
 from __future__ import annotations
 
@@ -30,6 +33,7 @@ PHOTO_HEADERS = {"cache-control": "max-age=600", "cross-origin-resource-policy":
 
 
 def news(request: PortalRequest) -> Response:
+    """List the public news, of one category if the query names it."""
     with request.office.connect() as connection:
         every = public.articles(connection, request.now)
     category, used = request.query.get("category", ""), {article.category for article in every}
@@ -44,13 +48,17 @@ def news(request: PortalRequest) -> Response:
 
 
 def pages(request: PortalRequest) -> Response:
+    """List the standing pages."""
     with request.office.connect() as connection:
         found = public.standing_pages(connection, request.now)
     return render_page(request, "articles/pages.html", pages=found)
 
 
 def article(kind: str, request: PortalRequest) -> Response:
-    """Show an article or a standing page. An address with an older title is redirected."""
+    """Show an article or a standing page. An address with an older title is redirected.
+
+    The page about receiving citizens also lists the next reception days.
+    """
     with request.office.connect() as connection:
         found = or_404(public.article(connection, kind, request.path["slug"], request.now))
         if found.slug != request.path["slug"]:

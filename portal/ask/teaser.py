@@ -1,4 +1,4 @@
-"""The first page's invitation to send a question. During a sitting, the live band has it."""
+"""The home page's invitation to send a question for a questioning session."""
 
 from __future__ import annotations
 
@@ -13,6 +13,10 @@ if TYPE_CHECKING:
 
 
 def teaser(request: PortalRequest) -> Session | None:
+    """Return the session that takes voters' questions, or None if there is none.
+
+    Also return None during a sitting, when the home page's live section has the invitation.
+    """
     with request.office.connect() as connection:
         session = open_session(connection, request.now)
     return session if session and not get_live_view(request).under_way else None

@@ -22,6 +22,7 @@ if TYPE_CHECKING:
 
 
 def start(request: PortalRequest, refusal: UserError | None = None) -> Response:
+    """Show the question form, with the error if a submission was refused."""
     with request.office.connect() as connection:
         session = open_session(connection, request.now)
     return render_page(
@@ -37,6 +38,7 @@ def start(request: PortalRequest, refusal: UserError | None = None) -> Response:
 
 
 def send(request: PortalRequest) -> Response:
+    """Store a question and show its receipt, or show the form again with the error."""
     session, topic = parse_id(request.form.get("session", "")), request.form.get("topic", "")
     try:
         submission = request.portal.intake.submit(

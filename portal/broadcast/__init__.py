@@ -1,1 +1,1 @@
-"""Sound and picture of the sitting, as far as the hub has released them."""
+"""Live sound and picture of the sitting, as far as the hall's server (the hub) releases them."""

@@ -1,6 +1,7 @@
 """Serves a player its seat, its HLS playlist and its segments. Nothing here may be cached.
 
-A seat is one of the limited places in the audience.
+A seat is one of the limited places in the audience. The shelf is the folder in which the hub (the
+hall's server) leaves the segments, with a listing of them. A run is one unbroken broadcast.
 """
 
 from __future__ import annotations
@@ -30,12 +31,13 @@ _seats: WeakKeyDictionary[Portal, Seats] = WeakKeyDictionary()
 
 
 def seats_of(request: PortalRequest) -> Seats:
+    """Return this portal's seats, creating them on first use."""
     most, pictures = request.settings.broadcast_viewers, request.settings.broadcast_pictures
     return _seats.setdefault(request.portal, Seats(most, pictures))
 
 
 def seat(request: PortalRequest) -> Response:
-    """Take or keep a seat, and learn what is on air and in which mode."""
+    """Give the player a seat or keep its own, and return as JSON what is on air and in which mode."""
     shelf, seats, sent_key = shelf_of(request), seats_of(request), request.form.get("seat", "")
     if not shelf.is_offered():
         return JSONResponse({"state": "off"})

@@ -1,4 +1,4 @@
-"""Whether a page offers the player."""
+"""Decides whether a page offers the player for the live broadcast."""
 
 from __future__ import annotations
 
@@ -11,11 +11,15 @@ if TYPE_CHECKING:
 
 
 def shelf_of(request: PortalRequest) -> Shelf:
+    """Return the folder in which the hall's server leaves the broadcast's segments."""
     return Shelf(request.settings.broadcast_dir)
 
 
 def mode_of(request: PortalRequest) -> str:
-    """Return `video`, `audio` or `text`; nothing where no hub of this machine broadcasts."""
+    """Return the mode that the visitor asks for: `video`, `audio`, or by default `text`.
+
+    Return "" if this machine offers no broadcast.
+    """
     if not shelf_of(request).is_offered():
         return ""
     asked = request.query.get("mode", "")

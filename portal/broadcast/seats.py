@@ -1,4 +1,8 @@
-"""Bounds the audience. Whoever has a seat keeps it for as long as their player asks."""
+"""Limits the audience of the live broadcast.
+
+A seat is one viewer's place, which lasts as long as their player keeps making requests. Its credit
+is the number of segments that it may still fetch at once.
+"""
 
 from __future__ import annotations
 
@@ -23,8 +27,9 @@ class Seat(Struct):
 class Seats:
     """The limited places in the audience.
 
-    One address gets a quarter at most: a mobile network puts many people behind it. Every seat has
-    the sound. Only so many `pictures` are lent, because one costs ten times as much.
+    One IP address may take up to a quarter of them, because a mobile network puts many people
+    behind one. Every seat has the sound. Only `pictures` seats get video, which costs ten times as
+    much.
     """
 
     def __init__(self, most: int, pictures: int) -> None:

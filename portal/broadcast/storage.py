@@ -1,4 +1,8 @@
-"""The folder in which a hub leaves released segments, and the portal a sign that somebody asks."""
+"""The folder through which the hub (the hall's server) passes the broadcast to the portal.
+
+The hub writes the segments and a listing of them, which counts for LEASE_SECONDS. The portal
+touches a file to say that somebody is watching. A run is one unbroken broadcast.
+"""
 
 from __future__ import annotations
 
@@ -44,6 +48,7 @@ class Listing(msgspec.Struct, frozen=True):
 
     @property
     def files(self) -> set[str]:
+        """The names of the segments that are kept, in both modes."""
         return {self.name(mode, number) for mode in MODES for number in self.last(KEPT)}
 
 
@@ -72,6 +77,7 @@ class Shelf:
         return None
 
     def segment(self, name: str) -> bytes | None:
+        """Return a segment's bytes, or None unless the current listing has it."""
         if (listing := self.listing()) and name in listing.files:
             with suppress(OSError):
                 return (self._folder / name).read_bytes()
@@ -88,6 +94,7 @@ class Shelf:
             yield
 
     def is_wanted(self) -> bool:
+        """Return whether somebody has watched within the last `WANTED_SECONDS`."""
         with suppress(FileNotFoundError):
             return abs(time.time() - self._wanted.stat().st_mtime) < WANTED_SECONDS
         return False

@@ -21,6 +21,7 @@ LONGEST_QUERY = 100
 
 
 def page(request: PortalRequest) -> Response:
+    """List the communes' portals, narrowed by the search. Answer 404 if there are none at all."""
     with request.office.connect() as connection:
         portals = commune_portals(connection)
     if not portals:
@@ -31,9 +32,9 @@ def page(request: PortalRequest) -> Response:
 
 
 def _matches(typed: str, name: str) -> bool:
-    """Return whether a search finds a commune, also as "HĐND xã Lộc Khê", "p.
+    """Return whether the typed text finds a commune's name.
 
-    Lộc Khê" or "lockhe".
+    It may also be written as "HĐND xã Lộc Khê", "p. Lộc Khê" or "lockhe".
     """
     _, place = parse_name(typed)
     joined = fold(place).replace(" ", "")

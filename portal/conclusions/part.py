@@ -1,4 +1,4 @@
-"""The list of conclusions, and one conclusion with its tasks."""
+"""The published conclusions of the council's supervisions: the list, and one with its tasks."""
 
 from __future__ import annotations
 
@@ -25,6 +25,7 @@ def index(request: PortalRequest) -> Response:
 
 
 def show(request: PortalRequest) -> Response:
+    """Show a conclusion, in an earlier version if `?version=` names one."""
     key = request.path["key"]
     version = parse_id(request.query.get("version", ""))
     with request.office.connect() as connection:

@@ -1,4 +1,4 @@
-"""Offers the public conclusions to the search."""
+"""Offers the published conclusions of the council's supervisions to the search."""
 
 from __future__ import annotations
 

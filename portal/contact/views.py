@@ -1,4 +1,8 @@
-"""The choice of how to contact the council, and the forms that go to the clerk's inbox."""
+"""The choice of how to contact the council, and the forms that go to the clerk's inbox.
+
+A submission is what a citizen sends with one of them. Its track is the kind of submission under
+which it is stored and followed.
+"""
 
 from __future__ import annotations
 
@@ -29,6 +33,7 @@ if TYPE_CHECKING:
 
 
 def start(request: PortalRequest) -> Response:
+    """Show the ways of contacting the council that are open at the moment."""
     with request.office.connect() as connection:
         values = {
             "taking": takes_submissions(connection),
@@ -57,6 +62,7 @@ def form(kind: Kind, request: PortalRequest, error: UserError | None = None) -> 
 
 
 def send(form_kind: Kind, request: PortalRequest) -> Response:
+    """Store a submission and show its receipt, or show the form again with the error."""
     try:
         kind = _complaint_kind(request) if form_kind == Kind.COMPLAINT else form_kind
         content = _read(request, kind)
@@ -69,6 +75,7 @@ def send(form_kind: Kind, request: PortalRequest) -> Response:
 
 
 def _complaint_kind(request: PortalRequest) -> Kind:
+    """Return whether the sender chose complaint or denunciation. Refuse if neither."""
     if request.form.get("kind") not in (Kind.COMPLAINT, Kind.DENUNCIATION):
         raise FieldError("kind", "contact.need_kind")
     return Kind(request.form["kind"])

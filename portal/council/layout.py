@@ -1,4 +1,7 @@
-"""Render a page with the council's header and footer."""
+"""Render a page with the council's header and footer.
+
+The look is the council's name, emblem and contact details as the office has set them.
+"""
 
 from __future__ import annotations
 
@@ -62,7 +65,8 @@ def render_page(
 ) -> Response:
     """Render a template with the council's header and footer.
 
-    Beyond what `render` gives, it gets `look`, `written`, `weekday` and `word_result`.
+    Besides the values of `render`, the template gets `look`, `frame` (titles and menus), and the
+    formatters `written` (a value), `weekday` and `word_result` (a vote's result).
     """
     with request.office.connect() as connection:
         state = last_layout_state[request.portal] = LayoutState(

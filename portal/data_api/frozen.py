@@ -1,4 +1,7 @@
-"""The centre's frozen reports: their figures, without comment and annex."""
+"""The API's operations for frozen reports: their figures, without comment and annex.
+
+A frozen report is a copy of a period's figures that the office has saved, and that never changes.
+"""
 
 from __future__ import annotations
 
@@ -48,6 +51,7 @@ def reports(request: PortalRequest, connection: Connection) -> list[ReportHead]:
 
 
 def report(request: PortalRequest, connection: Connection) -> Report:
+    """Return the report with the path's id, or raise UserError."""
     query = select(stored).filter_by(id=parse_id(request.path["id"]))
     if (found := fetch_first(connection, _StoredReport, query)) is None:
         raise UserError("data_api.not_found")
@@ -58,10 +62,12 @@ def report(request: PortalRequest, connection: Connection) -> Report:
 
 
 def _head(head: _StoredHead) -> dict[str, Any]:
+    """Return the fields that a report and its entry in the list share."""
     return {name: getattr(head, name) for name in _HEAD} | {"taken_at": localtime(head.at)}
 
 
 def _line(line: ReportRow) -> ReportLine:
+    """Convert a report's row, which covers one kind of work, to the API's form."""
     total, before = (figure_of(line.work, count) for count in (line.count, line.year_before))
     bodies = [figure_of(*body) for body in line.bodies.items()]
     owed = None if line.cases is None else [Owed(*debt) for debt in line.debts]

@@ -36,6 +36,7 @@ _REFUSALS = {
 
 
 def description(portal_url: str) -> dict[str, object]:
+    """Return the whole OpenAPI document, built from `OPERATIONS` and their result types."""
     types = [Problem, *(operation.answer for operation in OPERATIONS)]
     (problem, *answers), schemas = json.schema_components(
         types, ref_template="#/components/schemas/{name}"
@@ -60,12 +61,16 @@ def description(portal_url: str) -> dict[str, object]:
 
 
 def _with_released_names(schemas: dict[str, Any]) -> dict[str, Any]:
-    """Give the schema of `Category` the name that generated clients have, also in references."""
+    """Rename the schema `Category` to `Klass`, also in references.
+
+    Clients that were generated from an earlier release know it by that name.
+    """
     renamed = re.sub(rb'(?<=["/])Category"', b'Klass"', json.encode(schemas))
     return json.decode(renamed, type=dict[str, Any])
 
 
 def _operation(operation: Operation, answer: object, problem: object) -> dict[str, object]:
+    """Describe one operation. `answer` and `problem` are the schemas of its result and errors."""
     refusals = {status: _response(why, problem) for status, why in _REFUSALS.items()}
     return {
         "operationId": operation.read.__name__,

@@ -1,4 +1,8 @@
-"""Figures and their cases, from the centre's one rule."""
+"""The API's operations for figures and the cases behind them, counted by `office.centre`.
+
+A work is a kind of work, such as petitions or tasks, and a case is one item of it. A figure is a
+count of cases, such as those received or overdue. The scope is the province, a commune or a body.
+"""
 
 from __future__ import annotations
 
@@ -51,6 +55,7 @@ class _CaseFacts(Record, frozen=True):
 
 
 def totals(request: PortalRequest, connection: Connection) -> FigureTable:
+    """Return the period's figures for every kind of work."""
     figures, period = _get_figures(request, connection)
     return _table(request, figures, period, figures.totals(period))
 
@@ -101,11 +106,13 @@ def communes(_: PortalRequest, connection: Connection) -> list[Commune]:
 
 
 def figure_of(key: object, count: Count) -> Figure:
+    """Convert a count to the API's form. `key` names its month, body, commune or kind of work."""
     percent = None if count.permille is None else count.permille / 10
     return Figure("" if key is None else str(key), **count._asdict(), on_time_percent=percent)
 
 
 def _get_figures(request: PortalRequest, connection: Connection) -> tuple[Figures, Period]:
+    """Return the counter for the query's scope, and the query's period."""
     scope = parse_scope(request.query.get("scope", ""))
     if scope.commune and not commune_on(connection, scope.commune, request.today):
         raise UserError("data_api.no_commune", id=scope.commune)
@@ -121,6 +128,7 @@ def _table(
 
 
 def _case(work: Work, facts: _CaseFacts) -> Case:
+    """Convert a case to the API's form. The code of a citizen's letter is withheld."""
     return Case(
         id=facts.id,
         code=None if work is Work.LETTERS else facts.code,

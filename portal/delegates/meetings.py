@@ -32,6 +32,7 @@ def upcoming_meetings(request: PortalRequest) -> list[Meeting]:
 
 
 def attended_by(delegate: Delegate, meetings: Iterable[Meeting]) -> list[Meeting]:
+    """Return the meetings that a delegate attends. A former delegate has none."""
     return [meeting for meeting in meetings if delegate.in_office and attends(delegate, meeting)]
 
 
@@ -55,6 +56,7 @@ def index(request: PortalRequest) -> Response:
 
 
 def show(request: PortalRequest) -> Response:
+    """Show one meeting, in an earlier published version if the query names one."""
     meeting, newest = _get_meeting(request, requested_version(request)), _get_meeting(request)
     return render_with_helpers(
         request, "delegates/meeting.html", meeting=meeting, newest=newest.version
@@ -62,6 +64,7 @@ def show(request: PortalRequest) -> Response:
 
 
 def calendar(request: PortalRequest) -> Response:
+    """Send one meeting as an iCalendar file."""
     meeting = _get_meeting(request)
     return as_file(request, [meeting], meeting.title)
 

@@ -13,5 +13,6 @@ SHOWN = 4
 
 
 def teaser(request: PortalRequest) -> dict[str, object]:
+    """Return the next few meetings and the number of all coming ones, or {} if there are none."""
     meetings = upcoming_meetings(request)
     return {"meetings": meetings[:SHOWN], "total": len(meetings)} if meetings else {}

@@ -1,4 +1,8 @@
-"""All delegates by group, and what one of them has done."""
+"""All delegates by group, and what one of them has done.
+
+A term is the council's term of office. Its record has the term's published sessions, with each
+delegate's attendance, votes and speeches.
+"""
 
 from __future__ import annotations
 
@@ -98,6 +102,7 @@ def show(request: PortalRequest) -> Response:
 
 
 def calendar(request: PortalRequest) -> Response:
+    """Send a delegate's coming meetings with voters as an iCalendar file."""
     delegate = _get_delegate(request)
     return as_file(request, attended_by(delegate, upcoming_meetings(request)), delegate.name)
 

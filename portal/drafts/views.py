@@ -1,4 +1,9 @@
-"""The drafts that are open for comment, their articles, and the form for a comment."""
+"""The drafts that are open for comment, their articles, and the form for a comment.
+
+A consultation is one draft resolution that was put out for comment, and a part is one of its
+articles or annexes. The outcome is the resolution as adopted. A part's fate says whether it was
+kept, renumbered, changed or dropped there.
+"""
 
 from __future__ import annotations
 
@@ -31,6 +36,7 @@ if TYPE_CHECKING:
 
 
 def index(request: PortalRequest) -> Response:
+    """List the drafts that still take comments, and a page of the past ones."""
     with request.office.connect() as connection:
         listed = public.listed(connection)
     current = [entry for entry in listed[::-1] if entry.closes >= request.today]
@@ -39,6 +45,7 @@ def index(request: PortalRequest) -> Response:
 
 
 def draft(request: PortalRequest) -> Response:
+    """Show a draft's parts with their numbers of comments, and the outcome if there is one."""
     with request.office.connect() as connection:
         consultation = _get_consultation(connection, request)
         parts = queries.parts_of(connection, consultation.id)
@@ -75,6 +82,7 @@ def article(request: PortalRequest) -> Response:
 
 
 def form(request: PortalRequest, refusal: UserError | None = None) -> Response:
+    """Show the form for a comment on one part, with the error if a submission was refused."""
     consultation, part = _get_part(request)
     values = {
         "it": consultation,
@@ -87,6 +95,7 @@ def form(request: PortalRequest, refusal: UserError | None = None) -> Response:
 
 
 def send(request: PortalRequest) -> Response:
+    """Store a comment and show its receipt, or show the form again with the error."""
     consultation, part = _get_part(request)
     named = "yes" if request.form.get("named") else ""
     record = partial(comments.receive, consultation=consultation.id, part=part.key)

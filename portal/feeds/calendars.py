@@ -1,4 +1,7 @@
-"""Sittings and meetings with voters as calendars. A new edition updates the same events."""
+"""Sittings and meetings with voters as iCalendar files.
+
+Publishing a new version of a session or meeting updates the same events.
+"""
 
 from __future__ import annotations
 
@@ -19,6 +22,7 @@ if TYPE_CHECKING:
 
 
 def sittings(public: PublicData) -> bytes:
+    """Return the calendar of all published sessions' sittings."""
     events = (
         appointment for session in public.sessions for appointment in _sittings(public, session)
     )
@@ -26,6 +30,7 @@ def sittings(public: PublicData) -> bytes:
 
 
 def meetings(public: PublicData, title: str, some: Iterable[Meeting]) -> bytes:
+    """Return a calendar of these meetings with voters."""
     return _calendar(public, title, (_meeting(public, meeting) for meeting in some))
 
 
@@ -77,6 +82,7 @@ def _meeting(public: PublicData, meeting: Meeting) -> Appointment:
 def _event(
     public: PublicData, published: Session | Meeting, title: str, starts: str, ends: str
 ) -> Appointment:
+    """Return the event for a session or meeting. Its version is the event's sequence number."""
     assert published.published
     return Appointment(
         uid=public.url(published.path),

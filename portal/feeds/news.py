@@ -1,4 +1,7 @@
-"""The entries of each feed."""
+"""The entries of each feed.
+
+A promise is a commitment that a body has made to the council. A case is a citizen's report.
+"""
 
 from __future__ import annotations
 
@@ -25,6 +28,7 @@ def resolutions(public: PublicData) -> Iterator[News]:
 
 
 def sessions(public: PublicData) -> Iterator[News]:
+    """Yield an entry for each published session, and one for each of its votes."""
     for session in public.sessions:
         assert session.published
         day = session.starts and format_value(date.fromisoformat(session.starts[:10]))
@@ -47,12 +51,14 @@ def promises(public: PublicData) -> Iterator[News]:
 
 
 def overdue(public: PublicData) -> Iterator[News]:
+    """Yield an entry for each promise that is late and still not kept."""
     for promise in public.promises:
         if promise.judgement(public.today).days_late and not promise.kept_on:
             yield updates.of_promise(promise, public.request.language, public.today)
 
 
 def of_place(public: PublicData, place: Place) -> Iterator[News]:
+    """Yield the promises, meetings, petitions and cases that concern one commune."""
     language = public.request.language
     for promise in public.promises:
         if place.among(*promise.places):

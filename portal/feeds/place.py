@@ -14,6 +14,8 @@ if TYPE_CHECKING:
 
 
 class Place:
+    """The commune in the request's path or, if it has been merged, its successor."""
+
     def __init__(self, public: PublicData) -> None:
         self._known, self._today = gazetteer(public.connection), public.today
         commune = truthy_or_404(self._known.by_id.get(parse_id(public.request.path["place"])))
@@ -25,5 +27,6 @@ class Place:
         return any(map(self._is_called, names))
 
     def _answers_to(self, name: str) -> bool:
+        """Return whether a name or address means this commune, or one that was merged into it."""
         commune = self._known.in_address(name, self._today)
         return commune is not None and self._known.on(commune, self._today) == self.commune

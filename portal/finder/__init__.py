@@ -1,1 +1,1 @@
-"""One search over all that the portal's parts show."""
+"""One search over all that the portal shows."""

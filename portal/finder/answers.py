@@ -1,4 +1,9 @@
-"""Puts the exact matches and the ranked passages of a search into one list."""
+"""Puts the exact matches and the ranked passages of a search into one list.
+
+The question is what the visitor typed. An entry is something that the search can find, and its
+terms are its indexed words. An exact match has all the words; a ranked one is only scored against
+them. An act is a legal act, and a provision is a passage of it with its legal status.
+"""
 
 from __future__ import annotations
 
@@ -40,7 +45,10 @@ class Answers(NamedTuple):
 
 
 def find_answers(request: PortalRequest, question: Question, *, only_acts: bool = False) -> Answers:
-    """Return the results of a search: exact phrases first, then ranked passages, then the rest."""
+    """Return the results of a search: exact phrases first, then ranked passages, then the rest.
+
+    Raise UserError if the server is too busy to rank and there is no exact match.
+    """
     query = Search(question.text).query
     if not query.phrases:
         return Answers([])
@@ -48,6 +56,7 @@ def find_answers(request: PortalRequest, question: Question, *, only_acts: bool 
     if only_acts:
         indexed = {entry: terms for entry, terms in indexed.items() if entry.act}
     exact, cut = ([], False) if only_acts else search_entries(request, query)
+    # Accept approximate matches for a sentence, or if nothing has all the words.
     loosely = not question.is_exact and (question.is_sentence or not exact)
     matches = _rank(request, question, indexed, loosely=loosely)
     if matches is None and not exact:

@@ -19,10 +19,12 @@ PATH = "/feeds/search/{words}.atom"  # a feed's id is its path, so the words sta
 
 
 def path_of(query: Query) -> str:
+    """Return a search's feed path, with `_` between phrases and `-` within them."""
     return PATH.format(words="_".join(quote(phrase.replace(" ", "-")) for phrase in query.phrases))
 
 
 def feed(public: PublicData) -> bytes:
+    """Return the entries that match the path's words exactly, as an Atom feed."""
     request = public.request
     raw_value = clean_query(request.path["words"].replace("_", " "))
     news = (

@@ -1,4 +1,9 @@
-"""Everything public with its terms, in memory."""
+"""The search index of everything public, held in memory.
+
+An entry is something that the search can find. Its search terms are its words without case and
+diacritics; its `term` is the council's term of office. A part is a subpackage of the portal, which
+offers entries in its `search.py`.
+"""
 
 from __future__ import annotations
 
@@ -60,6 +65,7 @@ class Index:
             self._lock.release()
 
     def _read(self, request: PortalRequest) -> dict[Entry, str]:
+        """Collect all parts' entries with their search terms, reusing those of unchanged entries."""
         every = [
             entry
             for part in _search_modules()
@@ -132,5 +138,6 @@ def kind_label(kind: str) -> str:
 
 
 def _search_modules() -> list[ModuleType]:
+    """Return the parts' `search.py` modules, and those with the older name `finding.py`."""
     modules = part_modules("search") | part_modules("finding")  # its released name
     return list(modules.values())

@@ -1,4 +1,4 @@
-"""The page of the search, narrowed by kind, year and term."""
+"""The search page, whose results can be narrowed by kind, year and term of office."""
 
 from __future__ import annotations
 
@@ -29,6 +29,10 @@ _CODE = re.compile(r"(?:(?:[ĐD]T|YK)\W*)?(?:[0-9][ .-]?){7,}", re.IGNORECASE)  
 
 
 def search(request: PortalRequest) -> Response:
+    """Show one page of results, with the counts for each filter.
+
+    A query that looks like a tracking code, and finds nothing close, is redirected to the look-up.
+    """
     raw_value, kind, year, term = (
         clean_query(request.query.get(value, "")) for value in ("q", "kind", "year", "term")
     )

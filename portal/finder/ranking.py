@@ -1,4 +1,9 @@
-"""Ranks what is public against a question: passages of acts, pages of papers, other entries."""
+"""Ranks what is public against a question: passages of acts, pages of papers, other entries.
+
+The question is what the visitor typed. An entry is something that the search can find, and its
+terms are its indexed words. An act is a legal act, the library is the office's collection of their
+texts, and a paper is a published document of a session.
+"""
 
 from __future__ import annotations
 
@@ -39,6 +44,7 @@ class Match(NamedTuple):
 
     @property
     def rank(self) -> tuple[bool, bool, float]:
+        """The sort key: exact, then close, then by score, which is lower for an outdated act."""
         is_lowered = self.entry.status in OUTDATED and not self.exact
         return self.exact, self.close, self.score * (ENDED_ACT if is_lowered else 1)
 

@@ -1,1 +1,1 @@
-"""What a citizen sees and does after reporting."""
+"""What a citizen sees and does after reporting a problem on site."""

@@ -1,6 +1,8 @@
 """What a reporter can do with their case's key.
 
-The key is posted, so it stands in no address and no cache.
+A case is a problem that a citizen (its reporter) has reported, and the key is the secret that
+proves who they are. It is posted, so that it stands in no address and no cache. Only the first
+reporter `decides` whether the case is solved; others have only joined it.
 """
 
 from __future__ import annotations
@@ -49,6 +51,7 @@ def act(request: PortalRequest) -> Response:
         return _choose_zalo(request, reporter, key, action)
     if action and not reporter.decides:
         return reporter_page(request, reporter, key, UserError("following.only_first"))
+    # "doubt" only opens the form for an objection; "object" submits it.
     if action == "doubt" and may_judge(case):
         return _objection_page(request, case, reporter, key)
     if action == "add":
@@ -169,6 +172,7 @@ def _is_about_first_answer(form: dict[str, str], case: FeedbackCase) -> bool:
 
 
 def _read_ground(form: dict[str, str]) -> str:
+    """Return the reason that was chosen for an objection, or raise UserError."""
     if form.get("ground") not in GROUNDS:
         raise UserError("following.no_ground")
     return form["ground"]
@@ -181,6 +185,7 @@ def _objection_page(
     key: str,
     error: UserError | None = None,
 ) -> Response:
+    """Show the form for objecting to an answer, with the deadline that would then apply."""
     with request.office.connect() as connection:
         due = Deadlines(connection).due("case_again", request.today).day
         reader = reader_of_report(connection, request.settings, reporter)

@@ -1,4 +1,7 @@
-"""Adds a person who has seen the same thing. Its page is not cached: it brings a new key."""
+"""Lets a person who has seen the same problem join an existing report (a case).
+
+The page is not cached, because it holds a new secret key for that person.
+"""
 
 from __future__ import annotations
 
@@ -22,6 +25,7 @@ if TYPE_CHECKING:
 
 
 def page(request: PortalRequest, refusal: UserError | None = None) -> Response:
+    """Show the form for joining a case, or redirect to the case unless it is public and open."""
     with request.office.connect() as connection:
         case = public_case(connection, get_case(connection, request.path["code"]), request.today)
     if not (case.public and case.state in OPEN):
@@ -52,6 +56,7 @@ def join(request: PortalRequest) -> Response:
 
 
 def _contact(request: PortalRequest) -> identity.Contact:
+    """Read the optional contact field as a phone number or an e-mail address, or refuse it."""
     raw_value = within(request.form.get("contact", "").strip(), 254)
     contact = identity.Contact(phone=normalize_phone(raw_value), email=normalize_email(raw_value))
     if raw_value and contact == identity.Contact():

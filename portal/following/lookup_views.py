@@ -1,4 +1,7 @@
-"""One field for a code or a whole link. It is posted, since a link holds a key."""
+"""Finds a citizen's report by its code or its whole link.
+
+The form is posted, since a link holds the reporter's secret key.
+"""
 
 from __future__ import annotations
 
@@ -14,10 +17,12 @@ if TYPE_CHECKING:
 
 
 def page(request: PortalRequest) -> Response:
+    """Show the look-up form, or look up the code in the query."""
     return find(request) if request.query.get("code") else draw(request, "look_up", typed="")
 
 
 def find(request: PortalRequest) -> Response:
+    """Open the report of the typed code or link, or show the form again with the error."""
     raw_value = (request.form or request.query).get("code", "")[:500]
     try:
         return open_case(request, raw_value)

@@ -1,4 +1,7 @@
-"""The public reports of the last 30 days around a position or in a commune."""
+"""The public reports of the last 30 days around a position or in a commune.
+
+A case is a problem that a citizen has reported, and its mark is the status shown for it.
+"""
 
 from __future__ import annotations
 

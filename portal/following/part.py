@@ -1,4 +1,4 @@
-"""Registers the pages of a case, the look-up and the reports near by."""
+"""Registers the pages of a citizen's report (a case), its look-up and the reports near by."""
 
 from portal.following import action_views, join_views, lookup_views, nearby, views
 from portal.kit.page import Page

@@ -1,4 +1,9 @@
-"""Renders a case. Its templates get only what `office.feedback.public` makes public."""
+"""Renders a case. Its templates get only what `office.feedback.public` makes public.
+
+A case is a problem that a citizen (its reporter) has reported. Its code is public; the reporter's
+key is secret. Only the first reporter `decides` whether it is solved. A pass is a signed,
+short-lived token in a photo's address, which shows it before the case is public.
+"""
 
 from __future__ import annotations
 

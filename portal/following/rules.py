@@ -1,4 +1,4 @@
-"""Reads a code as people type it, and a position as a phone gives it."""
+"""Reads a report's code as people type it, and a position as a phone gives it."""
 
 from __future__ import annotations
 
@@ -27,6 +27,7 @@ def code_of(raw_value: str) -> str:
 
 
 def point_in(query: dict[str, str]) -> Point | None:
+    """Return the `lat` and `lon` of a query, or None if they are missing or invalid."""
     try:
         lat, lon = float(query.get("lat", "")), float(query.get("lon", ""))
     except ValueError:

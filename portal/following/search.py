@@ -1,6 +1,9 @@
 """Offers the public reports to the search.
 
 They are too many to read again every few seconds, so their index follows the change log.
+
+A report is stored as a case. Its terms are its words as the search compares them. A redaction is an
+erasure of personal data from a row and from the log.
 """
 
 from __future__ import annotations
@@ -56,6 +59,7 @@ class ReportIndex:
         self._newest: list[tuple[Entry, str]] = []
 
     def newest_first(self, request: PortalRequest) -> list[tuple[Entry, str]]:
+        """Bring the index up to date, and return every report's entry with its terms."""
         if not self._lock.acquire(timeout=WAIT_SECONDS):
             raise UserError("kit.busy")
         try:
@@ -82,6 +86,7 @@ class ReportIndex:
 
 
 def _day(row: tuple[Entry, str]) -> tuple[date | None, str]:
+    """Return a report's sort key: its day, and then its path."""
     return row[0].day, row[0].path
 
 

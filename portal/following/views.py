@@ -1,4 +1,8 @@
-"""What a code opens, and the clerk's preview of it."""
+"""The public page and photos of a citizen's report (a case), and the clerk's preview of it.
+
+A pass is a signed, short-lived token that shows a case to its reporter or a clerk before it is
+public.
+"""
 
 from __future__ import annotations
 
@@ -25,6 +29,7 @@ if TYPE_CHECKING:
 
 
 def case(request: PortalRequest) -> Response:
+    """Show the case whose code is in the path. For an unknown code, show the look-up with a 404."""
     raw_value = request.path["code"]
     try:
         with request.office.connect() as connection:
@@ -39,7 +44,7 @@ def case(request: PortalRequest) -> Response:
 
 
 def photo(request: PortalRequest) -> Response:
-    """Serve the covered copy of a photo, if the case's page shows it to this viewer."""
+    """Serve the copy of a photo that is approved for display, if this viewer may see it."""
     with request.office.connect() as connection:
         stored = or_404(store.find_by_code(connection, request.path["code"]))
         viewer = _viewer_kind(request, stored.id, request.path.get("pass", ""))

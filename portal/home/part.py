@@ -1,4 +1,4 @@
-"""The home page, which shows a teaser from each part."""
+"""The home page. Each part of the portal that has a `teaser.py` adds a short section to it."""
 
 from __future__ import annotations
 

@@ -1,1 +1,1 @@
-"""Shared code for the portal's parts; see docs/contribute/portal-kit.md."""
+"""Shared code for the portal's parts (its subpackages); see docs/contribute/portal-kit.md."""

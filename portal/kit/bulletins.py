@@ -1,4 +1,8 @@
-"""Hold the hub's latest bulletin about the sitting."""
+"""Hold the hub's latest bulletin about the sitting.
+
+The hub is the server that runs the sitting in the hall. A bulletin is the complete status that it
+sends to the portal. It is stale once the hub has been silent for `SILENT_SECONDS`.
+"""
 
 from __future__ import annotations
 
@@ -65,6 +69,7 @@ class BulletinStore:
 
     @property
     def sitting(self) -> Sitting:
+        """The last bulletin's sitting. If that is stale, it has only the council's name."""
         last = self.last
         return Sitting(last.bulletin.sitting.council) if last.stale else last.bulletin.sitting
 

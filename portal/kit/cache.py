@@ -57,6 +57,7 @@ class EncodedResponse(Struct, frozen=True, gc=False):
 
 
 def encode_response(response: Response) -> EncodedResponse:
+    """Prepare a response for sending: add its ETag, and gzip it if that is worthwhile."""
     body = bytes(response.body)
     content_type = response.headers.get("content-type", "")
     compressible = len(body) > MIN_GZIP_BYTES and any(
@@ -97,6 +98,9 @@ class Cache:
             return entry.response
 
     def put(self, key: CacheKey, response: EncodedResponse, seconds: int) -> None:
+        """Cache a response for some seconds, evicting the least recently used. Skip a very large
+        one.
+        """
         size = OVERHEAD + len(key.path) + len(key.query) + len(response.body)
         size += len(response.gzipped or b"")
         if size > MAX_ENTRY_BYTES:

@@ -40,7 +40,10 @@ class FieldError(UserError):
 
 
 def form_key(request: PortalRequest) -> str:
-    """Return the key of a form that came back, or a new one. The page must not be cached."""
+    """Return the key of a form that came back, or a new one. The page must not be cached.
+
+    The key identifies one submission, so that sending the form twice stores it once.
+    """
     key = request.form.get("key", "")
     return key if KEY.fullmatch(key) else secrets.token_hex(16)
 
@@ -51,6 +54,7 @@ def clean_text(typed: str) -> str:
 
 
 def read_line(request: PortalRequest, field: str, longest: int = MAX_LINE) -> str:
+    """Return a field as one cleaned line. Raise FieldError if it is too long."""
     line = " ".join(clean_text(request.form.get(field, "")).split())
     if len(line) > longest:
         raise FieldError(field, "kit.line_too_long", count=longest, over=len(line) - longest)
@@ -88,6 +92,7 @@ def read_files(request: PortalRequest) -> list[bytes]:
 
 
 def _read_file(request: PortalRequest, upload: Upload) -> bytes:
+    """Return a PDF unchanged, or a photo without its metadata. Refuse any other file."""
     refusal = FieldError("files", "kit.bad_file", name=safe_name(upload.name))
     refusal.unfit_files.append(upload.name)
     file_type = detect_type(io.BytesIO(upload.content))

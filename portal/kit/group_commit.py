@@ -56,6 +56,7 @@ class GroupWriter:
         return future.result()
 
     def _write_all(self) -> None:
+        """Commit the pending writes in rounds, until none is left. This is the writer thread."""
         while True:
             with self._lock:
                 waiting = self._waiting
@@ -67,6 +68,7 @@ class GroupWriter:
             time.sleep(PAUSE_SECONDS)
 
     def _commit(self, waiting: list[PendingWrite]) -> None:
+        """Write all items in one transaction, grouped by function, and give each caller its result."""
         works = dict.fromkeys(pending.work for pending in waiting)
         groups = [[pending for pending in waiting if pending.work == work] for work in works]
         try:

@@ -55,6 +55,7 @@ class HandlerPool:
         self._free = max_pending
 
     async def run(self, handler: Handler, request: PortalRequest) -> Response:
+        """Run a handler in a thread. Raise UserError if too many are already waiting."""
         if not self._free:
             raise UserError("kit.busy")
         self._free -= 1
@@ -170,11 +171,16 @@ def _is_same_origin(request: PortalRequest) -> bool:
 
 
 def _call_handler(handler: Handler, request: PortalRequest) -> Response:
+    """Run a handler in its thread, with the council's database and profile as context."""
     with serving(request.office):
         return call_with_profile(request.portal.profile.get(), _respond, handler, request)
 
 
 def _respond(handler: Handler, request: PortalRequest) -> Response:
+    """Scan the uploads and call the handler, turning its errors into responses.
+
+    A page of a module that is switched off answers 404.
+    """
     if not link_on(request.url):
         return error_response(request, NotFound())
     try:

@@ -1,4 +1,9 @@
-"""Accept what citizens send: check rate limits and proof of work, store files, and commit."""
+"""Accept what citizens send: check rate limits and proof of work, store files, and commit.
+
+A report is about a problem on site; it opens a case, or joins somebody else's. A submission is
+anything else, such as a petition, and its track is its kind. The key is a random value that
+identifies one form, so that a repeat is stored once. Sealed means encrypted.
+"""
 
 from __future__ import annotations
 
@@ -73,6 +78,7 @@ class KeyStatus(NamedTuple):
 
 
 def read_key_status(connection: Connection, key: str) -> KeyStatus:
+    """Return the report that was already sent with a key, if any, and the office's switches."""
     sent = None
     if reporter := identity.find_reporter_by_key(connection, key):
         sent = PreviousReport(
@@ -275,19 +281,23 @@ class Intake:
         return tuple(dict.fromkeys(file_facts.digest for file_facts in facts))
 
     def _receive(self, connection: Connection, group: list[PendingReport]) -> list[FeedbackCase]:
+        """Open a case for each report of a group, in one logged change."""
         with _change_for(connection, group) as tx:
             return intake.receive_all(tx, self.seal, [pending.report for pending in group])
 
     def _join(self, connection: Connection, group: list[PendingReport]) -> list[FeedbackCase]:
+        """Add each report of a group to the case that it names, in one logged change."""
         with _change_for(connection, group) as tx:
             return [intake.join(tx, self.seal, pending.case, pending.report) for pending in group]
 
     @cached_property
     def seal(self) -> Key:
+        """The key that encrypts the reporters' personal data."""
         return identity.key_of(self._settings)
 
 
 def _register_photos(connection: Connection, group: list[list[FileInfo]]) -> list[None]:
+    """Insert the file rows for a group's photos. `GroupWriter` needs a result for each item."""
     register_files(connection, chain(*group))
     return [None] * len(group)
 

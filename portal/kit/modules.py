@@ -1,4 +1,7 @@
-"""Give each request the council's profile, and hide the pages of modules that are off."""
+"""Give each request the council's profile, and hide the pages of modules that are off.
+
+A module is a group of features that a council can switch off in its profile.
+"""
 
 from __future__ import annotations
 
@@ -60,6 +63,7 @@ class ProfileCache:
         self._lock = Lock()
 
     def get(self) -> Profile:
+        """Return the profile. If it is old, one thread reloads it while the others use the old one."""
         if self._expires is None:  # until the first answer, nobody knows what is off
             self._load()
         elif self._seconds() >= self._expires and self._lock.acquire(blocking=False):

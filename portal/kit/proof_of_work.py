@@ -26,5 +26,6 @@ def is_valid_proof(key: str, proof: str, bits: int) -> bool:
 
 
 def is_valid_nonce(key: str, round_number: int, nonce: int, bits: int) -> bool:
+    """Return whether one round's hash begins with `bits - ROUND_BITS` zero bits."""
     digest = sha256(key.encode().ljust(64) + round_number.to_bytes(4) + nonce.to_bytes(4)).digest()
     return int.from_bytes(digest[:4]) >> (32 - bits + ROUND_BITS) == 0

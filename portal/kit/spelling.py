@@ -2,6 +2,8 @@
 
 The office's search rules already handle accents, tone placement and NFD. This module normalises
 both terms and query on top of them, so the office's stored index needs no change.
+
+A text's terms are its words as the index stores them. A question is a parsed search.
 """
 
 from __future__ import annotations
@@ -69,9 +71,11 @@ class Search:
         return [(words, hit and self._matches_query(words)) for words, hit in pieces]
 
     def snippet(self, text: str) -> str:
+        """Return an excerpt of a text around its best match."""
         return rules.snippet(self._highlight_query, text)
 
     def _matches_query(self, words: str) -> bool:
+        """Return whether a highlighted piece has a whole word or abbreviation of the query."""
         return any(f" {word} " in _normalized_words(words) for word in self._query_words)
 
 

@@ -38,6 +38,7 @@ def static_url(name: str) -> str:
 
 
 def serve_static(request: PortalRequest) -> Response:
+    """Serve a static file. Browsers may keep it for a year if its URL has the current hash."""
     name = f"{request.path['part']}/{request.path['file']}"
     if name not in CSS_BUNDLES and name not in _files():
         raise NotFound
@@ -52,6 +53,7 @@ def _read_file(name: str) -> bytes:
 
 @cache
 def _files() -> dict[str, Path]:
+    """Return the path of every static file by its name, such as `kit/public.css`."""
     paths = {f"kit/{path.name}": path for path in STATIC.glob("icon*")}
     for part, folder in part_folders("static").items():
         files = (path for path in folder.rglob("*") if path.is_file())

@@ -1,4 +1,8 @@
-"""Update open pages with server-sent events, rendered and encoded once for all clients."""
+"""Update open pages with server-sent events, rendered and encoded once for all clients.
+
+A region is a piece of a page's HTML, named by its element's id. A bulletin is the sitting's status
+as the hall's server (the hub) sends it.
+"""
 
 from __future__ import annotations
 
@@ -127,6 +131,7 @@ class Streams:
             self._add_readers(channel, address, -1)
 
     def _add_readers(self, channel: Channel, address: str, delta: int) -> None:
+        """Count a client in (1) or out (-1), and stop a channel that has none left."""
         self._free -= delta
         self._by_address[address] += delta
         channel.readers += delta
@@ -154,6 +159,7 @@ class Streams:
 
 
 async def _render_regions(render: Render) -> dict[str, str]:
+    """Render a page's regions and return their HTML by id. Raise UserError if that fails."""
     response = await asyncio.wait_for(render(), RENDER_TIMEOUT_SECONDS)
     if response.status_code != 200:
         raise UserError("kit.busy")

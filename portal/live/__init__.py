@@ -1,1 +1,1 @@
-"""The sitting under way: its band on the first page, and its own page."""
+"""The sitting under way: its section on the home page (the band), and its own page."""

@@ -1,4 +1,7 @@
-"""The live page, and what it and the band are updated from."""
+"""The live page of the sitting, and the updates for it and for the band on the home page.
+
+A region is a piece of either that changes, such as the speaker or the last result.
+"""
 
 from __future__ import annotations
 
@@ -30,6 +33,7 @@ def live(request: PortalRequest) -> Response:
 
 
 def updates(names: tuple[str, ...], request: PortalRequest) -> Response:
+    """Return the current HTML of these regions as JSON, by their elements' ids."""
     return JSONResponse(regions(request, get_live_view(request), names))
 
 

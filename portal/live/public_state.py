@@ -1,4 +1,9 @@
-"""Decides what of the hub's bulletin is public just now. Templates get nothing else."""
+"""Decides what of the hub's bulletin is public just now. Templates get nothing else.
+
+The hub is the server that runs the sitting, and its bulletin is the sitting's current status. The
+business is what is going on: the item, the speaker, the vote and the results. `standing` is open,
+suspended, closed (to the public) or none. `under` lists the agenda items that something belongs to.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +31,7 @@ FORGOTTEN_SECONDS = 12 * 3600  # a hub that was switched off in a break is not s
 class LiveView(Struct, frozen=True):
     """What the public may see of the sitting just now.
 
-    `now` is when the hub last spoke, so all clocks stand while it is away.
+    `now` is the time of the last bulletin, so all displayed clocks stop while the hub is silent.
     """
 
     sitting: Sitting
@@ -44,10 +49,12 @@ class LiveView(Struct, frozen=True):
 
     @property
     def result(self) -> Declared | None:
+        """The latest declared result, or None."""
         return self.business.results[0] if self.business and self.business.results else None
 
     @property
     def just_declared(self) -> bool:
+        """Whether the latest result is recent enough to be shown in place of the speaker."""
         return self.result is not None and self.now - self.result.at < RESULT_STAYS
 
     @property
@@ -121,6 +128,7 @@ def public_sitting(request: PortalRequest) -> Sitting:
 
 
 def takes_questions(request: PortalRequest) -> bool:
+    """Return whether voters can send questions for a questioning session just now."""
     with request.office.connect() as connection:
         return open_session(connection, request.now) is not None
 

@@ -1,4 +1,4 @@
-"""The band on the first page while the council sits. It holds that page's h1."""
+"""The live section (the band) on the home page while the council sits. It has the page's h1."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ if TYPE_CHECKING:
 
 
 def teaser(request: PortalRequest) -> dict[str, object]:
+    """Return the band's values, or {} if no sitting is under way."""
     shown = get_live_view(request)
     if not shown.under_way:
         return {}

@@ -14,9 +14,11 @@ _IN_REGISTER = re.compile(r"\b[0-9]{1,5} ?/ ?20[0-9]{2}\b")
 
 
 def read_code(raw_value: str) -> tuple[Literal["petition", "secret", "feedback"], str]:
-    """Return the kind and the digits. A secret code is a letter's or a submission's.
+    """Return the kind of a typed code and its digits, or raise UserError if it is none.
 
-    The pages of reports read a report's code themselves.
+    `petition` is a voter's petition by its number. `secret` is the tracking code of a letter or a
+    submission. `feedback` is a report of a problem on site; it has no digits here, because its own
+    pages parse it.
     """
     plain = unicodedata.normalize("NFKC", raw_value).strip().upper()
     digits = digits_in(plain, _SECRET_PREFIX)

@@ -1,4 +1,8 @@
-"""What has happened to a petition, day by day."""
+"""What has happened to a petition, day by day.
+
+`course` is the published petition with its current progress. A proof is a file of evidence that
+comes with an answer.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The look-up, and the pages of a petition."""
+"""The look-up of any tracking code, and the pages of a voter's petition.
+
+A letter is a citizen's complaint or denunciation, a submission is something sent through the
+portal, and a case is a reported problem on site. A petition's course is its current progress.
+"""
 
 from __future__ import annotations
 
@@ -51,6 +55,7 @@ def look_up(request: PortalRequest) -> Response:
 
 
 def _look_up(request: PortalRequest, raw_value: str) -> Response:
+    """Show or redirect to what a typed code names, or raise UserError."""
     kind, digits = read_code(raw_value)
     if kind == "petition":
         return _petitions(request, raw_value, int(digits))
@@ -126,6 +131,7 @@ def index(request: PortalRequest) -> Response:
 
 
 def petition(request: PortalRequest, template: str = "lookup/petition.html") -> Response:
+    """Show a petition with its history, and the questions and promises that it led to."""
     key, now, version = request.path["key"], request.now, parse_id(request.query.get("version", ""))
     with request.office.connect() as connection:
         if not (course := public.course(connection, key, now, version)):
@@ -143,6 +149,7 @@ def petition(request: PortalRequest, template: str = "lookup/petition.html") -> 
         for session in held
         if any(question in questions for question in session.questions)
     ]
+    # The day on which it came up in questioning: that of a promise, or else of the session.
     asked_on = min(filter(None, [promise.day for promise in promised] or days), default=None)
     payload = {
         "asked": questions,
@@ -153,6 +160,7 @@ def petition(request: PortalRequest, template: str = "lookup/petition.html") -> 
 
 
 def thread(request: PortalRequest) -> Response:
+    """Show the same petition as a chain of steps, with those that are still to come."""
     return petition(request, "lookup/thread.html")
 
 

@@ -1,4 +1,7 @@
-"""Finds the map on this machine's disk. A bucket or a database is read once, into a copy."""
+"""Finds the map's tile archive on this machine's disk.
+
+If files are stored in a bucket or a database, the archive is copied to the disk once.
+"""
 
 from __future__ import annotations
 
@@ -20,6 +23,7 @@ _copying = Lock()
 
 
 def path_of(settings: Settings, digest: str) -> Path:
+    """Return the local path of the archive with this digest."""
     store = open_store(settings)
     with store_errors():
         if isinstance(store, FolderStore):

@@ -1,4 +1,7 @@
-"""Serves the map: what `map.js` must load, the inset, and the archive by ranges."""
+"""Serves the map: what `map.js` must load, the inset, and the archive by ranges.
+
+The inset is the small drawing of Vietnam's archipelagos. The archive is the file of map tiles.
+"""
 
 from __future__ import annotations
 
@@ -43,6 +46,7 @@ def setup(request: PortalRequest) -> Response:
 
 
 def islands(_: PortalRequest) -> Response:
+    """Serve the inset as SVG."""
     frame = f'xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {INSET_WIDTH} {INSET_HEIGHT}"'
     drawn = f'<svg {frame} font-family="sans-serif">{inset()}</svg>'
     return Response(drawn, media_type="image/svg+xml")
@@ -59,6 +63,7 @@ def archive(request: PortalRequest) -> Response:
 
 
 def _source(request: PortalRequest) -> MapSource:
+    """Return the stored description of the tile archive, or raise NotFound if there is none."""
     with request.office.connect() as connection:
         source = source_of(connection, TILES)
     return or_404(source)

@@ -1,4 +1,7 @@
-"""A MapLibre style for whatever layers an archive has. It names no glyphs, sprites or hosts."""
+"""A MapLibre style for whatever layers an archive has. It names no glyphs, sprites or hosts.
+
+The archive is a file of map tiles. A layer's role is what its name suggests that it shows.
+"""
 
 import re
 from collections.abc import Iterator
@@ -37,6 +40,7 @@ _LETTERS = {"text-color": INK, "text-halo-color": LAND, "text-halo-width": 2}
 
 
 def style_of(facts: Json, path: str) -> Json:
+    """Return the style for the archive at `path`, whose layers `facts` names. Borders are left out."""
     roles = {entry: role for entry in facts["layers"] if (role := _role(entry)) != "border"}
     drawn = [(order, name, entry) for name, role in roles.items() for order, entry in _layers(role)]
     layers = [
@@ -57,7 +61,7 @@ def _role(layer: str) -> str:
 
 
 def _layers(role: str) -> Iterator[tuple[int, Json]]:
-    """Yield the style layers that draw a role, each after its place from the bottom."""
+    """Yield the style layers that draw a role, each with its drawing order, lowest first."""
     if role == "water":
         yield 1, _fill(WATER)
         yield 1, _line(WATER, 1, 8)
@@ -80,6 +84,7 @@ def _fill(colour: str) -> Json:
 
 
 def _line(colour: str, far: float, near: float) -> Json:
+    """Return a layer of lines, whose width grows from `far` at zoom 11 to `near` at zoom 18."""
     width = ["interpolate", ["exponential", 1.5], ["zoom"], 11, far, 18, near]
     paint = {"line-color": colour, "line-width": width}
     layout = {"line-cap": "round", "line-join": "round"}
@@ -98,6 +103,7 @@ def _label(shape: str, words: list[Any], size: int) -> Json:
 
 
 def _islands() -> Json:
+    """Return a GeoJSON source with each archipelago's name at its centre."""
     features = [
         {
             "type": "Feature",

@@ -39,6 +39,7 @@ def start(request: PortalRequest) -> Response:
 
 
 def send(request: PortalRequest) -> Response:
+    """Store a message to a delegate and show its receipt, or show the form again with the error."""
     key = request.form.get("to", "")
     try:
         with request.office.connect() as connection:
@@ -58,6 +59,7 @@ def send(request: PortalRequest) -> Response:
 
 
 def _form(request: PortalRequest, key: str, refusal: UserError | None = None) -> Response:
+    """Show the form for writing to the delegate with this key, with the error if there is one."""
     with request.office.connect() as connection:
         delegates = {it.key: it for it in queries.reachable(connection, request.now)}
     # Whoever is told to choose another delegate can do so without typing again.

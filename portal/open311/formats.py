@@ -42,7 +42,10 @@ _SPECIAL = re.compile(f"[&<>{_FORBIDDEN}]")
 def answering(
     root: str, read: Callable[[PortalRequest], object]
 ) -> Callable[[PortalRequest], Response]:
-    """Return the handler that sends what `read` returns, in the format that the path names."""
+    """Return the handler that sends what `read` returns, in the format that the path names.
+
+    `root` names the XML's outermost element.
+    """
 
     def handler(request: PortalRequest) -> Response:
         form = request.path.get("format", "xml")
@@ -62,6 +65,7 @@ def refusing(request: PortalRequest, refusal: UserError) -> Response:
 
 
 def _localised(request: PortalRequest) -> PortalRequest:
+    """Return the request in the language of its `locale` argument, if that is supported."""
     locale = (request.form.get("locale") or request.query.get("locale", ""))[:2]
     return replace(request, language=locale) if locale in LANGUAGES else request
 

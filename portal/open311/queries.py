@@ -1,4 +1,4 @@
-"""The cases that a query asks for."""
+"""Builds the SQL for the reports (cases) that an Open311 request asks for."""
 
 from __future__ import annotations
 
@@ -65,10 +65,12 @@ def _days(request: PortalRequest) -> Iterator[ColumnElement[bool]]:
 
 
 def _asks(request: PortalRequest, names: tuple[str, str]) -> bool:
+    """Return whether the request gives either of two arguments."""
     return any(request.query.get(name, "").strip() for name in names)
 
 
 def _conditions(request: PortalRequest) -> Iterator[ColumnElement[bool]]:
+    """Yield the conditions for the arguments `service_code` and `status`."""
     if kinds := _listed(request, "service_code"):
         yield cases.c.kind.in_([require_kind(kind) for kind in kinds])
     states = {value.lower() for value in _listed(request, "status")}
@@ -80,9 +82,9 @@ def _conditions(request: PortalRequest) -> Iterator[ColumnElement[bool]]:
 
 
 def _span(request: PortalRequest, names: tuple[str, str]) -> tuple[datetime, datetime]:
-    """Return the period that two arguments give.
+    """Return the period between two arguments' times, and refuse one that exceeds `SPAN`.
 
-    It is at most `SPAN`, which fills a missing end.
+    A missing end lies `SPAN` from the other. Without both, the period ends now.
     """
     start, end = _moment(request, names[0], "00:00:00"), _moment(request, names[1], "23:59:59")
     end = end or (start + SPAN if start else localtime(request.now))
@@ -116,6 +118,7 @@ def _listed(request: PortalRequest, name: str) -> list[str]:
 
 
 def _number(request: PortalRequest, name: str, usual: int) -> int:
+    """Return an argument as a positive number, or `usual` if it is absent. Refuse anything else."""
     if not (number := parse_id(request.query.get(name) or str(usual))):
         raise UserError("open311.bad_number", name=name)
     return number

@@ -1,4 +1,8 @@
-"""Cases as service requests. Everything shown comes from `office.feedback.public`."""
+"""Citizens' reports (cases) as Open311 service requests.
+
+Everything shown comes from `office.feedback.public`. A case's mark is its displayed status, and its
+main case is the one that it was merged into.
+"""
 
 from __future__ import annotations
 
@@ -28,6 +32,7 @@ LONGEST = 4000  # characters of a description, by the standard
 
 
 def requests(request: PortalRequest) -> object:
+    """Return the service requests that match the query."""
     with request.office.connect() as connection:
         return _service_requests(
             request, connection, fetch_all(connection, FeedbackCase, build_query(request))
@@ -35,14 +40,15 @@ def requests(request: PortalRequest) -> object:
 
 
 def request(request: PortalRequest) -> object:
+    """Return the service request in the path, as a list of one."""
     with request.office.connect() as connection:
         return _service_requests(request, connection, [_get_case(request, connection)])
 
 
 def token(request: PortalRequest) -> object:
-    """Return the id for a token.
+    """Return the request's id for a token, which is that same id.
 
-    Every service answers at once, so the id is its own token, for an app that always asks.
+    Our services give an id at once and need no tokens, but some apps always ask.
     """
     with request.office.connect() as connection:
         code = _get_case(request, connection).code
@@ -58,6 +64,7 @@ def _get_case(request: PortalRequest, connection: Connection) -> FeedbackCase:
 def _service_requests(
     request: PortalRequest, connection: Connection, cases: Sequence[FeedbackCase]
 ) -> object:
+    """Convert cases to the standard's fields, with only what is public."""
     mains = {case.code: main_case(connection, case).code for case in cases if case.same_as}
     shown = public_cases(connection, cases, request.today)
     origin = request.settings.portal_url
@@ -98,6 +105,7 @@ def _when(case: PublicCase) -> dict[str, object]:
 
 
 def _where(case: PublicCase, origin: str) -> dict[str, object]:
+    """Return the fields with a request's address, position and first photo."""
     page = f"{origin}/feedback/{case.code}"
     return {
         "address": ", ".join(filter(None, (case.village, case.place))) or None,
@@ -126,6 +134,7 @@ def _notes(request: PortalRequest, case: PublicCase, main: str) -> Iterator[str]
 
 
 def notice(request: PortalRequest, code: str, origin: str) -> str:
+    """Return the sentence that tells the sender where to follow a case."""
     return request.t("open311.follow", url=f"{origin}/feedback/{code}")
 
 

@@ -17,6 +17,7 @@ CHANGESET = "2026-12-26T00:00:00Z"  # change it with what discovery says
 
 
 def discovery(request: PortalRequest) -> object:
+    """Return the standard's discovery document, which describes this endpoint."""
     endpoint = {
         "specification": "http://wiki.open311.org/GeoReport_v2",
         "url": f"{request.settings.portal_url}{PATH}",
@@ -33,6 +34,7 @@ def discovery(request: PortalRequest) -> object:
 
 
 def services(request: PortalRequest) -> object:
+    """Return one service for each kind of report."""
     return [
         {
             "service_code": kind,

@@ -34,6 +34,7 @@ LONGEST_LINE = 900
 
 
 def send(request: PortalRequest) -> object:
+    """Open a case for the posted service request, and return its id as the standard does."""
     with request.office.connect() as connection:
         limits = _limits(request, connection)
         report = _report(
@@ -48,7 +49,10 @@ def send(request: PortalRequest) -> object:
 
 
 def _limits(request: PortalRequest, connection: Connection) -> list[tuple[str, int, str]]:
-    """Return the rate limit of the request's API key; without a key none, so the portal's hold."""
+    """Return the rate limit of the request's API key, as its name, hourly count and client.
+
+    Without a key the list is empty, and the portal's usual limits apply. Refuse an invalid key.
+    """
     given = (
         request.form.get("api_key"),
         request.query.get("api_key"),
@@ -62,6 +66,7 @@ def _limits(request: PortalRequest, connection: Connection) -> list[tuple[str, i
 
 
 def _report(request: PortalRequest, connection: Connection, sender: str) -> Report:
+    """Read and check the form. `sender` identifies the API key or the client's address."""
     if not _line(request, "service_code"):
         raise UserError("open311.service_missing")
     kind = require_kind(_line(request, "service_code"))
@@ -134,4 +139,5 @@ def _contact(request: PortalRequest) -> Contact:
 
 
 def _line(request: PortalRequest, name: str) -> str:
+    """Return a form field as one tidied line, limited to `LONGEST_LINE`."""
     return within(tidy(request.form.get(name, "")), LONGEST_LINE)

@@ -1,4 +1,4 @@
-"""Keeps whole datasets ready to send. They outgrow the cache of pages, and take no query."""
+"""Keeps whole datasets ready to send. They are too large for the cache of pages."""
 
 from __future__ import annotations
 
@@ -61,6 +61,7 @@ _CACHES: WeakKeyDictionary[Portal, FileCache] = WeakKeyDictionary()
 
 
 def download(path: str, write: Write, request: PortalRequest) -> Response:
+    """Send a dataset's file from the cache, within the hourly limit for each address."""
     request.limit("opendata", AN_HOUR)
     with open_public_data(request) as public:
         encoded_response = _CACHES.setdefault(request.portal, FileCache()).file(path, write, public)

@@ -28,6 +28,8 @@ STANDARDS = {"Akoma Ntoso": akoma.NAMESPACE, "Popolo": "http://www.popoloproject
 
 
 class Catalogue:
+    """Builds the catalogue's RDF `graph` when it is created."""
+
     def __init__(self, public: PublicData) -> None:
         self.graph, self._url = Graph(), public.url
         self._council = akoma.NOT_IN_XML.sub(" ", public.council)
@@ -44,6 +46,7 @@ class Catalogue:
         self._catalogue()
 
     def _catalogue(self) -> None:
+        """Add the catalogue's own node, with the datasets that are switched on."""
         themes = self._term("data-theme", SKOS.ConceptScheme)
         properties: Properties = {
             DCTERMS.title: self._words("opendata.catalogue_title"),
@@ -56,6 +59,7 @@ class Catalogue:
         self._add(self._node(self._url("/data#catalogue"), DCAT.Catalog), self._shared | properties)
 
     def _dataset(self, name: str) -> URIRef:
+        """Add a dataset with its files to the graph, and return its node."""
         dataset = self._node(self._url(f"/data#{name}"), DCAT.Dataset)
         theme = self._term("data-theme/GOVE", SKOS.Concept)
         properties: Properties = {
@@ -73,6 +77,7 @@ class Catalogue:
         return self._add(dataset, self._shared | properties)
 
     def _distribution(self, dataset: str, download: Download) -> URIRef:
+        """Add one downloadable file of a dataset to the graph, and return its node."""
         url, kind = self._node(self._url(download.path), RDFS.Resource), ending(download.path)
         properties: Properties = {
             DCTERMS.title: Literal(f"{download.path.rpartition('/')[2]} ({download.format})"),
@@ -118,4 +123,5 @@ class Catalogue:
 
 
 def catalogue(syntax: str, public: PublicData) -> bytes:
+    """Return the catalogue in one of rdflib's formats, such as `turtle`."""
     return Catalogue(public).graph.serialize(format=syntax, encoding="utf-8")

@@ -37,6 +37,10 @@ def _json(name: str, read: Read) -> Download:
 
 
 def _csv(name: str, read: Read, columns: str, part: str = "", added: str = "") -> Download:
+    """Return a CSV download with `columns`, then `url`, then the `added` ones.
+
+    Column names are separated by spaces. `part` tells several CSV files of one dataset apart.
+    """
     heads = f"{columns} url {added}"  # released columns keep their places
     return Download(
         f"/data/{name}.csv", "CSV", lambda public_data: table(heads, read(public_data)), part
@@ -53,6 +57,7 @@ def _zip(name: str, format: str, read: Callable[[PublicData], Files]) -> Downloa
 
 
 def _object(file: str, format: str, read: Callable[[PublicData], DataRecord]) -> Download:
+    """Return a download that is one JSON object, such as GeoJSON, instead of a list."""
     return Download(f"/data/{file}", format, lambda public_data: json.encode(read(public_data)))
 
 

@@ -53,6 +53,7 @@ def table(columns: str, records: Iterable[DataRecord]) -> bytes:
 
 
 def _cell(value: object) -> str:
+    """Format a value for CSV: dates in ISO, lists joined by semicolons, None as nothing."""
     if isinstance(value, bool):
         return str(value).lower()
     if isinstance(value, date):

@@ -1,4 +1,8 @@
-"""Resolutions, promises, petitions and feedback as records. The constants are columns of CSV."""
+"""Resolutions, promises, petitions and feedback as records. The constants are columns of CSV.
+
+A record is a dictionary for the open data files. A promise is a commitment that a body has made to
+the council. Feedback is citizens' reports of problems on site, each of which is a case.
+"""
 
 from __future__ import annotations
 
@@ -30,6 +34,7 @@ CASE = "code kind title place body state mark received_on first_due due done_on 
 
 
 def resolution(public: PublicData, published: PublishedResolution) -> DataRecord:
+    """Return a resolution's record, with its articles as issued, related acts and tasks."""
     issued = published.official or next(iter(published.texts), None)
     articles = _by_article(issued.blocks)[1:] if issued else []
     return public.record(published, f"{_RESOLUTION} kind issuer") | {
@@ -60,6 +65,7 @@ def _by_article(blocks: Iterable[Block]) -> list[tuple[str, list[Block]]]:
 
 
 def _words(block: Block) -> str:
+    """Return a block as plain text: a table's cells with tabs, or a picture's description."""
     if isinstance(block, Table):
         return "\n".join("\t".join(row) for row in (block.heads, *block.rows) if row)
     return block.text if isinstance(block, Paragraph) else block.description
@@ -82,6 +88,7 @@ def promises(public: PublicData) -> Iterator[DataRecord]:
 
 
 def petitions(public: PublicData) -> Iterator[DataRecord]:
+    """Yield each published petition's record, with its current status and its answers."""
     standing = statuses_by_key(public.connection, public.petitions)
     for petition in (entry for entry in public.petitions if entry.key in standing):
         answers = [
@@ -100,6 +107,7 @@ def feedback(public: PublicData) -> Iterator[DataRecord]:
 
 
 def feedback_map(public: PublicData) -> DataRecord:
+    """Return the public cases as GeoJSON. One without a position has no geometry."""
     return {"type": "FeatureCollection", "features": list(map(_feature, feedback(public)))}
 
 

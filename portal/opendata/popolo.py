@@ -21,6 +21,7 @@ RESULTS = {True: "pass", False: "fail", None: None}
 
 
 def popolo(public: PublicData) -> DataRecord:
+    """Return the whole Popolo document: people, bodies, seats, sessions and votes."""
     groups = dict.fromkeys(delegate.group for delegate in _seated(public) if delegate.group)
     bodies = dict.fromkeys(session.body for session in public.sessions if session.body)
     council = {"id": COUNCIL, "name": public.council, "classification": "legislature"}
@@ -99,6 +100,7 @@ def vote_event(public: PublicData, session: Session, vote: Vote) -> DataRecord:
 
 
 def _vote(delegate: Delegate, choice: str, unreached: str | None) -> DataRecord:
+    """Return one delegate's vote. `unreached` is the reason why they could not cast one, if any."""
     option, voter = OPTIONS.get(choice, choice), {"name": delegate.name}
     vote = {
         "voter_id": delegate.key,
@@ -122,6 +124,7 @@ def _motion(session: Session, vote: Vote) -> DataRecord:
 
 
 def _event(public: PublicData, session: Session) -> DataRecord:
+    """Return a session, or a body's meeting, as Popolo's event."""
     return {
         "id": f"session-{session.id}",
         "name": session.name,
@@ -161,6 +164,7 @@ def _memberships(public: PublicData) -> Iterator[DataRecord]:
 
 
 def _post(holder: Delegate) -> DataRecord:
+    """Return the post that a delegate shares with the others of their group."""
     area = {"area": {"name": ", ".join(holder.constituency)}} if holder.constituency else {}
     return {
         "id": f"post-{_group_id(holder.group) or COUNCIL}",
@@ -180,6 +184,7 @@ def _body(name: str) -> DataRecord:
 
 
 def _organization_id(body: str) -> str:
+    """Return a stable id from a body's name. An empty name means the council."""
     return f"body-{sha256(body.encode()).hexdigest()[:8]}" if body else COUNCIL
 
 
@@ -188,4 +193,5 @@ def _group_id(name: str) -> str | None:
 
 
 def _sourced(public: PublicData, path: str) -> DataRecord:
+    """Return Popolo's `sources` field, with a link to the page at `path`."""
     return {"sources": [{"url": public.url(path)}]}

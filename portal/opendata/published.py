@@ -49,6 +49,8 @@ class HasPath(Protocol):
 
 
 class PublicData:
+    """The published data, from which feeds and open data files are written."""
+
     def __init__(self, request: PortalRequest, connection: Connection) -> None:
         self.request, self.connection = request, connection
         self.now, self.today, self._origin = request.now, request.today, request.settings.portal_url
@@ -62,10 +64,12 @@ class PublicData:
 
     @cached_property
     def look(self) -> Look:
+        """The council's name, emblem and contact details on the portal."""
         return look_of(self.connection)
 
     @cached_property
     def council(self) -> str:
+        """The council's name: from the portal's settings, else from a session, else a generic one."""
         named = self.look.name or next((session.council for session in self.sessions), "")
         return named or text(self.request.settings.language, "opendata.council")
 
@@ -83,6 +87,7 @@ class PublicData:
 
     @cached_property
     def terms(self) -> list[TermRecord]:
+        """The published sessions and the delegates' figures, for each term of office."""
         return by_term(self.sessions)
 
     @cached_property

@@ -1,4 +1,8 @@
-"""Sessions, votes, speeches and delegates as records. The constants are the columns of CSV."""
+"""Sessions, votes, speeches and delegates as records. The constants are the columns of CSV.
+
+A record is a dictionary for the open data files. A term is a term of office. `unreached` says why
+delegates could not cast a vote. The `_ADDED` columns came in later releases, and follow `url`.
+"""
 
 from __future__ import annotations
 
@@ -38,6 +42,7 @@ ACTIVITY = "delegate name term attended sittings speeches votes"
 
 
 def session(public: PublicData, held: Session) -> DataRecord:
+    """Return a session's record, with its sittings, agenda, documents and questions."""
     return public.record(held, SESSION) | {
         "sittings": [pick_fields(sitting, _SITTING) for sitting in held.sittings],
         "agenda": [public.record(item, ITEM) for item in held.agenda],
@@ -67,7 +72,10 @@ def speeches(public: PublicData) -> list[DataRecord]:
 
 
 def delegates(public: PublicData) -> Iterator[DataRecord]:
-    """Yield each delegate. `attended` and `sittings` count all terms, the others the last."""
+    """Yield each delegate's record.
+
+    `attended` and `sittings` count all terms, and the fields that begin with `term` their latest.
+    """
     for delegate in public.delegates:
         last, *_ = terms_of(public.terms, public.current_term, delegate)
         figures = {
@@ -99,6 +107,7 @@ def meetings(public: PublicData) -> list[DataRecord]:
 
 
 def votes(public: PublicData) -> Iterator[DataRecord]:
+    """Yield each vote as one flat record, with a column for each count."""
     for held, vote in public.votes:
         counts = {count: vote.counts.get(count, 0) if vote.counts else None for count in _COUNTS}
         unreached = {why.value: vote.unreached.get(why, 0) for why in Unreached}
@@ -114,7 +123,10 @@ def votes(public: PublicData) -> Iterator[DataRecord]:
 
 
 def described(held: Session, vote: Vote) -> DataRecord:
-    """Return what a vote was on and whether it stands. Older editions do not know its kind."""
+    """Return the fields that say what a vote was on and whether it still stands.
+
+    A session that was published by an older release has no kind or items.
+    """
     description = vote.description
     return {
         "kind": description.kind.value if description else None,
@@ -134,11 +146,12 @@ def candidates_of(vote: Vote) -> Iterator[DataRecord]:
 
 
 def box_of(vote: Vote) -> DataRecord:
-    """Return the fields that only a verifiable vote has."""
+    """Return the ballot box's code and related fields of a verifiable vote, or {} for any other."""
     return pick_fields(vote, "unissued box_code") | {"notice": NOTICE} if vote.box_code else {}
 
 
 def candidates(public: PublicData) -> Iterator[DataRecord]:
+    """Yield one record for each count of each candidate. `mark` names the counted choice."""
     for held, vote in public.votes:
         for candidate, record in zip(vote.candidates, candidates_of(vote), strict=True):
             who = _of_vote(public, held, vote) | record
@@ -162,6 +175,7 @@ def ballots(public: PublicData) -> Iterator[DataRecord]:
 
 
 def _of_vote(public: PublicData, held: Session, vote: Vote) -> DataRecord:
+    """Return the fields that identify a vote in each of its ballots' and candidates' rows."""
     return {
         "session": vote.session,
         "term": held.term,

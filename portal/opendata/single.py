@@ -1,4 +1,7 @@
-"""One session, vote or resolution: its page's address between `/data` and an ending."""
+"""Open data files of one session, vote or resolution.
+
+Each has its page's path with `/data` before it and a file ending after it.
+"""
 
 from __future__ import annotations
 
@@ -21,6 +24,7 @@ if TYPE_CHECKING:
 
 
 def _version(public: PublicData) -> int:
+    """Return the published version that the query names, or 0 for the newest."""
     raw_value = public.request.query.get("version")
     return truthy_or_404(parse_id(raw_value)) if raw_value else 0
 
@@ -38,7 +42,7 @@ def _resolution(public: PublicData) -> PublishedResolution:
 def _vote(public: PublicData) -> tuple[Session, Vote]:
     """Return the session and the vote that the address names.
 
-    `group` narrows the names, by a group's name or its number. The counts stay whole.
+    The query's `group`, a group's name or number, narrows the list of voters but not the counts.
     """
     held = _session(public)
     vote = truthy_or_404(held.vote_by_id.get(public.request.path["vote"]))
@@ -57,11 +61,13 @@ def _vote(public: PublicData) -> tuple[Session, Vote]:
 
 
 def _ballots(public: PublicData) -> bytes:
+    """Return a CSV file of how each delegate voted."""
     rows = session_records.ballots_of(public, *_vote(public))
     return table(f"{session_records.BALLOT} url {session_records.BALLOT_ADDED}", rows)
 
 
 def _captions(public: PublicData) -> bytes:
+    """Return the speeches of the path's sitting as WebVTT."""
     held = _session(public)
     sittings = {sitting.id: sitting for sitting in held.sittings}
     return texts.captions(held, truthy_or_404(sittings.get(public.request.path["sitting"])))

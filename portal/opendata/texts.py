@@ -30,6 +30,7 @@ def acts(public: PublicData) -> Files:
 
 
 def debates(public: PublicData) -> Files:
+    """Return the XML files of the sessions that have speeches or votes, by name."""
     return {
         f"{session.id}.xml": debate(session)
         for session in public.sessions
@@ -38,6 +39,7 @@ def debates(public: PublicData) -> Files:
 
 
 def all_captions(public: PublicData) -> Files:
+    """Return the WebVTT files of the sittings that have transcribed speeches, by name."""
     return {
         f"{session.id}-{place}.vtt": captions(session, sitting)
         for session in public.sessions
@@ -73,6 +75,7 @@ def _voting(vote: Vote) -> akoma.Voting:
 
 
 def _person(speech: Speech) -> str:
+    """Return a speaker's id in the XML: a delegate's key, or else one from name and title."""
     return speech.delegate or slug(f"{speech.speaker} {speech.title}")
 
 
@@ -126,4 +129,5 @@ def _time(seconds: int) -> str:
 
 
 def _line(words: str) -> str:
+    """Return a text on one line, escaped for WebVTT."""
     return escape(" ".join(words.split()), quote=False)

@@ -38,6 +38,7 @@ def page(request: PortalRequest) -> Response:
 
 
 def _counts(public: PublicData) -> dict[str, tuple[int, ...]]:
+    """Return the one or two figures that describe each dataset's size, for `_holds`."""
     seconds = [speech.seconds for session in public.sessions for speech in session.speeches]
     return {
         "sessions": (len(public.sessions), sum(len(session.agenda) for session in public.sessions)),
@@ -82,4 +83,5 @@ def _example(public: PublicData) -> dict[str, str] | None:
 
 
 def _short(value: object) -> str:
+    """Return a value as one line of JSON."""
     return json.format(json.encode(value), indent=0).decode()

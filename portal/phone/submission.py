@@ -1,4 +1,9 @@
-"""Takes a report from the script or the plain form, and answers with its receipt."""
+"""Takes a report from the script or the plain form, and answers with its receipt.
+
+A report is about a problem on site. It opens a case, or joins an existing one. The form's key is a
+secret that identifies the report, so that a repeat is stored once. Only a case's first reporter
+`decides` whether it is solved.
+"""
 
 from __future__ import annotations
 
@@ -124,6 +129,7 @@ def _normalize_newlines(raw_value: str) -> str:
 
 
 def _contact(raw_value: str) -> identity.Contact:
+    """Return the contact for an optional phone number. Refuse an invalid one."""
     phone = normalize_phone(raw_value[:100])
     if raw_value and not phone:
         raise UserError("phone.bad_telephone")

@@ -1,4 +1,8 @@
-"""The form: one cached page with all steps for the script, and a plain one with its own key."""
+"""The form for reporting a problem on site, in two versions.
+
+With JavaScript, it is one cached page with all steps. Without, it is a plain form that is not
+cached, because it holds the secret key of the new report.
+"""
 
 from __future__ import annotations
 
@@ -44,6 +48,7 @@ _FIELDS = {"kinds": KINDS, "longest": LONGEST_WORDS}
 
 
 def start(request: PortalRequest) -> Response:
+    """Show the form that needs JavaScript, with the translated texts for its scripts."""
     with request.office.connect() as connection:
         values = {
             "switches": switches.read(connection),
@@ -78,12 +83,14 @@ def form_without_script(request: PortalRequest, error: UserError | None = None) 
 
 
 def commune_here(request: PortalRequest) -> Response:
+    """Return as JSON the id of the commune at the query's position, or null."""
     at = point_in(request.query)
     with request.office.connect() as connection:
         return JSONResponse({"commune": at and commune_at(connection, at)})
 
 
 def villages(request: PortalRequest) -> Response:
+    """Return a commune's villages as JSON."""
     with request.office.connect() as connection:
         return JSONResponse(villages_of(connection, parse_id(request.path["commune"])))
 

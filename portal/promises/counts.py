@@ -1,4 +1,7 @@
-"""Counts and orders promises by what has become of them."""
+"""Counts and orders the promises that bodies have made to the council, by their results.
+
+A verdict says whether a promise was kept. An outcome is more detailed, and says why it was not.
+"""
 
 from __future__ import annotations
 
@@ -26,6 +29,7 @@ def count_failures(promises: Iterable[PublishedPromise], today: date) -> dict[Ou
 
 
 def urgent_first(promises: Iterable[PublishedPromise], today: date) -> list[PublishedPromise]:
+    """Sort promises: those not kept, then open ones, then kept ones, each by deadline."""
     return sorted(
         promises,
         key=lambda promise: (_URGENCY[promise.judgement(today).verdict], promise.due or date.max),

@@ -1,4 +1,4 @@
-"""The book of promises, and one promise with its evidence."""
+"""The list of promises that bodies have made to the council, and one with its evidence."""
 
 from __future__ import annotations
 
@@ -25,6 +25,7 @@ FACETS = ("body", "field", "place")
 
 
 def index(request: PortalRequest) -> Response:
+    """List the promises, filtered by body, field, place and result, with their counts."""
     with request.office.connect() as connection:
         promises = urgent_first(public.promises(connection, request.now), request.today)
         held = {session.id: session for session in sessions(connection, request.now)}
@@ -59,6 +60,7 @@ def index(request: PortalRequest) -> Response:
 
 
 def show(request: PortalRequest) -> Response:
+    """Show a promise with its related articles and petitions, in the version that is asked for."""
     key, now, version = request.path["key"], request.now, parse_id(request.query.get("version", ""))
     with request.office.connect() as connection:
         if not (promise := public.promise(connection, key, now, version)):
@@ -73,6 +75,7 @@ def show(request: PortalRequest) -> Response:
 
 
 def _values(promise: public.PublishedPromise, facet: str) -> tuple[str, ...]:
+    """Return a promise's values for one of the filters in `FACETS`."""
     return {"body": (promise.body,), "field": promise.fields, "place": promise.places}[facet]
 
 

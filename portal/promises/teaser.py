@@ -12,6 +12,7 @@ if TYPE_CHECKING:
 
 
 def teaser(request: PortalRequest) -> dict[str, object]:
+    """Return the three most urgent promises and the counts of all, or {} if there are none."""
     with request.office.connect() as connection:
         results = urgent_first(promises(connection, request.now), request.today)
     if not results:

@@ -1,4 +1,8 @@
-"""Lets a code's holder open an answer's evidence, or say that the work is not done."""
+"""Lets a code's holder open an answer's evidence, or say that the work is not done.
+
+The code is a secret that a citizen got for something they sent. The subject is what it belongs to:
+a submission, or one reporter's share in a reported problem (a case).
+"""
 
 from __future__ import annotations
 
@@ -59,6 +63,7 @@ def act(request: PortalRequest) -> Response:
 
 
 def _send_file(request: PortalRequest, subject: RequestSubject) -> Response:
+    """Send the file that the form names, if the subject's status page offers it."""
     with request.office.connect() as connection:
         steps = _status(connection, request, subject).steps
     offered = {file.digest: file for step in steps for file in step.files}
@@ -72,7 +77,8 @@ def _send_file(request: PortalRequest, subject: RequestSubject) -> Response:
 def _say_not_done(request: PortalRequest, subject: RequestSubject) -> None:
     """Record that the voters of a place deny that a petition was carried out.
 
-    It takes no words: the voters' remarks are logged for good, and read by the commune.
+    No remark is taken, because it would be logged for good and read by the commune. Nothing happens
+    unless the subject's status page offers this for the petition.
     """
     with change(request.office, CITIZEN, request.now) as tx:
         offered = {
@@ -90,7 +96,8 @@ def _say_not_done(request: PortalRequest, subject: RequestSubject) -> None:
 def _status(connection: Connection, request: PortalRequest, subject: RequestSubject) -> Status:
     """Return the status that a code's own page shows.
 
-    Of a case, only its first reporter gets it.
+    For a case, that is the status of the matter it was turned into. Only its first reporter gets
+    it.
     """
     language, now = request.language, request.now
     if subject.kind == subjects.SUBMISSION:

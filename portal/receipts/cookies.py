@@ -1,6 +1,9 @@
 """What this phone has sent, as one cookie for each thing.
 
 A receipt can so add one without reading the others, and the browser sends them only to `/sent`.
+
+A report is about a problem on site, and a submission is anything else sent through the portal. A
+form's key is the random value that identifies it.
 """
 
 from __future__ import annotations
@@ -68,6 +71,7 @@ def pending_keys(request: PortalRequest) -> list[str]:
 
 
 def forget_pending(response: Response, key: str) -> None:
+    """Delete the cookie that marks a form as sent without a receipt."""
     if KEY.fullmatch(key):
         forget(response, PENDING + key)
 

@@ -1,4 +1,8 @@
-"""What the portal stores about citizens, and their requests about it."""
+"""What the portal stores about citizens, and their requests about it.
+
+A citizen proves who they are with the code of something they sent. The subject is that submission
+or report. A track is a kind of submission, with its own retention period.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""The receipt of a submission, which is also the page that its code opens."""
+"""The receipt of a submission, which is also the page that its code opens.
+
+A submission is something that a citizen sent through the portal, and its track is its kind.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +29,7 @@ if TYPE_CHECKING:
 
 
 def receipt(request: PortalRequest, submission: int) -> Response:
-    """Answer the form that has made this submission."""
+    """Show the receipt in answer to the form that has just made this submission."""
     # The links for large text and language cannot repeat a POST, so they lead to the list.
     return status_page(replace(request, url=cookies.PATH), submission, just_sent=True)
 

@@ -1,4 +1,9 @@
-"""The list of what this phone has sent."""
+"""The list of what this phone has sent.
+
+The phone remembers each thing in a cookie. A report is about a problem on site, and opens a case. A
+submission is anything else, and its track is its kind. Confidential ones, such as a report that
+became a complaint (a letter), are left out unless the sender chose to list the submission.
+"""
 
 from __future__ import annotations
 
@@ -52,6 +57,7 @@ class Entry(Struct, frozen=True, kw_only=True):
 
 
 def page(request: PortalRequest) -> Response:
+    """Show the list, and add cookies for forms that arrived without their receipt."""
     request.limit("sent", VIEWS_AN_HOUR)
     arrived = _arrived(request)
     known = {item.cookie: item for item in (*arrived.values(), *cookies.remembered(request))}
@@ -101,7 +107,10 @@ def change_list(request: PortalRequest) -> Response:
 
 
 def _add_reports(request: PortalRequest) -> Response:
-    """Take over the reports that `/feedback` lists in the browser's storage, as `code:key`."""
+    """Add cookies for the reports that `/feedback` keeps in the browser, and show the list.
+
+    The form's `reports` has them as `code:key`. Only those with a valid key are added.
+    """
     pairs = (pair.partition(":") for pair in request.form["reports"].split()[:MAX_LISTED])
     offered = {cookies.name_of(cookies.REPORT, code): key_in(key) for code, _, key in pairs}
     entries = _entries(

@@ -1,1 +1,1 @@
-"""Resolutions with their force, and how far each article is carried out."""
+"""Resolutions with their legal status, and how far each article is carried out."""

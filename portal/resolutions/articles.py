@@ -1,4 +1,10 @@
-"""Cuts a resolution's text where the office does, so that each article gets its own tasks."""
+"""Splits a resolution's text into articles as the office does, so that each gets its tasks.
+
+A wording is the whole text from one day on; each amendment makes a new one. A passage is a
+paragraph or table with its `old` and `new` form. A place is an article, clause or point, and a mark
+is the number that begins one. A relation is a link to an act that amends this one, or that it
+amends.
+"""
 
 from __future__ import annotations
 
@@ -32,9 +38,10 @@ class Part(NamedTuple):
 
     @property
     def anchors(self) -> dict[int, str]:
-        """The ids that the XML gives to its units, by the index of the passage that begins each.
+        """The HTML ids of the clauses and points, by the index of the passage that begins each.
 
-        A repealed unit keeps its id, unless another has taken its number.
+        They are the same as in the XML. A repealed one keeps its id, unless another has taken its
+        number.
         """
         first: dict[str, int] = {}
         for at, passage in sorted(enumerate(self.passages), key=lambda both: not both[1].new):
@@ -47,6 +54,7 @@ class Part(NamedTuple):
 
     @property
     def anchor(self) -> str:
+        """The HTML id of this article or annex."""
         return id_of(Place(self.number), self.annex)
 
 
@@ -82,6 +90,7 @@ def section_id(passage: Passage) -> str:
 
 
 def _key(block: Block | None) -> str:
+    """Return a paragraph's key, which marks an annex or a section, or "" for any other block."""
     return block.key if isinstance(block, Paragraph) else ""
 
 

@@ -1,4 +1,7 @@
-"""The list's filters: what is ticked, and how many each choice would give."""
+"""The filters of the list of resolutions: what is ticked, and how many each choice would give.
+
+A facet is one group of checkboxes: the legal status (`force`), the field or the year.
+"""
 
 from __future__ import annotations
 
@@ -33,6 +36,7 @@ class Choice(NamedTuple):
 
 
 def value_of(resolution: PublishedResolution, facet: str) -> str:
+    """Return a resolution's value in a facet. Its legal status is reduced to one of `FORCES`."""
     force = resolution.force if resolution.force in FORCES else "ended"
     force = "amended" if resolution.force in PARTLY else force
     return {"force": force, "field": resolution.field, "year": str(resolution.day.year)}[facet]

@@ -1,4 +1,9 @@
-"""The list of resolutions, one of them, and its signed paper."""
+"""The list of resolutions, one of them, and its signed paper.
+
+A resolution's texts are its wording as issued and after each amendment. Its versions are the
+portal's publications of it. Its force is its legal status, and the grounds are the reasons for
+that. The act is its entry in the office's library of legal acts.
+"""
 
 from __future__ import annotations
 
@@ -50,6 +55,10 @@ def index(request: PortalRequest) -> Response:
 
 
 def show(request: PortalRequest) -> Response:
+    """Show a resolution with the status of each article.
+
+    `?text=` shows one text without marking its changes, and `?version=` an earlier publication.
+    """
     with request.office.connect() as connection:
         resolution = _get_resolution(connection, request)
         values = _related(connection, resolution, request.now)
@@ -117,6 +126,7 @@ def _text_named(request: PortalRequest, resolution: public.PublishedResolution, 
 
 
 def paper(request: PortalRequest) -> Response:
+    """Send the resolution's signed PDF, or raise NotFound if it has none."""
     with request.office.connect() as connection:
         resolution = _get_resolution(connection, request)
     if not resolution.pdf:

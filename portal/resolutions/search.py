@@ -1,4 +1,8 @@
-"""Offers the public resolutions to the search."""
+"""Offers the public resolutions to the search.
+
+The library is the office's collection of legal acts, and a passage is a part of one that it has
+found.
+"""
 
 from __future__ import annotations
 
@@ -25,6 +29,7 @@ if TYPE_CHECKING:
 
 
 def entries(request: PortalRequest) -> Iterator[Entry]:
+    """Yield a search entry for each resolution, with the articles of the text that applies today."""
     with request.office.connect() as connection:
         results = resolutions(connection, request.now)
     for resolution in results:
@@ -72,7 +77,11 @@ def _articles(act: Entry, wording: Wording) -> tuple[Entry, ...]:
 
 
 def passage_of(act: Entry, passage: Passage) -> Entry | None:
-    """Return a passage of the library as a result. An edition's own wording takes its place."""
+    """Return the search entry for a passage that the library has found in an act.
+
+    If the act was published with its text, return that text's article instead, or None if it has no
+    such article.
+    """
     if act.parts:
         place = passage.annex, "" if passage.annex else passage.article
         same = (part for part in act.parts if (part.annex, part.article) == place)
@@ -82,7 +91,10 @@ def passage_of(act: Entry, passage: Passage) -> Entry | None:
 
 
 def other_numbers(english: str) -> Iterator[str]:
-    """Yield the regular singular or plural of each English word: the search takes whole words."""
+    """Yield the plural of each singular English word, and the singular of each plural.
+
+    The search matches only whole words, so both forms are indexed.
+    """
     for word in re.findall("[a-z]{4,}", english.lower()):
         if word.endswith("s"):
             yield re.sub("(?<=ss|ch|sh)es$|(?<=x)es$|s$", "", re.sub("ies$", "y", word))

@@ -1,4 +1,8 @@
-"""The statuses within a text. A link opens it at an article, far below the act's own status."""
+"""The legal status (force) of each article and clause in a resolution's text.
+
+Each is shown in place, because a link may open the text far below the whole act's status. A place
+is an article, clause or point. A part is an article or annex, and a passage one of its paragraphs.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +26,8 @@ if TYPE_CHECKING:
 class Statuses:
     """Says which status to show beside each article and clause of a text.
 
-    A frozen version has no `act`, and shows only a `force` that holds for all its articles.
+    For an earlier published version `act` is None. The whole act's `force` is then shown at every
+    place, unless the act is in force.
     """
 
     def __init__(self, force: str, act: Act | None, texts: Sequence[Wording]) -> None:
@@ -47,14 +52,17 @@ class Statuses:
         return statuses
 
     def _of(self, place: Place, annex: int) -> str:
+        """Return the status to show at a place, or "" for none. `annex` is 0 for the main text."""
         if self._act is None:
             return self._whole
         return self._act.status_beside(place, annex, without=self._included)
 
     def grounds(self, place: Place, annex: int) -> str:
+        """Return the value of `?grounds=` that opens the reasons for a place's status."""
         return grounds_key(place, annex)
 
     def limits(self, place: Place, annex: int) -> list[Limit]:
+        """Return the limits of time or area on a place's status."""
         return self._act.force(place, annex, without=self._included).limits if self._act else []
 
     def starts(self, place: Place, annex: int) -> date | None:
@@ -63,9 +71,11 @@ class Statuses:
 
 
 def describe_lapses(force: Force, public: Mapping[str, str]) -> list[tuple[str, str, str]]:
-    """Return each related act that has ended, the key of words for how, and the act that did it.
+    """Describe the related acts that no longer apply.
 
-    `public` has the numbers of the acts that may be named, by key. Other numbers are left empty.
+    Each is its number, the key of the text that says how it ended, and the number of the act that
+    ended it. `public` has the numbers of the acts that may be named, by key. Other numbers are left
+    empty.
     """
     fates = []
     for lapse in (*force.lapses, *force.undone):

@@ -1,4 +1,4 @@
-"""Hands out a report's file for as long as something public names it."""
+"""Serves a file of evidence for reported work, for as long as something public refers to it."""
 
 from __future__ import annotations
 

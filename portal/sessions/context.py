@@ -1,4 +1,7 @@
-"""Finds the session that an address names, and shows a page of it."""
+"""Finds the session that an address names, and shows a page of it.
+
+A version is one publication of the session. Earlier ones stay readable with `?version=`.
+"""
 
 from __future__ import annotations
 
@@ -34,6 +37,7 @@ def published_delegates(request: PortalRequest) -> list[public.Delegate]:
 
 
 def get_session(request: PortalRequest) -> public.Session:
+    """Return the published session in the path, in the requested version, or raise NotFound."""
     id, version = parse_id(request.path["session"]), requested_version(request)
     with request.office.connect() as connection:
         return truthy_or_404(public.session(connection, id, request.now, version))

@@ -27,6 +27,7 @@ TITLE_LETTERS = 100  # Windows cannot unpack long paths
 
 
 def document(request: PortalRequest) -> Response:
+    """Send one of a session's published documents as a PDF."""
     id = parse_id(request.path["document"])
     result = truthy_or_404(
         next((entry for entry in get_session(request).documents if entry.id == id), None)
@@ -37,6 +38,7 @@ def document(request: PortalRequest) -> Response:
 
 
 def sound(request: PortalRequest) -> Response:
+    """Send the recording of one speech as an MP3."""
     speech = truthy_or_404(get_session(request).speech_by_id.get(request.path["speech"]))
     content = stored_content(request.settings, truthy_or_404(speech.clip))
     name = f"{speech.at:%Y-%m-%d %H%M} {speech.speaker}.mp3"
@@ -44,6 +46,7 @@ def sound(request: PortalRequest) -> Response:
 
 
 def all_documents(request: PortalRequest) -> Response:
+    """Stream all of a session's documents as a ZIP archive."""
     session = get_session(request)
     request.limit("documents", BUNDLES_AN_HOUR)
     for entry in truthy_or_404(session.documents):
@@ -54,7 +57,7 @@ def all_documents(request: PortalRequest) -> Response:
 class _ZipBuffer(BytesIO):
     """A buffer from which an archive is streamed.
 
-    It cannot say where it is, so that `ZipFile` never goes back to what has been sent.
+    Its `tell` fails, so that `ZipFile` treats it as unseekable and never goes back to sent bytes.
     """
 
     def tell(self) -> int:

@@ -1,4 +1,4 @@
-"""When the items that have not begun are expected."""
+"""Estimates when the agenda items that have not begun will begin."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ _TAKEN = (ItemStage.UNDER_WAY, ItemStage.FINISHED)
 def estimate_times(session: Session, live: LiveView | None = None) -> dict[str, str]:
     """Return by item the hour at which it is expected to begin.
 
-    After an item of unknown length, its sitting has no more estimates. While the session sits, the
-    hall's own forecast replaces the edition's for all that has begun.
+    After an item of unknown length, its sitting has no more estimates. For a sitting that has
+    begun, the `live` forecast from the hall replaces the one from the published agenda.
     """
     coming = [
         sitting
@@ -38,14 +38,15 @@ def estimate_times(session: Session, live: LiveView | None = None) -> dict[str, 
 
 
 def _in_sitting(session: Session, sitting: Sitting) -> Iterator[tuple[str, str]]:
-    """Yield each coming item of a sitting with its expected hour.
+    """Yield the id of each coming item of a sitting with its expected hour.
 
-    An item within another takes its time from that one.
+    Sub-items are left out, because their time is part of their parent's.
     """
     top_level = (
         entry for entry in session.agenda if entry.sitting == sitting.id and not entry.parent
     )
     items = [entry for entry in top_level if entry.stage is not ItemStage.DROPPED]
+    # A start that is only a date, of ten characters, gives no estimate.
     at = datetime.fromisoformat(sitting.starts) if sitting.starts[10:] else None
     if sitting.opened_at:
         at = now = session.published or sitting.opened_at

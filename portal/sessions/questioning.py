@@ -1,4 +1,8 @@
-"""Questions with their answers and promises, for the session or one group of issues."""
+"""Questions with their answers and promises, for the session or one group of issues.
+
+In a questioning session, delegates put questions to officials, who may promise action. A topic is
+one group of issues.
+"""
 
 from __future__ import annotations
 
@@ -34,6 +38,7 @@ class Issue(Struct, frozen=True):
 
 
 def issues(session: Session) -> dict[str, Issue]:
+    """Return the questions and promises of each topic, by the topic's id."""
     result = {}
     for topic in session.topics:
         asked = {

@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 
 
 def teaser(request: PortalRequest) -> dict[str, object]:
+    """Return the values about the council's next and last session, or {} if it has neither."""
     sessions = [session for session in published_sessions(request) if not session.body]
     now = f"{localtime(request.now):%Y-%m-%dT%H:%M}"
     ahead = [(starts, session) for session in sessions if (starts := _next_start(session, now))]
@@ -55,7 +56,10 @@ def _looking_back(last: Session | None) -> dict[str, object]:
 
 
 def count_verdicts(session: Session) -> dict[str, int]:
-    """Count results, without amendments and the like. A list counts once for each draft."""
+    """Count what a session adopted and rejected, without votes on amendments and the like.
+
+    One vote on a list of drafts counts once for each draft.
+    """
     drafts = Counter(item.vote for item in session.agenda)
     votes = (
         result

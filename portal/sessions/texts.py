@@ -1,4 +1,4 @@
-"""Short forms of days, lengths and groups."""
+"""Formats days, durations and the names of delegates' groups for the pages of sessions."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from office.petitions.meetings.rules import short_group
 
 
 def day_of(planned: str) -> date | None:
+    """Return the day of an ISO date or datetime, or None for an empty text."""
     return date.fromisoformat(planned[:10]) if planned else None
 
 

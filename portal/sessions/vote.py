@@ -26,6 +26,7 @@ SILENT = {Form.NAMED: "words.silent", Form.HANDS: "words.silent_hands"}
 
 
 def page(request: PortalRequest) -> Response:
+    """Show a vote's result and counts, and who chose what if that is public."""
     session = get_session(request)
     if not (vote := session.vote_by_id.get(request.path["vote"])):
         return _annulled(request, session)
@@ -38,6 +39,7 @@ def page(request: PortalRequest) -> Response:
     label_keys |= {why: f"words.unreached.{why}" for why in vote.unreached}
 
     def share(part: int, whole: int) -> str:
+        """Format a percentage in the visitor's language."""
         written = as_percent(percent(part, whole))
         return written if request.language == "vi" else "".join(written.replace(",", ".").split())
 

@@ -1,1 +1,1 @@
-"""Follow a subject: subscribe, confirm and stop."""
+"""Follow a petition, a commune, a delegate or a topic: subscribe, confirm and stop."""

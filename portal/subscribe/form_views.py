@@ -1,4 +1,9 @@
-"""The form that asks to follow something. Its answer is the same for every address."""
+"""The form that asks to follow something by e-mail or Zalo.
+
+A subject is what can be followed, such as a petition, a commune or some words. The directory looks
+subjects up. An address is an e-mail address or a phone number. The answer is the same for every
+address, so it does not reveal who has subscribed.
+"""
 
 from __future__ import annotations
 
@@ -29,6 +34,7 @@ FEEDS: dict[str, str] = {
 
 
 def show(request: PortalRequest, refusal: UserError | None = None) -> Response:
+    """Show the form, for the subject that the link names or with a choice of subjects."""
     with request.office.connect() as connection:
         directory = Directory(connection, request.now, request.language)
         try:
@@ -58,6 +64,10 @@ def send(request: PortalRequest) -> Response:
 
 
 def sent(request: PortalRequest) -> Response:
+    """Show the page that asks the visitor to confirm the message they will get.
+
+    In a demonstration, it also links to the local Zalo simulator.
+    """
     by_zalo = request.query.get("by") == Channel.ZALO
     url = request.settings.zalo_api_url
     is_simulated = request.portal.heard.sitting.mark and url.startswith("http://127.0.0.1")
@@ -112,6 +122,7 @@ def _chosen(request: PortalRequest, directory: Directory) -> list[FollowedSubjec
 
 
 def _address(request: PortalRequest, channels: list[Channel]) -> str:
+    """Return the form's address. Refuse it unless one of these channels can reach it."""
     if not channels:
         raise UserError("subscribe.off")
     address = store.parse_address(read_line(request, "address"))

@@ -1,4 +1,8 @@
-"""The pages behind a subscriber's private link. A GET changes nothing: scanners open links."""
+"""The pages behind a subscriber's private link.
+
+A GET changes nothing, because mail scanners open links. A digest is one message's collection of
+news about what the subscriber follows.
+"""
 
 from __future__ import annotations
 
@@ -33,6 +37,7 @@ _cache: WeakKeyDictionary[Portal, tuple[object, Timelines]] = WeakKeyDictionary(
 
 
 def show(request: PortalRequest, refusal: UserError | None = None) -> Response:
+    """List the subscriber's confirmed subscriptions, and those that await confirmation."""
     outcome = request.query.get("done", "")
     with request.office.connect() as connection:
         if (subscriber := _subscriber(connection, request)) is None:
@@ -73,6 +78,7 @@ def change(request: PortalRequest) -> Response:
 
 
 def digest(request: PortalRequest) -> Response:
+    """Show the events of one digest that concern the subscriber's subscriptions."""
     with request.office.connect() as connection:
         if (subscriber := _subscriber(connection, request)) is None:
             return _gone(request)
@@ -138,6 +144,7 @@ def _own_path(request: PortalRequest) -> str:
 
 
 def _gone(request: PortalRequest) -> Response:
+    """Answer 404 with the page that says that this link no longer works."""
     return render_page(request, "subscribe/ended.html", 404, words="subscribe.gone")
 
 
