@@ -37,7 +37,7 @@ def seats_of(request: PortalRequest) -> Seats:
 
 
 def seat(request: PortalRequest) -> Response:
-    """Give the player a seat or keep its own, and return as JSON what is on air and in which mode."""
+    """Give the player a seat or keep its own. Return as JSON what is on air, and its mode."""
     shelf, seats, sent_key = shelf_of(request), seats_of(request), request.form.get("seat", "")
     if not shelf.is_offered():
         return JSONResponse({"state": "off"})

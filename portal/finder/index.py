@@ -65,7 +65,7 @@ class Index:
             self._lock.release()
 
     def _read(self, request: PortalRequest) -> dict[Entry, str]:
-        """Collect all parts' entries with their search terms, reusing those of unchanged entries."""
+        """Collect all parts' entries with their search terms. Unchanged entries keep theirs."""
         every = [
             entry
             for part in _search_modules()

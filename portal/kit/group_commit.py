@@ -68,7 +68,7 @@ class GroupWriter:
             time.sleep(PAUSE_SECONDS)
 
     def _commit(self, waiting: list[PendingWrite]) -> None:
-        """Write all items in one transaction, grouped by function, and give each caller its result."""
+        """Write all items in one transaction, and give each caller its result."""
         works = dict.fromkeys(pending.work for pending in waiting)
         groups = [[pending for pending in waiting if pending.work == work] for work in works]
         try:

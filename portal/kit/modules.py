@@ -63,7 +63,7 @@ class ProfileCache:
         self._lock = Lock()
 
     def get(self) -> Profile:
-        """Return the profile. If it is old, one thread reloads it while the others use the old one."""
+        """Return the profile. While one thread reloads it, the others use the old one."""
         if self._expires is None:  # until the first answer, nobody knows what is off
             self._load()
         elif self._seconds() >= self._expires and self._lock.acquire(blocking=False):

@@ -40,7 +40,7 @@ _LETTERS = {"text-color": INK, "text-halo-color": LAND, "text-halo-width": 2}
 
 
 def style_of(facts: Json, path: str) -> Json:
-    """Return the style for the archive at `path`, whose layers `facts` names. Borders are left out."""
+    """Return the style for the archive at `path` with the layers in `facts`, except borders."""
     roles = {entry: role for entry in facts["layers"] if (role := _role(entry)) != "border"}
     drawn = [(order, name, entry) for name, role in roles.items() for order, entry in _layers(role)]
     layers = [

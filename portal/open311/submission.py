@@ -139,5 +139,5 @@ def _contact(request: PortalRequest) -> Contact:
 
 
 def _line(request: PortalRequest, name: str) -> str:
-    """Return a form field as one tidied line, limited to `LONGEST_LINE`."""
+    """Return a form field as one tidied line. Refuse one that exceeds `LONGEST_LINE`."""
     return within(tidy(request.form.get(name, "")), LONGEST_LINE)

@@ -100,7 +100,7 @@ def vote_event(public: PublicData, session: Session, vote: Vote) -> DataRecord:
 
 
 def _vote(delegate: Delegate, choice: str, unreached: str | None) -> DataRecord:
-    """Return one delegate's vote. `unreached` is the reason why they could not cast one, if any."""
+    """Return one delegate's vote. `unreached` says why it did not reach the count, if it did not."""
     option, voter = OPTIONS.get(choice, choice), {"name": delegate.name}
     vote = {
         "voter_id": delegate.key,

@@ -69,7 +69,7 @@ class PublicData:
 
     @cached_property
     def council(self) -> str:
-        """The council's name: from the portal's settings, else from a session, else a generic one."""
+        """The council's name: from the portal's settings, or a session, or a generic one."""
         named = self.look.name or next((session.council for session in self.sessions), "")
         return named or text(self.request.settings.language, "opendata.council")
 

@@ -1,7 +1,8 @@
 """Sessions, votes, speeches and delegates as records. The constants are the columns of CSV.
 
-A record is a dictionary for the open data files. A term is a term of office. `unreached` says why
-delegates could not cast a vote. The `_ADDED` columns came in later releases, and follow `url`.
+A record is a dictionary for the open data files. A term is a term of office. `unreached` says why a
+present delegate's vote is missing, such as a lost connection. The `_ADDED` columns came in later
+releases, and follow `url`.
 """
 
 from __future__ import annotations

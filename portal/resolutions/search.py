@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 
 
 def entries(request: PortalRequest) -> Iterator[Entry]:
-    """Yield a search entry for each resolution, with the articles of the text that applies today."""
+    """Yield a search entry for each resolution, with the articles that apply today."""
     with request.office.connect() as connection:
         results = resolutions(connection, request.now)
     for resolution in results:
