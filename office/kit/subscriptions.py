@@ -93,7 +93,7 @@ class Subscriptions(Struct, frozen=True):
         return or_404(None if account.closed else account)
 
     def holding(self, label: str) -> Holding:
-        """Return the declaration by which the address ends when its owner leaves or loses a device."""
+        """Declare that the address ends when its owner leaves or loses a device."""
 
         def find(connection: Connection, departure: Departure) -> Iterator[Held]:
             query = select(self.table.c.made_at).filter_by(person=departure.person)

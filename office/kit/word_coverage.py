@@ -25,7 +25,7 @@ class WordCoverage:
         self._is_read[start:end] = [True] * len(self._is_read[start:end])
 
     def take(self, pattern: re.Pattern[str]) -> re.Match[str] | None:
-        """Mark as read and return the first match that lies wholly in unread text, or return None."""
+        """Return the first match that lies wholly in unread text and mark it as read, or None."""
         matches = (pattern.search(self.text, start, end) for start, end in self._unread_spans())
         match = next(filter(None, matches), None)
         if match:

@@ -100,7 +100,7 @@ def vote_event(public: PublicData, session: Session, vote: Vote) -> DataRecord:
 
 
 def _vote(delegate: Delegate, choice: str, unreached: str | None) -> DataRecord:
-    """Return one delegate's vote. `unreached` says why it did not reach the count, if it did not."""
+    """Return one delegate's vote. `unreached` is the reason if it never reached the count."""
     option, voter = OPTIONS.get(choice, choice), {"name": delegate.name}
     vote = {
         "voter_id": delegate.key,

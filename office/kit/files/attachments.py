@@ -123,7 +123,7 @@ class Attachments(Struct, frozen=True):
             )
 
     def _start_upload(self, request: PageRequest) -> Response:
-        """Begin the upload of a file to the URL's row, if the user may write it and it takes files."""
+        """Begin an upload to the URL's row, if the user may write it and it takes files."""
         id = self._get_record_id(request, self.write)
         if not self._accepts_files(request, id):
             raise NotFound

@@ -169,7 +169,7 @@ class Worker:
                 attempt.release()
 
     def _start_threads(self, finished: Event, poll: float) -> list[Thread]:
-        """Start and return the threads that run jobs. A province's server gets one for heavy jobs."""
+        """Start the threads that run jobs. On a province's server, heavy jobs get their own."""
         steps: list[Callable[[], object]] = [self.run_due] * THREADS
         if self._settings.on_province_server:
             steps = [*[self._run_light] * THREADS, self._run_heavy]

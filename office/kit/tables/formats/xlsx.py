@@ -117,7 +117,7 @@ class _Cells:
         self._shared: dict[tuple[str, Font], Cell] = {}
 
     def read(self, element: Element) -> Cell:
-        """Convert a `c` element. Its `s` is the style, `t` the type, `v` the value, `f` a formula."""
+        """Convert a `c` element: `s` is its style, `t` its type, `v` its value, `f` a formula."""
         font, number_format = self._styles.get(
             int(element.get("s") or 0), (PLAIN, NumberFormat.NUMBER)
         )
@@ -136,7 +136,7 @@ class _Cells:
         return cell if blank or element.find("f") is None else cell._replace(formula=True)
 
     def _value(self, kind: str, saved: str, number_format: NumberFormat) -> Value:
-        """Convert a stored value by its type: `n` a number, `b` a boolean, `d` a date, else text."""
+        """Convert a stored value: type `n` is a number, `b` a boolean, `d` a date, others text."""
         if kind == "n":
             return serial_value(float(saved), number_format, since_1904=self._since_1904)
         if kind == "b":
