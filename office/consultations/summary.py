@@ -185,7 +185,9 @@ def publish(tx: Change, summary: Summary, pdf: str, docx: str) -> None:
 
 
 def _issue(job: Job[IssueArgs]) -> None:
-    """Release the summary to the readers of the session's documents, once its pages are rendered."""
+    """Release the summary to the readers of the session's documents, once its pages are
+    rendered.
+    """
     with change(job.office, HUB, job.now) as tx:
         connection = tx.connection
         job.require_lease(connection)

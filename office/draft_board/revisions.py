@@ -59,7 +59,7 @@ class Revision(NamedTuple):
 
     @property
     def comparison(self) -> str:
-        return f"/office/documents/compare/{self.current.id}?with={self.read.id}"
+        return f"/office/documents/compare/{self.current.id}?with={self.read.number}"
 
 
 _TEXTS = (

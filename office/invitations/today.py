@@ -86,7 +86,9 @@ def _meets_later(request: PageRequest, outline: Outline) -> bool:
 
 
 def _todo(request: PageRequest, outline: Outline, kind: str, path: str, count: int = 0) -> Todo:
-    """Return a to-do at the meeting's hour. `kind` chooses its text; "silent" is missing replies."""
+    """Return a to-do at the meeting's hour. `kind` chooses its text; "silent" is missing
+    replies.
+    """
     language = request.user.language
     sitting = outline.timetable[0]
     starts = datetime.fromisoformat(sitting.starts)

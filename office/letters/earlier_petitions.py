@@ -157,7 +157,7 @@ def _files_of(ids: set[int]) -> Select[Any]:
 
 
 def _move_files(tx: Change, settings: Settings, ids: set[int], letter: int) -> None:
-    """Seal the petitions' attachments as scans of the letter."""
+    """Add an encrypted copy of each of the petitions' attachments to the letter's scans."""
     for file in tx.connection.execute(_files_of(ids)).all():
         if not file.removed_at:
             scans.take_over(tx, settings, letter, file.file, file.name)

@@ -136,7 +136,9 @@ def _outdated(connection: Connection, schedule: Schedule, clerks: list[str]) -> 
 
 
 def _questioners_changed(connection: Connection, outline: Outline) -> bool:
-    """Return whether the delegates who may put questions at a meeting as non-members have changed."""
+    """Return whether the delegates who may put questions at a meeting as non-members have
+    changed.
+    """
     if not (outline.host and outline.host.questioners):
         return False
     others = other_delegates(connection, outline.host, date.fromisoformat(first_day(outline)))

@@ -4,6 +4,9 @@ The record is the office's stored data from which a paper is worded. The proposa
 before anybody edits it. A question is a difference from the record that a clerk must answer. An
 `entered` paper names a person whose identity is protected (sealed), so its module decides what may
 be stored.
+
+An answer may ask for the record to change. `paper.recorded` is then the draft as the record still
+is, and `paper.draft` the draft with those changes. `paper.stored` holds the clerk's own edits.
 """
 
 from __future__ import annotations
@@ -152,7 +155,10 @@ class _PaperTarget(WordTarget):
         return printed(self.paper.official) if printed else self.paper.official
 
     def questioned(self, taken: ChosenChanges) -> Iterator[str]:
-        """Yield the recorded and written lines that would need an answer after these changes."""
+        """Yield both sides of each question that these changes would raise.
+
+        One side is the line as the record words it, and the other as the clerk has written it.
+        """
         if self.paper.draft.entered:
             return  # the file's names become placeholders only when it is stored
         stored = msgspec.structs.replace(self.paper.stored, **self._values(taken))
@@ -169,7 +175,11 @@ class _PaperTarget(WordTarget):
         _save(tx, self.paper, **self._values(taken), **({} if stored.upload else former))
 
     def _values(self, taken: ChosenChanges) -> dict[str, str]:
-        """Return the columns to store. Unchanged lines keep what printing fills in them."""
+        """Return the columns to store: the body with the chosen changes, the title and recipients.
+
+        The changes are applied to the paper's own lines, so an unchanged line is not taken from
+        the file.
+        """
         blocks = self.paper.official.blocks
         note = [block for block in blocks if block not in self.paper.body]  # it is added in print
         body = [block for block in apply_changes(blocks, taken.changes) if block not in note]
@@ -179,8 +189,9 @@ class _PaperTarget(WordTarget):
 
 
 def _encoded(paper: AssembledPaper, body: Sequence[Block]) -> str:
-    """Encode a body for storing, with the checksums that let it follow the record.
+    """Encode a body for storing, with checksums of the lines that the record proposed.
 
+    They tell later which lines nobody has edited; those are reworded when the record changes.
     A paper that names a sealed person stores no checksums of the record's words.
     """
     return encode_body(body, None if paper.draft.entered else paper.proposed)
@@ -191,12 +202,13 @@ def upload(request: PageRequest) -> Response:
     paper = views.get_paper(request, to_edit=True)
 
     def discard(tx: Change) -> int:
+        """Drop the uploaded body and its answers, and restore the former title and recipients."""
         now = _reload(tx.connection, paper)
         if not now.upload:
             return 1
         former = {"title": now.stored.former_title, "recipients": now.stored.former_recipients}
-        unasked = replace(now, draft=now.recorded or now.draft)
-        return _save(tx, unasked, upload="", answers="", **former)
+        without_answers = replace(now, draft=now.recorded or now.draft)
+        return _save(tx, without_answers, upload="", answers="", **former)
 
     try:
         if "discard" not in request.form:
@@ -218,6 +230,8 @@ def settle(request: PageRequest) -> Response:
         comparison = before.review.comparison
         values = {"answers": answers.encode()}
         body = comparison.restored_body(restored)
+        # The answers may have changed the proposal. Carry that into the clerk's own body, which
+        # came either from Word or from the browser's form.
         if before.upload:
             values["upload"] = _encoded(after, follow_record(body, before.proposed, after.proposed))
         elif before.stored.text:

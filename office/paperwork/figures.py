@@ -37,7 +37,9 @@ def changed_figures(old: str, new: str) -> list[tuple[str, str]]:
 
 
 def require_figures(recorded: str, official: Official) -> None:
-    """Refuse a paper that changes or omits a figure of these words. `Draft.counts` does so too."""
+    """Refuse a paper that changes or omits a figure of these words. `PaperDraft.counts`
+    does so too.
+    """
     record = [RecordLine(block, Rule.COUNT) for block in blocks_of(recorded)]
     for difference in Comparison(record, official.blocks).differences:
         is_fixed = difference.severity is Severity.FIXED

@@ -17,7 +17,9 @@ from office.publishing.tables import edition_files
 
 
 def _audit_all(job: Job) -> None:
-    """Check each unchecked rendition and make its public copy, yielding to other jobs in between."""
+    """Check each unchecked rendition and make its public copy, yielding to other jobs in
+    between.
+    """
     is_published = renditions.c.pdf.in_(select(edition_files.c.file))
     with job.office.connect() as connection:
         ordered = UNCHECKED.order_by(is_published.desc(), renditions.c.id.desc())

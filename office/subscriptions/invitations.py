@@ -30,13 +30,17 @@ BATCH = 20  # sent well within `RETRY_INTERVAL`, after which another worker may 
 
 
 def send_invitations(job: Job) -> bool:
-    """Send a batch. Return whether more may be due."""
+    """Send a batch of invitations, and return whether more may be due.
+
+    Subscribers are told of the public events that are numbered after they confirm. So before the
+    first one can confirm, all past events are numbered, or they would be mailed as news.
+    """
     with job.office.connect() as connection:
         if _next(connection, job) is None:
             return False
         confirmed = connection.scalar(select(subscribers.c.id).where(store.IS_CONFIRMED).limit(1))
         is_first = confirmed is None or not last_event(connection)
-    if is_first:  # nobody has needed the numbers lately, and the past must not become news
+    if is_first:
         number_new_events(job.office, job.now)
     halted: list[Channel] = []
     for done in range(BATCH):

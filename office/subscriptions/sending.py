@@ -47,7 +47,9 @@ def open_channels(
 
 
 def is_mail_used_up(connection: Connection, settings: Settings, now: int, share: float) -> bool:
-    """Return whether the mails to subscribers in the last 24 hours reach this share of the limit."""
+    """Return whether the mails to subscribers in the last 24 hours reach this share of the
+    limit.
+    """
     sent = connection.execute(select(func.count()).where(_in_last_day(now))).scalar_one()
     return sent >= ceil(settings.smtp_per_day * share)
 

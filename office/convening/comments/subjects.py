@@ -73,7 +73,9 @@ def subjects_of(
 
 @cached_sql
 def _versions(visible: ColumnElement[bool], session: int) -> Select[Any]:
-    """Return the query for a session's `visible` document versions, each document's oldest first."""
+    """Return the query for a session's `visible` document versions, each document's oldest
+    first.
+    """
     query = select_versions(visible & (documents.c.session == session))
     return query.order_by(versions.c.document, versions.c.number)
 

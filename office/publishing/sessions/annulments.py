@@ -45,7 +45,9 @@ def _watch(job: Job) -> None:
 
 
 def _follow(office: Engine, journals: Connection, session: int) -> None:
-    """Replay a session's journal if it has a new result or annulment, and store what is overturned."""
+    """Replay a session's journal if it has a new result or annulment, and store what is
+    overturned.
+    """
     event = journal.event.c
     deciding = select(event.digest).filter_by(meeting=session).where(event.name.in_(_DECIDING))
     head = journal.head(journals, session)

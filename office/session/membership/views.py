@@ -60,7 +60,9 @@ def _warnings(request: PageRequest, numbers: Iterable[int]) -> Iterator[Todo]:
 
 
 def _leavers(request: PageRequest) -> Iterator[Todo]:
-    """Yield a to-do for each delegate who left during the last session but is still on the roster."""
+    """Yield a to-do for each delegate who left during the last session but is still on the
+    roster.
+    """
     schedule = request.site.sessions.schedule()
     opened = {
         number: max(sitting.opened_at or 0 for sitting in outline.timetable)

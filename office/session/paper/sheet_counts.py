@@ -91,7 +91,7 @@ def by_line(sheet: Sheet) -> bool:
 
 def parse_count(form: Mapping[str, str], field: str) -> int:
     given = form.get(field, "").strip()
-    if not (given.isascii() and given.isdecimal() and int(given[:9]) <= MOST):
+    if not (given.isascii() and given.isdecimal() and len(given) < 10 and int(given) <= MOST):
         raise UserError("office.number_wrong", least=0, most=MOST)
     return int(given)
 

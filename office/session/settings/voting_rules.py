@@ -20,7 +20,7 @@ from hub.meeting.rules.thresholds import (
 )
 from hub.meeting.state.vote_state import Rule
 from hub.web.typed_text import within
-from office.kit.formats import to_iso_date
+from office.kit.formats import parse_id, to_iso_date
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -94,7 +94,7 @@ def without_rule(rules: tuple[Rule, ...], name: str, day: str) -> tuple[Rule, ..
 def _parse_positive(form: Mapping[str, str], field: str) -> int:
     """Return a form's numerator or denominator, and refuse one that is out of range."""
     given = form.get(field, "").strip()
-    if not (given.isascii() and given.isdecimal() and 0 < int(given[:9]) <= MOST):
+    if not (0 < parse_id(given) <= MOST):
         raise UserError("office.share_wrong", most=MOST)
     return int(given)
 

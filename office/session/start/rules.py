@@ -123,7 +123,9 @@ def _groups(meeting: Meeting, path: str) -> tuple[Step, ...]:
 
 
 def _days(meeting: Meeting, path: str) -> tuple[Step, ...]:
-    """Return a step for correcting planned sittings outside the session's days, if there are any."""
+    """Return a step for correcting planned sittings outside the session's days, if there
+    are any.
+    """
     wrong = [
         sitting
         for sitting in sittings_outside(meeting, meeting.session)

@@ -122,6 +122,7 @@ def test_a_body_corrects_its_accepted_draft_and_the_board_says_what_was_appraise
     assert (council.task("1:file").status, council.task("1:file").done_on) == ("done", done_on)
     assert READ_FIRST in council.said(BOARD)
     assert READ_FIRST in council.said("/office/drafts/1")
+    assert "/office/documents/compare/5?with=1" in council.clerk.open("/office/drafts/1").text
     assert "1 dự thảo đã sửa sau thẩm tra" in council.said(SESSION)
 
     correct_and_accept(council, link, {"du thao.pdf": first})
