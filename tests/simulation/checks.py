@@ -23,6 +23,7 @@ from office.tasks.tables import tasks
 from office.tasks.views.conditions import WAITING
 from tests.form_walk import Page, kind_of
 from tests.simulation.ability import check_unattended
+from tests.simulation.agreement import check_agreement
 from tests.simulation.council import Council, announced_count, list_total, opens
 from tests.simulation.leavers import check_leavers
 from tests.simulation.mentions import check_receipts
@@ -151,6 +152,7 @@ def audit(council: Council, *, verifies: bool = True) -> None:
     check_receipts(council)
     check_leavers(council)
     check_unattended(council)
+    check_agreement(council)
     for mark, reason, table in council.secrets.stored(council.server.office):
         council.report(f"leak: {reason} in the table {table}", mark)
     if verifies:

@@ -25,6 +25,19 @@ if __name__ == "__main__":
     Change.insert = insert
     sys.exit(main())
 """
+LATE_CALENDAR = """
+import sys
+from msgspec.structs import replace
+from office.tasks.reminders import feed
+from tests.simulation.__main__ import main
+
+def event(*arguments, _event=feed._event):
+    return replace(_event(*arguments), starts="2030-01-01", ends="2030-01-01")
+
+if __name__ == "__main__":
+    feed._event = event
+    sys.exit(main())
+"""
 
 
 def simulate(folder, *arguments, program=("-m", "tests.simulation")):
@@ -72,6 +85,14 @@ def test_a_planted_fault_is_found_shortened_and_repeated(tmp_path, bundled):
     saved = min(tmp_path.glob("seed-4-*.json"))
     assert "Repeated" in simulate(tmp_path, "--replay", saved, program=planted).stdout
     assert simulate(tmp_path, "--replay", saved).returncode == 0
+
+
+@pytest.mark.long
+@pytest.mark.no_cover
+@pytest.mark.timeout(280)
+def test_a_calendar_that_tells_another_deadline_is_found(tmp_path, bundled):
+    done = simulate(tmp_path, "--steps", 1, "--shrink", 0, program=("-c", LATE_CALENDAR))
+    assert "disagreement: a task's body and deadline in /office/tasks/feed/ics" in done.stdout
 
 
 def test_only_the_steps_that_a_fault_needs_remain():

@@ -7,6 +7,7 @@ import pytest
 from office.feedback import answers, store
 from office.feedback.rules import State
 from office.feedback.tables import cases
+from office.kit.derived_columns import derived_values
 from office.kit.redaction import redact_rows
 from portal.finder.index import MOST_OF_A_PART
 from tests.portal.finder.test_search import hits
@@ -39,6 +40,7 @@ def test_a_report_is_found_while_it_is_public_and_only_by_passed_words(public, s
 def test_of_very_many_reports_the_newest_are_shown_and_the_others_can_be_found(public, street):
     citizen, first = public.guest(), street.case(street.routed()).as_dict()
     del first["id"]
+    first |= derived_values(cases, first)
     old = {"code": "1", "village": "Xóm Cũ", "received_on": street.today - timedelta(days=900)}
     with street.change() as tx:
         copies = [first | {"code": f"9{n:06}"} for n in range(MOST_OF_A_PART)]
