@@ -71,6 +71,7 @@ def line(tablet: Tablet, words: str) -> Locator:
 
 
 async def opens_brief(tablet: Tablet) -> None:
+    await tablet.page.locator(".br-first").wait_for()
     await tablet.page.locator(".ag.now .go").click()
     await line(tablet, CLAUSE).wait_for()
 
@@ -79,7 +80,6 @@ async def test_a_line_opens_its_place_and_back_returns_to_it(hall: Hall) -> None
     async with briefed(hall):
         tablet = await hall.tablet()
         page = tablet.page
-        await page.locator(".br-first").wait_for()
         await opens_brief(tablet)
         await looked_over(tablet, "brief")
         await line(tablet, CLAUSE).click()

@@ -114,16 +114,19 @@ class Walk:
         await self.chair.ask(DeclareResult(vote=vote))
 
 
+# In one step, because the list of papers may replace the brief's opening at any moment.
+DRAFT_IS_CUT = """() => {
+  const bottom = (selector) => document.querySelector(selector).getBoundingClientRect().bottom;
+  return bottom(".rd-rows button") > bottom(".going");
+}"""
+
+
 async def hidden_essentials(page: Page, view: str) -> list[str]:
     """Say if the draft, or a part of a result's title, takes scrolling to see."""
     if view.endswith("-result") and await page.locator(".votes .asked").evaluate(SCROLLS):
         return ["the title is not whole"]
     if view == "hall-debate":
-        draft = await page.locator(".rd-rows button").first.bounding_box()
-        panel = await page.locator(".going").bounding_box()
-        assert draft
-        assert panel
-        if draft["y"] + draft["height"] > panel["y"] + panel["height"]:
+        if await page.evaluate(DRAFT_IS_CUT):
             return ["the draft is out of sight"]
     return []
 
