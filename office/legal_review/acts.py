@@ -73,13 +73,13 @@ def acts_by_id(connection: Connection, ids: Iterable[int], day: date) -> dict[in
 def warning_counts(connection: Connection, acts: Mapping[int, Act]) -> dict[int, int | None]:
     """Return each act's number of warnings, or None if its text could not be checked.
 
-    A few outdated acts are checked at once. Others keep a count that may be some minutes old, or
-    are left out if they have none yet.
+    A few outdated acts are checked at once. Others keep a count that may be some minutes old. They
+    are left out if they have none yet or it is zero, which the library may no longer bear out.
     """
     stored = connection.execute(select(checks).where(checks.c.act.in_(acts))).all()
-    counts = {row.act: row.warnings for row in stored}
     version = _library_version(connection)
     current = {row.act for row in stored if row.library_version == version}
+    counts = {row.act: row.warnings for row in stored if row.warnings or row.act in current}
     for id in sorted(acts.keys() - current, reverse=True)[:CHECKED_BY_PAGE]:
         counts[id] = _count_warnings(connection, acts[id])
     return counts

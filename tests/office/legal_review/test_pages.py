@@ -4,6 +4,7 @@ import pytest
 
 from db.engine import write
 from hub.auth.service import Door
+from hub.catalogue import text
 from nghitruong.demo.office.legal_review import add_demo_finding
 from nghitruong.demo.office.library import set_look_and_add_library
 from office.kit.changes import history
@@ -20,7 +21,7 @@ from office.record.life.tables import entered
 from office.tasks import reports
 from office.tasks.tables import tasks
 from tests.hub.auth.hall import SON
-from tests.office.legal_review.samples import COMMUNE, EXECUTIVE, add, record, text_of
+from tests.office.legal_review.samples import COMMUNE, EXECUTIVE, UNLAWFUL, add, record, text_of
 from tests.office.paperwork.issuing import issue_paper
 from tests.office.profile.test_profile import save_profile
 from tests.office.registers.desk import arrive, attach, fill, read
@@ -142,3 +143,31 @@ def test_the_demo_has_a_draft_finding_on_an_act_with_warnings(backoffice):
     listed = read(backoffice.clerk, f"{PATH}?view=open")
     for words in ("xã Ưu Lộc", "2 điểm cần xem lại", "Chưa ban hành kết luận"):
         assert words in listed
+
+
+def test_the_paper_says_lawful_only_while_the_reviewer_does(backoffice):
+    clerk, paper = backoffice.clerk, "/office/papers/legal-finding/1"
+    record(clerk, add(backoffice.office), verdict="lawful", passage="", grounds="", request="")
+    assert "Chưa phát hiện nội dung trái" in read(clerk, paper)
+    assert fill(clerk, f"{FINDING}/edit", **UNLAWFUL).status_code == 303
+    assert "Chưa phát hiện nội dung trái" not in read(clerk, paper)
+
+
+def test_no_warnings_is_not_said_from_an_outdated_check(backoffice, monkeypatch):
+    clerk, body = backoffice.clerk, "Căn cứ Quyết định số 01/2025/QĐ-UBND;\nĐiều 1. Thu phí."
+    add(backoffice.office, EXECUTIVE, 3, body, (1, 6, 2025))
+    with write(backoffice.office) as connection:
+        enqueue(connection, acts.CHECK)
+    backoffice.work()
+    monkeypatch.setattr(acts, "CHECKED_BY_PAGE", 0)
+    clean = text("vi", "legal_review.no_warnings")
+    assert clean in read(clerk, PATH)
+    add(backoffice.office, EXECUTIVE, 1, "Điều 1. Thu phí.", (1, 2, 2025))
+    add(
+        backoffice.office,
+        EXECUTIVE,
+        2,
+        "Điều 1. Bãi bỏ Quyết định số 01/2025/QĐ-UBND.",
+        (1, 4, 2025),
+    )
+    assert clean not in read(clerk, PATH)
