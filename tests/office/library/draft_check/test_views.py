@@ -4,8 +4,11 @@ import re
 
 import pytest
 
+from db.engine import write
 from hub.auth.service import Door
 from hub.meeting.state.host_state import MeetingPurpose
+from office.documents.rules import Kind
+from office.documents.tables import pages
 from tests.hub.meeting.sentences import CLERK
 from tests.office.documents.papers import papers_in
 from tests.office.invitations.test_pages import MEETING, OWN
@@ -62,3 +65,21 @@ def test_a_resolution_is_checked_until_it_is_issued(office):
         assert "1 warning" in council.settled(secretary, council.page_of("roads"))
         council.issue(papers, "roads")
         assert "1 warning" not in council.settled(secretary, council.page_of("roads"))
+
+
+def test_no_warnings_is_said_only_of_a_text_that_was_checked_in_full(office):
+    clerk, clean = office.opens().visitor(CLERK), "Điều 1. Giao Sở Tài chính thực hiện."
+    with papers_in(office.hub.data) as papers:
+
+        def summary(version):
+            return clerk.open(f"/shelf/versions/{version}/check?language=en").json()["summary"]
+
+        version = papers.add([clean, "Điều 2. Hiệu lực."], kind=Kind.DRAFT_RESOLUTION)
+        assert summary(version) == "No warnings found"
+        for unread, said in ((2, "Only part of the text was checked"), (1, "Not checked yet")):
+            with write(papers.office) as connection:  # a scan that waits for OCR
+                scan = pages.update().filter_by(number=unread)
+                connection.execute(scan.values(scanned=True, text=None, paragraphs=[]))
+            assert summary(version) == said
+        citing = council.draft(papers, "", f"Căn cứ {AID};\n{clean}")
+        assert summary(citing) == "1 citation not verified"
