@@ -3,16 +3,20 @@
 import io
 import re
 from datetime import timedelta
+from itertools import chain, islice
 
 import docx
 import pytest
 from sqlalchemy import func, select
 
 from db.engine import write
+from hub.auth.service import MINUTE
+from hub.catalogue import text
 from nghitruong.demo.screen import Refusal
 from office.documents.access import select_versions
 from office.documents.pipeline import erase
 from office.documents.tables import documents, recipients, renditions, versions
+from office.kit.changes import change
 from office.kit.database.tables import changed_rows
 from office.kit.files.content import read_stored_file, save_file, storage_key
 from office.kit.files.store import open_store
@@ -22,6 +26,7 @@ from office.record.loader import account_in
 from office.record.resolutions.adopted import adopted_in
 from office.record.resolutions.sync import WATCH
 from office.record.resolutions.tables import texts
+from tests.hub.auth.hall import THE_HUB
 from tests.office.record.resolutions import council
 from tests.office.record.resolutions.council import (
     LIST,
@@ -315,3 +320,20 @@ def test_another_draft_is_chosen_or_uploaded_and_nothing_is_applied_to_it(papers
     assert "Điều 1. Đặt tên đường Trầm Hương." in sheet(secretary, "staff").values()
     noted = ("from printed pages" in settled(secretary, page_of(one)) for one in ("aid", "staff"))
     assert list(noted) == [False, True]
+
+
+def test_an_issued_resolution_that_lost_its_vote_is_not_called_settled(office, papers):
+    papers.change = lambda: change(papers.office, THE_HUB, office.hub.clock.now() - MINUTE)
+    for item in ("roads", "staff"):
+        council.draft(papers, item, council.SHORT)
+    votes = (council.voted(council.TITLES[item], item) for item in ("roads", "staff"))
+    office.opens(council.planned(), *islice(council.script(), 2), *chain(*votes))
+    secretary, calm = office.visitor("S1"), text("en", "resolutions.none_needy")
+    secretary.browser.cookies.set("nt-language", "en")
+    assert stages(secretary) == {"roads": READY, "staff": READY}
+    assert council.submit(secretary, "roads") == SIGNING
+    council.issue(papers, "roads")
+    assert calm in settled(secretary)
+    council.annul_unchecked(office, council.TITLES["roads"])
+    assert "The resolution has its number, but" in settled(secretary)
+    assert calm not in secretary.text()
