@@ -283,3 +283,12 @@ def marked_secret_later(secretary, clerk, papers):
     verify_tables(papers.office, data)
     page(secretary, f"{MINUTES}?line=item:2")
     assert 'name="text"' not in secretary.page
+
+
+def test_the_minutes_are_not_called_complete_for_a_finished_agenda(office):
+    office.hub.environment["NGHITRUONG_LANGUAGE"] = "vi"
+    taken = tuple(item for item in council().items if item.id in ("2", "5"))
+    secretary = office.opens(replace(council(), items=taken), *WHOLE_DAY).visitor("S1")
+    secretary.follow(write(secretary, "presidium", "", "delete"))
+    assert "Biên bản đủ" not in page(secretary)
+    assert "chương trình không còn mục nào dang dở" in secretary.text()
