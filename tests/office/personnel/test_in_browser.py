@@ -123,7 +123,7 @@ def test_the_new_chair_takes_over_and_the_resolution_is_ready_to_certify(office,
         wait_until(lambda: stored(entries.c.id), 120)
         page.goto(PAGE)
         assert not faults(page)
-        page.get_by_text("Danh sách đã khớp với kết quả.").wait_for()
+        page.get_by_text("Đã ghi vào danh sách theo kết quả").wait_for()
         page.get_by_role("button", name="Lập dự thảo nghị quyết").click()
         page.get_by_role("link", name="Phát hành cho đại biểu").wait_for()
         wait_until(lambda: stored(renditions.c.state) == "ready", 120)

@@ -19,6 +19,9 @@ from office.kit.jobs.tables import jobs
 from office.kit.rights.tables import post
 from office.paperwork.drafts import paper_path
 from office.personnel.queries import matter_key
+from office.roster.operations import update_delegate
+from office.roster.queries import body_kinds
+from office.roster.rules import with_role
 from tests.hub.auth.hall import ADMIN, THE_HUB
 from tests.hub.meeting.sentences import CHAIR
 from tests.office.personnel.council import (
@@ -123,3 +126,17 @@ def test_closed_and_secret_business_is_not_shown(backoffice):
     assert "không hiện ở đây" in clerk.text()
     assert not any(name in clerk.text() for name in ("Lê Thị Hoa", "Kín Đáo"))
     assert clerk.open(paper_path(REQUEST)).status_code == 404
+
+
+def test_the_roster_is_not_said_to_agree_after_a_change_by_hand(backoffice):
+    serve(backoffice, Hall().elects(COUNCIL_CHAIR, "A7"))
+    press(clerk := backoffice.clerk, f"{PAGE}/roster")
+    day, chair = date(2026, 11, 30), roster_of(backoffice)["A7"]
+    with change(backoffice.office, THE_HUB, backoffice.now) as tx:
+        update_delegate(
+            tx, day, chair, with_role(chair, "delegate", body_kinds(tx.connection, day))
+        )
+    assert chairs(backoffice) == []
+    clerk.open(PAGE)
+    assert "đã khớp" not in clerk.text()
+    assert "Đã ghi vào danh sách theo kết quả ngày 30/11/2026" in clerk.text()
