@@ -42,6 +42,7 @@ def test_a_notice_is_corrected_without_losing_its_number(clerk, office):
         path_of(first.session, name) for name in ("minutes", "correct-conclusions")
     )
     assert "Nothing differs" in clerk.post(correction, "submit")
+    assert "differs in wording" in clerk.post(correction, "submit", recipients="Sở Y tế")
     clerk.web.open(f"{minutes}?line={line}")
     assert "01/TB-TTHĐND is already submitted or issued" in clerk.web.text()
     assert "earlier wording" not in clerk.web.text()
