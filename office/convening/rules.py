@@ -186,7 +186,7 @@ def readiness(
     if partial:
         return "partial"
     if issued == total and (days_late is None or not lacks):
-        return "ready" if total else "none"
+        return "ready" if total and not lacks else "none"
     if days_late is not None and days_late > 0:
         return "late"
     return "unissued" if issued < total else "missing"

@@ -68,6 +68,7 @@ def test_without_dated_sittings_the_sessions_own_days_count():
         (True, 0, 0, 1, "late"),
         (True, 0, 0, None, "none"),
         (False, 0, 1, None, "unissued"),
+        (True, 1, 1, None, "none"),  # the opening does not make up for the draft
     ],
 )
 def test_an_item_needs_a_look_while_documents_are_to_come(lacks, issued, total, late, state):
