@@ -48,7 +48,9 @@ def index(request: PageRequest) -> Response:
     answers = {
         person: "yes" if reply.attends else "no" for person, reply in reply_by_person.items()
     }
+    earlier = {person for person, reply in reply_by_person.items() if reply.at < issue.sent_at}
     values: dict[str, object] = {
+        "earlier": sum(delegate.id in earlier for delegate in roster),
         "replied": {delegate.id: answers.get(delegate.id, "open") for delegate in roster},
         "groups": [
             (name, [*delegates])

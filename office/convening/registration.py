@@ -122,4 +122,4 @@ def record_sending(tx: Change, session: int, summons: Summons, today: date) -> N
         operations.issue_as_written(tx, paper, notation, summons.details.day)
     for row in deliveries_of(tx.connection, [paper])[paper]:
         if row.name == ADDRESSEES and row.state == Delivery.UNSENT:
-            note_delivery(tx, row, Delivery.SENT, today, "")
+            note_delivery(tx, row, Delivery.SENT, today, text(LANGUAGES[0], "convening.sent_how"))

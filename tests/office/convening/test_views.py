@@ -11,6 +11,7 @@ from hub.meeting.kinds import AttendanceKind, ItemKind
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.state.meeting import Item
+from office.documents.rules import Kind
 from office.documents.tables import paper_items
 from tests.days import day_ahead
 from tests.hub.meeting.sentences import CHAIR, CLERK
@@ -206,3 +207,41 @@ def test_the_paper_copies_are_one_file(office, postbox):
         assert sorted(re.findall(r"Đại biểu Nguyễn Văn (A\d)", words)) == sorted(expected)
         assert words.count("Báo cáo ngân sách") == len(expected)
         assert (words.count("Báo cáo riêng"), words.count(SECRET)) == (1, 0)
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(60)
+def test_an_item_is_ready_only_while_its_newest_text_is_with_everybody(office):
+    clerk, calm = opened(office), "Không mục nào còn chờ tài liệu"
+    with papers_in(office.hub.data) as papers:
+        for item in "1234":
+            papers.add(["Điều 1."], item=item, kind=Kind.DRAFT_RESOLUTION)
+        assert calm not in page(clerk, NOTICE)
+        report = papers.add(["Thu"], item="5", kind=Kind.REPORT)
+        assert calm in page(clerk, f"{NOTICE}?view=all")
+        ready = clerk.text().count("Sẵn sàng")
+        papers.revise(report, ["Thu, chi"], issued=False)
+        assert calm not in page(clerk, f"{NOTICE}?view=all")
+        assert clerk.text().count("Sẵn sàng") == ready - 1
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(60)
+def test_answers_to_an_earlier_notice_are_told_apart(office):
+    clerk = opened(office)
+
+    def answer(person):
+        page(clerk, by_phone := f"{NOTICE}/answers/{person}")
+        clerk.follow(clerk.send(by_phone, attends="yes"))
+
+    page(clerk, NOTICE)
+    clerk.follow(clerk.send(NOTICE))
+    for person in SIX:
+        answer(person)
+    assert "Mọi đại biểu đã trả lời" in clerk.text()
+    page(clerk, f"{NOTICE}/details")
+    clerk.follow(clerk.fill_in(f"{NOTICE}/details", note="Họp thêm buổi tối"))
+    clerk.follow(clerk.send(NOTICE))
+    answer("A1")
+    assert "Mọi đại biểu đã trả lời" not in clerk.text()
+    assert "5 đại biểu chỉ trả lời trước khi giấy triệu tập được sửa" in clerk.text()

@@ -15,6 +15,7 @@ from office.outgoing.series import SUMMONS, next_number
 from office.outgoing.tables import outgoing
 from tests.office.convening.test_views import NOTICE, opened
 from tests.office.outgoing.papers import DAY, on
+from tests.office.registers.desk import fill
 
 
 def notice(number: str) -> Summons:
@@ -73,3 +74,14 @@ def test_a_notice_loses_only_the_number_that_was_annulled(office_db):
         for paper, left in ((1, "Số: 8/GTT-HĐND"), (2, "")):
             operations.annul(tx, paper, "Nhầm")
             assert queries.load_details(tx.connection, 1)["number"] == left
+
+
+@pytest.mark.slow
+def test_the_register_says_how_a_notice_was_sent_without_a_mail_server(office):
+    clerk = opened(office)
+    fill(clerk, f"{NOTICE}/details", number="12/GTT-HĐND")
+    clerk.open(NOTICE)
+    clerk.follow(clerk.send(NOTICE))
+    clerk.open("/office/outgoing")
+    assert "Đã gửi" in clerk.text()
+    assert "Đã có trên trang của đại biểu" in clerk.text()
