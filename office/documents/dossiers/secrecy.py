@@ -7,6 +7,7 @@ erased. A rendition is the PDF and the page pictures made from one uploaded file
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select
@@ -19,7 +20,7 @@ from office.documents.dossiers.dossier import get_version, select_unerased, show
 from office.documents.dossiers.folders import folder_of
 from office.documents.dossiers.tables import returns
 from office.documents.operations import mark_paper_item
-from office.documents.pipeline import erase
+from office.documents.pipeline import erase, is_erasing
 from office.documents.tables import VersionDetails, documents, paper_items, versions
 from office.kit.acts import run_idempotent
 from office.kit.database.records import fetch_all
@@ -131,10 +132,8 @@ def _redact_documents(tx: Change, ids: Collection[int]) -> list[int]:
 
 def _erase(request: PageRequest, renditions: list[int]) -> str:
     """Erase the renditions. Return "erase", or "erase_partly" if a job must finish it."""
-    outcome = "erase"
     for rendition in renditions:
-        try:
+        with suppress(Retry):  # a job finishes it
             erase(request.site.office, request.site.auth.settings, rendition, request.acting_user)
-        except Retry:  # a job finishes it
-            outcome = "erase_partly"
-    return outcome
+    # An earlier press may have left the job, so that this one found nothing to erase.
+    return "erase_partly" if is_erasing(request.site.office) else "erase"

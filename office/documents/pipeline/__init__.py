@@ -1,6 +1,6 @@
 """Makes pages of a file, looks for secrecy stamps on them, and erases what must not be kept."""
 
-from office.documents.pipeline.erasure import erase
+from office.documents.pipeline.erasure import erase, is_erasing
 from office.documents.pipeline.parts import Part, missing_parts
 from office.documents.pipeline.queue import (
     FINAL_KEYS,
@@ -15,6 +15,7 @@ __all__ = [
     "PASSWORD_KEYS",
     "Part",
     "erase",
+    "is_erasing",
     "missing_parts",
     "render_again",
     "start_rendition",

@@ -88,6 +88,13 @@ def erase(
     _finish(office, settings, job, left)
 
 
+def is_erasing(office: Engine) -> bool:
+    """Return whether any erasure has yet to be finished."""
+    with office.connect() as connection:
+        unfinished_job = select(jobs.c.id).filter_by(kind=FINISH_ERASING.name).limit(1)
+        return connection.scalar(unfinished_job) is not None
+
+
 def _run_erased_hooks(tx: Change) -> None:
     """Let each slice forget what it has made of a file that is erased now."""
     for entry in secrecy_slices():

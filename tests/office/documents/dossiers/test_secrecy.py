@@ -11,9 +11,11 @@ from hub.meeting.sitting.session import OpenSitting
 from nghitruong.cli.verify import office_line
 from office.documents.compare.tables import responses
 from office.documents.dossiers.tables import returns
-from office.documents.tables import documents, versions
+from office.documents.tables import documents, renditions, versions
 from office.kit.changes import change
 from office.kit.database.verify import verify_tables
+from office.kit.files.content import storage_key
+from office.kit.files.store import open_store
 from tests.hub.meeting.sentences import CHAIR
 from tests.office.documents.dossiers.sittings import LIST, PAGE, on_tablet, programme, rows, shelf
 from tests.office.documents.papers import Papers
@@ -39,6 +41,7 @@ def test_every_version_is_erased_and_the_item_goes_on_paper(
     assert stored(papers).count(b"KHO-DAN") == 2
     clerk.follow(clerk.send(at))
     assert b"KHO-DAN" not in stored(papers)
+    assert "Erased from the server" in clerk.text()
     assert "hidden documents of this item: 1" in clerk.text()
     assert (rows(clerk), shelf(delegate)["onPaper"]) == ([harmless], ["4"])
     assert "phòng thủ" not in clerk.page
@@ -103,3 +106,20 @@ def test_a_closed_sitting_takes_its_item_from_list_and_zip(
     assert "sitting in private" in clerk.open(f"{LIST}/items/3").text
     assert clerk.open(f"/office/documents/versions/{held_back}/original").status_code == 404
     assert "Documents: 1 (" in clerk.open(f"{LIST}/zip").text
+
+
+def test_a_second_press_does_not_call_an_unfinished_erasure_done(
+    office: Secretariat, papers: Papers
+) -> None:
+    secret = papers.add(["KHO-DAN"], item="4")
+    clerk = office.opens(programme()).visitor("C1")
+    asked = clerk.open(at := f"{LIST}/versions/{secret}/secret").text
+    with papers.office.connect() as connection:
+        source = connection.scalar(select(renditions.c.source))
+    file = open_store(papers.settings).root / storage_key(source)
+    file.unlink()
+    (file / "in the way").mkdir(parents=True)  # so that the store cannot delete it
+    for _ in range(2):
+        clerk.page = asked
+        clerk.follow(clerk.send(at))
+        assert "will erase the rest" in clerk.text()
