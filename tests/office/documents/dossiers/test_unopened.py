@@ -105,3 +105,21 @@ def test_an_election_does_not_decide_the_draft_that_confirms_it(papers: Papers) 
     hall.asked(PrepareVote(title="Nghị quyết xác nhận kết quả bầu Chủ tịch UBND", item="3"))
     hall.let_open().pressed(PRESENT_80).closed().declared()
     assert timeline_of(hall.meeting, folder)[-1][:2] == ("vote", True)
+
+
+@pytest.mark.slow
+def test_all_have_opened_it_is_said_of_one_version_and_never_of_nobody(
+    office: Secretariat, papers: Papers
+) -> None:
+    first = papers.add(PAGE, item="3", to=["A5"])
+    clerk = office.opens(programme()).visitor("C1")
+
+    def said(version: int) -> list[bool]:
+        page = clerk.open(f"{LIST}/versions/{version}/unopened").raise_for_status().text
+        return [words in page for words in ("All have opened it", "Every recipient has opened")]
+
+    with write(papers.office) as connection:
+        connection.execute(openings.insert().values(version=first, person="A5"))
+    assert said(first) == [True, True]
+    assert said(papers.revise(first, PAGE)) == [False, False]
+    assert said(papers.add(PAGE, item="3", to=["left-the-session"])) == [False, False]
