@@ -191,3 +191,11 @@ def test_only_an_invitations_file_without_a_risk_is_sent_unseen(intake: Intake) 
     intake.work()
     assert intake.rows(versions, "document", "state") == [(1, "draft"), (2, "issued")]
     assert "Là bản sửa?" in intake.view()
+
+
+@pytest.mark.slow
+def test_an_empty_review_speaks_only_of_the_files_that_were_read(intake: Intake) -> None:
+    intake.upload("quên.eml", mailed({}))
+    intake.work()
+    assert "Không đọc được 1" in (shown := intake.view("?view=review"))
+    assert "Trong các tệp đã đọc được, không" in shown
