@@ -184,4 +184,5 @@ def test_an_empty_search_offers_the_nearest_wider_one_that_finds_something(
         assert f'href="/office/documents/search?{offer}' in clerk.page
     clerk.open("/office/documents/search?q=%22vang%22")
     assert "“vang”" in clerk.text()
-    assert "No other session has it" in clerk.text()
+    assert "in other sessions either" in clerk.text()
+    assert "Scans that have not been read are not searched" in clerk.text()
