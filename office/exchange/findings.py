@@ -64,10 +64,12 @@ def findings_on(
         findings.append(Finding("late", t("exchange.ground_misaddressed"), "", "misaddressed"))
     came = t("exchange.came", count=package.times, at=format_timestamp(package.arrived_at))
     double = double_of(connection, entry_for(package))
-    if double and double.id != package.incoming and not package.updates:
+    if double and double.id != package.incoming:
         entry = f"{t('incoming.called', serial=double.serial)}, {double.sender}"
-        ground = "double" if double.sender == package.sender_name else ""
-        findings.append(Finding("late", t("exchange.same_number"), entry, ground))
+        # An update is meant to have the number of the document that it updates.
+        ground = "double" if double.sender == package.sender_name and not package.updates else ""
+        shape = "todo" if package.updates else "late"
+        findings.append(Finding(shape, t("exchange.same_number"), entry, ground))
     else:
         findings.append(Finding("done", t("exchange.new"), came))
     return sorted(findings, key=lambda finding: not finding.ground)

@@ -321,3 +321,16 @@ def test_packages_wait_for_the_virus_scanner_and_an_infected_one_is_not_taken(bo
     assert ids["waiting"][1] is None
     for page in ("", "/raw"):
         assert VIRUS in one.clerk.open(f"{PATH}/in/{ids['unreadable'][0]}{page}").text
+
+
+@pytest.mark.slow
+@on_sqlite
+def test_an_update_is_not_called_new_to_the_register(both):
+    us, new = both[0], text("vi", "exchange.new")
+    post(us, LETTER)
+    assert new in read(us.clerk, us.page_of(LETTER.subject))
+    us.accept(LETTER.subject)
+    update = Business(purpose=Purpose.UPDATE, about=LETTER.id, reason="Nhầm")
+    post(us, replace(LETTER, subject="Sửa", business=update))
+    assert new not in read(us.clerk, us.page_of("Sửa"))
+    assert text("vi", "exchange.same_number") in us.clerk.text()
