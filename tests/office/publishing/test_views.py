@@ -95,3 +95,13 @@ def test_the_clerk_is_offered_to_announce_a_meeting_and_needs_no_agenda_for_it(o
     seen = re.search(r'name="seen" value="(\w+)"', clerk.open(PREVIEW).text)[1]
     assert clerk.fill_in(PREVIEW, seen=seen).status_code == 303
     assert link not in clerk.open("/office").text
+
+
+def test_only_the_preview_is_said_to_equal_the_public_version(council: Council) -> None:
+    clerk, same = council.clerk, "This preview is the same as the public version."
+    council.publishes(council.previews(document=["1", "2"]))
+    council.previews()
+    council.papers.withdraw(2)
+    assert f"{same} It lacks any change made since" in clerk.open(PREVIEW).text
+    council.previews()
+    assert same not in clerk.page
