@@ -307,3 +307,12 @@ def test_erasing_a_reporter_leaves_the_others_of_the_case(house, street):
     erase(street, "reporter")
     assert house.rows(reporters, "said", "contact") == [("", None), ("Tôi cũng thấy", None)]
     assert house.rows(photos, "file") == [joined.photos]
+
+
+def test_an_erased_original_does_not_speak_for_the_petition_it_became(citizen, house, street):
+    clerk, item = house.clerk, citizen.send("petition", text="Đường nhà hoẵng hỏng", **SENDER)
+    took(clerk, item, "petition")
+    assert "đã được xóa" not in clerk.open(item).text
+    erase(street)
+    assert "hoẵng" in clerk.open("/office/petitions/1").text
+    assert "Phần đã vào sổ khác có thể vẫn được lưu" in clerk.open(item).text
