@@ -185,3 +185,17 @@ def test_the_clerk_sees_counts_sends_now_and_erases_an_address(readers):
         assert said in clerk.refusal()
     clerk.follow(clerk.fill_in(OFFICE, address=ADDRESS.upper()))
     assert stored(readers) == [0, 0, 0]
+
+
+@pytest.mark.slow
+def test_an_address_is_called_erased_once_and_gets_no_waiting_news(readers):
+    readers.follow()
+    readers.announce("Cắt nước")
+    clerk, erased = readers.clerk(), "Đã xóa địa chỉ"
+    assert erased not in read(clerk, OFFICE)
+    clerk.fill_in(f"{OFFICE}/send")
+    clerk.follow(clerk.fill_in(OFFICE, address=ADDRESS))
+    assert erased in clerk.text()
+    assert (len(readers.work()), stored(readers)) == (0, [0, 0, 0])
+    assert clerk.fill_in(OFFICE, address=ADDRESS).status_code == 400
+    assert erased not in clerk.text()
