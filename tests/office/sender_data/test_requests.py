@@ -13,9 +13,11 @@ from hub.auth.service import DAY, MINUTE, Door
 from office import submissions
 from office.feedback.identity import Contact
 from office.feedback.intake import Report, join
+from office.feedback.screening.erasure import move_to_letters
 from office.feedback.tables import cases, reporters
 from office.feedback.tables import looks as report_looks
-from office.letters.tables import looks
+from office.letters.identity import Identities
+from office.letters.tables import letters, looks
 from office.submissions.data_requests import count_overdue
 from office.submissions.tables import erasure_requests, request_notes
 from tests.hub.auth.hall import CLERK
@@ -247,3 +249,30 @@ def test_a_request_stored_by_an_earlier_release_is_still_an_erasure(citizen, hou
     assert "chưa phản hồi" not in read(house.clerk, "/office")
     house.clerk.follow(fill(house.clerk, f"{ONE}/erase"))
     assert "đã được xóa theo yêu cầu" in citizen.status()
+
+
+@pytest.mark.slow
+def test_stopped_messages_do_not_claim_a_number_in_the_text(citizen, house):
+    citizen.send("petition", text=f"Đường hỏng, gọi {SENDER['phone']}", **SENDER)
+    ask(citizen, "objection", "Xóa số của tôi")
+    assert "Đã xóa số điện thoại" not in citizen.guest.text()
+    house.clerk.follow(grant(house.clerk, measures=["messages"]))
+    told = post(citizen).text
+    ask(citizen, "copy")
+    house.clerk.follow(grant(house.clerk, "/office/erasure/2"))
+    assert post(citizen, copy="page").text.count(SENDER["phone"]) == 1
+    assert "Số hay địa chỉ viết trong nội dung, trong tệp" in told
+
+
+@pytest.mark.slow
+def test_stopped_messages_do_not_claim_the_letter_that_a_report_became(citizen, house, street):
+    report(citizen, street)
+    with street.change() as tx:
+        move_to_letters(tx, house.doors.settings, street.case(1), "complaint", "")
+    ask(citizen, "objection", "Xóa số của tôi")
+    house.clerk.follow(grant(house.clerk, measures=["messages"]))
+    with house.office.connect() as connection:
+        [(id,)] = house.rows(letters, "writer")
+        writer = Identities(connection, house.doors.settings).contact(id)
+    assert writer.phone == SENDER["phone"]
+    assert "đã vào sổ đơn thư có thể vẫn còn" in post(citizen).text
