@@ -15,6 +15,7 @@ from office.feedback.tables import cases, looks, photos, reporters
 from office.kit.derived_columns import derived_values
 from office.places.tables import communes
 from tests.hub.auth.hall import CLERK, HA
+from tests.hub.web.guests import forms_of
 
 COUNTER = "/office/feedback/counter"
 SLIP = f"{COUNTER}/slip"
@@ -191,3 +192,16 @@ def test_a_name_typed_as_the_village_stays_with_the_reporters_words(street, home
     ask(clerk, "lines", **line(slip, commune=1, village="nhà bà Lan", landmark="cuối ngõ"))
     assert street.case(1).village == ""
     assert street.house.rows(reporters, "landmark") == [("cuối ngõ, nhà bà Lan",)]
+
+
+@pytest.mark.slow
+def test_the_consent_does_not_promise_to_keep_a_name_out_of_the_words(street, home):
+    clerk, said = street.house.signed_in(HA, Door.DESK), "Cống trước nhà tám lé, 12 ngõ Quạt bị tắc"
+    slip = ask(clerk, "block", more="1")["slips"][0]
+    ask(clerk, "lines", **line(slip, said=said, commune=1, consents="1"))
+    centre, screen = street.house.clerk, "/office/feedback/1/screen"
+    centre.open(screen)
+    action = next(it for it in forms_of(centre.page) if screen in it)
+    centre.fill_in(action, body=street.health.body, public="yes")
+    assert (street.case(1).public, "tám lé" in street.case(1).text) == (True, True)
+    assert "tên, số nhà trong nội dung có thể được đăng" in clerk.open(COUNTER).text
