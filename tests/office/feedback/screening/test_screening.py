@@ -264,3 +264,13 @@ def test_the_deadline_follows_the_urgent_mark_before_routing(street):
         assert of(street, hole, "first_due", "due") == dues
     assert act(street, fire, "merge", code=street.case(hole).code) == 303
     assert of(street, hole, "first_due", "due") == urgent
+
+
+def test_the_log_of_looks_is_called_empty_only_if_it_is(street):
+    case, empty = street.reported(contact=HOA), "Sổ chưa ghi lần xem nào"
+    admin = street.house.signed_in(ADMIN, Door.DESK)
+    before = admin.open(f"{PATH}/looks").text
+    act(street, case, "contact", reason="Gọi lại để hỏi thêm")
+    assert 'class="nothing"' not in admin.open(f"{PATH}/looks?from=31/2/2026").text
+    assert "Không có lần xem nào khớp" in admin.open(f"{PATH}/looks?code=1").text
+    assert (empty in before, empty in admin.open(f"{PATH}/looks").text) == (True, False)
