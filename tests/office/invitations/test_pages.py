@@ -259,8 +259,10 @@ def test_guest_reads_only_what_is_shared(office: Secretariat) -> None:
     assert "Cán bộ" not in guest.page
     assert guest.browser.get(f"{link}/files/1").content == b"%PDF-1.4"
     assert all(is_refused(guest, f"{link}/files/{version}") for version in (2, 3, 4))
-    assert guest.browser.get(re.findall(r'/join/[^"]+', guest.page)[0]).status_code == 200
+    call = re.findall(r'/join/[^"]+', guest.page)[0]
     head.fill_in(f"{page}?link", link="revoke")
+    assert guest.browser.get(call).status_code == 200  # all guests share it
+    assert "vẫn dẫn đến phòng chờ" in head.text()
     assert is_refused(guest, link)
     with office.tables() as engine:
         wanted = LogFilter(actions=("meeting_invitation", "link_issued", "link_ended"))
