@@ -50,6 +50,12 @@ class Sent(NamedTuple):
     package: OutboxMessage
     totals: Totals
 
+    @property
+    def has_cleared(self) -> bool:
+        """Whether this withdraws every total, and has left."""
+        has_left = bool(self.package.ended_at) and not self.package.fault
+        return has_left and all(getattr(self.totals, name) is None for name in TOTALS)
+
 
 def shared_names(connection: Connection) -> list[str]:
     """Return the totals that the commune has agreed to share with its present superior."""

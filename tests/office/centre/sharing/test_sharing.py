@@ -21,7 +21,8 @@ from office.convening.rules import events_of
 from office.exchange.edxml.messages import Organ
 from office.exchange.edxml.reader import read
 from office.exchange.edxml.writer import serialize_message
-from office.exchange.tables import inbox
+from office.exchange.levels import Relation
+from office.exchange.tables import inbox, listed
 from office.kit.council.store import load_profile
 from office.kit.jobs import enqueue
 from tests.hub.auth.hall import ADMIN
@@ -133,3 +134,22 @@ def test_a_session_counts_in_its_year_once_it_has_opened(office, script, held):
     with office.tables() as tables:
         assert count_totals(tables, settings, day)["sessions"] == held
         assert count_totals(tables, settings, date(day.year + 1, 1, 1))["sessions"] == 0
+
+
+@pytest.mark.slow
+def test_sharing_is_called_off_only_once_the_withdrawal_has_left(both):
+    upper, commune = both
+    off, kept = "Không chia sẻ số liệu nào", "cấp tỉnh có thể vẫn hiện số liệu"
+    assert off in choose(commune)
+    assert off not in choose(commune, "petitions")
+    head = commune.signed_in(ADMIN, Door.DESK)
+    head.open(PATH)
+    head.follow(head.fill_in(PATH, withdraw="all"))
+    assert table(upper)["Xã Tân Phú"][2] == "1"
+    assert (off in head.text(), kept in head.text()) == (False, True)
+    commune.round()
+    assert off in head.open(PATH).text
+    choose(commune, "petitions")
+    with write(commune.office) as connection:
+        connection.execute(listed.update().values(relation=Relation.COMMUNE))
+    assert (off in head.open(PATH).text, kept in head.text()) == (False, True)
