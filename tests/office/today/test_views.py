@@ -2,14 +2,17 @@
 
 import re
 from datetime import timedelta
+from types import SimpleNamespace
 
 import pytest
 from sqlalchemy import update
+from sqlalchemy.exc import SQLAlchemyError
 
 from db.accounts import device
 from hub.clock import localtime
 from hub.meeting.state.meeting import Session, Sitting
 from tests.hub.meeting.sentences import plan
+from tests.office.feedback.street import Street
 from tests.office.secretariat import ONE, Secretariat, Visitor
 from tests.office.session.paper.test_sheet_counts import chosen
 
@@ -51,3 +54,19 @@ def test_what_holds_up_the_hall_comes_first(office: Secretariat) -> None:
         connection.execute(update(device).values(locked_until=2 * office.hub.clock.now()))
     assert gold(admin) == "/office/devices"
     assert "Ban kiểm phiếu" not in admin.page
+
+
+def test_nothing_to_do_is_not_said_beside_work_or_a_failure(backoffice, monkeypatch) -> None:
+    street, nothing = Street(backoffice), "Không có việc nào cần làm"
+    official = street.official()
+    assert nothing in official.open("/office").text
+
+    def fail(_request):
+        raise SQLAlchemyError
+
+    with monkeypatch.context() as patch:
+        patch.setattr("office.today.views.active_slices", lambda: [SimpleNamespace(today=fail)])
+        assert nothing not in official.open("/office").text
+        assert 'role="alert"' in official.page
+    street.give(days=90)
+    assert nothing not in official.open("/office").text
