@@ -56,6 +56,7 @@ def change_settings_and_template(clerk):
 def ask_to_be_absent(delegate):
     assert SECRET not in delegate.page
     assert [one["path"] for one in delegate.browser.get("/shelf/waiting").json()] == [OWN]
+    assert "Không có việc nào" not in delegate.browser.get("/my").text
     assert b"BEGIN:VEVENT" in delegate.browser.get(f"{OWN}/calendar").content
     assert "Đại biểu Nguyễn Văn A5" in words_of(delegate.browser.get(f"{OWN}/file").content)
     delegate.send(OWN, attends="no", reason=" ")

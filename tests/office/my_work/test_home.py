@@ -168,3 +168,11 @@ def test_a_committees_meeting_documents_and_promises_stay_with_its_members(offic
     home = page(office, "A12")
     assert re.findall(r"session=2&version=(\d+)", home) == [str(revised)]
     assert "Tiếp thu ý kiến thảo luận" in home
+
+
+def test_nothing_waits_says_that_it_leaves_out_the_offices_work(office, papers) -> None:
+    Council(office)
+    raised(papers.office, "Bờ sông lở.", state="answered", committee_unit=2)
+    office.hub.start()
+    assert "Đánh giá 1 trả lời" in office.visitor("A10").open("/office").text
+    assert "Không tính việc khác ở các trang văn phòng" in page(office, "A10")
