@@ -165,3 +165,18 @@ def test_the_year_before_is_compared_by_the_printed_shares():
     assert paper.compared(now, before) == "tăng 10,5 điểm"
     assert paper.compared(before, now) == "giảm 10,5 điểm"
     assert paper.compared(now, Count(due=19)) == ""
+
+
+@pytest.mark.slow
+def test_nobody_owes_only_if_no_earlier_case_is_overdue_even_without_a_body(street):
+    def report(period: Period) -> str:
+        clerk = street.house.signed_in(ADMIN, Door.DESK)
+        clerk.follow(clerk.open(PLAN))
+        sent = forms_of(clerk.page)[PLAN] | {"period": str(period)}
+        clerk.follow(clerk.browser.post(f"{PATH}/new", data=sent, headers={"origin": clerk.origin}))
+        return clerk.text()
+
+    period = Period.around(street.case(street.reported()).first_due)
+    street.pass_days(70)
+    assert "Không còn việc quá hạn nào" in report(period.before)
+    assert "Không còn việc quá hạn nào" not in report(period.moved(1))

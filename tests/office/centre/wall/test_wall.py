@@ -103,3 +103,11 @@ def test_the_sum_of_the_other_communes_opens_no_list_of_other_cases(street) -> N
     page = street.house.signed_in(ADMIN, Door.DESK).open(WALL).text
     (others,) = (row for row in re.findall(r"(?s)<li.*?</li>", page) if "xã khác" in row)
     assert "href" not in others
+
+
+def test_no_report_is_overdue_only_until_time_passes_for_one_without_a_body(street) -> None:
+    street.reported(at=None)
+    for days, is_clear in ((0, True), (70, False)):
+        street.pass_days(days)
+        page = street.house.signed_in(ADMIN, Door.DESK).open(WALL).text
+        assert ("Không có phản ánh quá hạn" in page) == is_clear
