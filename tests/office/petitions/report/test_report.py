@@ -243,3 +243,12 @@ def test_the_command_s_shares_add_up(tmp_path):
     told = done(asked("petitions", "report", "--round", "ky hop thu 3", *data))
     assert re.search(r"1 +100,00.% +Resolved", told)
     assert "Kỳ họp thứ 4" in stopped(asked("petitions", "report", "--round", "9", *data))
+
+
+def test_nothing_owed_speaks_of_one_round_and_not_of_unsent_petitions(province):
+    clerk, path, settled = province.house.clerk, f"{REPORT}?round=K%E1%BB%B3+2", "còn nợ trả lời"
+    assert settled not in clerk.open(f"{REPORT}?{QUERY}").text
+    assert f"{settled} các kiến nghị này" in clerk.open(path).text
+    province.petition("", "", round="Kỳ 2", state="received", answered_on=None)
+    assert settled not in clerk.open(path).text
+    assert "1 kiến nghị chưa chuyển đến cơ quan nào" in clerk.text()
