@@ -291,3 +291,11 @@ def test_an_answer_without_text_is_on_time_but_not_called_proven(street, year):
         shown = street.house.clerk.open(f"{path}period={year}").text.lower()
         assert "xong đúng hạn" in shown
         assert not re.search("đúng hạn,? có minh chứng", shown)
+
+
+def test_no_decisions_names_what_it_leaves_out(street):
+    clerk, path = street.house.clerk, f"{DESK}?show=decisions"
+    street.report(street.give())
+    assert "Không tính văn bản chờ ký và kết quả chờ duyệt" in read(clerk, path)
+    street.reported(said="Nhà đang cháy")
+    assert "Không tính văn bản chờ ký" not in read(clerk, path)
