@@ -9,15 +9,18 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from sqlalchemy import select
+
 from hub.errors import UserError
 from office.kit.acts import ActionSummary, run_idempotent, submission_key, undoable_changes
 from office.kit.confirm import confirm_action
 from office.kit.notices import notify
 from office.kit.rights import actor_of
+from office.kit.rights.closed_accounts import account_is_open
 from office.kit.rights.departures import owner_or_clerks
 from office.kit.tables.cells import format_value
 from office.supervision import hooks, store
-from office.supervision.permissions import PATH, delegation_of, get_supervision, managed_by, matches
+from office.supervision.permissions import PATH, get_supervision, managed_by, matches
 from office.supervision.rules import Kind
 from office.supervision.tables import bodies, members, supervisions
 
@@ -27,6 +30,7 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
     from office.kit.changes import Change, Revision
+    from office.supervision.tables import Supervision
 
 OWN_TABLES = {table.name for table in (supervisions, members, bodies)}
 
@@ -91,17 +95,14 @@ def remind(request: PageRequest) -> Response:
         if owed is None:
             raise UserError("supervision.nothing_owed")
         kind, due = owed
-        leading = {
-            member.person
-            for member in delegation_of(tx.connection, supervision.id)
-            if member.rank != "member"
-        }
+        if not (people := _people_to_remind(tx, supervision)):
+            raise UserError("supervision.nobody_to_remind")
         payload = {
             "link": f"{PATH}/{supervision.id}",
             "title": supervision.title,
             "day": format_value(due),
         }
-        for person in sorted(leading or owner_or_clerks(tx, supervision.owner)):
+        for person in people:
             notify(
                 tx.connection,
                 person,
@@ -113,6 +114,15 @@ def remind(request: PageRequest) -> Response:
         return supervision.id
 
     return request.redirect(f"{PATH}/{run_idempotent(request, do)}?reminded")
+
+
+def _people_to_remind(tx: Change, supervision: Supervision) -> list[str]:
+    """Return the head and deputies who can still sign in, or the owner if there is no team yet."""
+    leading = select(members.c.person).filter_by(supervision=supervision.id)
+    leading = leading.where(members.c.rank != "member").order_by(members.c.person)
+    if tx.connection.scalar(leading.limit(1)) is None:
+        return sorted(owner_or_clerks(tx, supervision.owner))
+    return list(tx.connection.scalars(leading.where(account_is_open(members.c.person))))
 
 
 def undo(request: PageRequest) -> Response:

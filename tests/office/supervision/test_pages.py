@@ -6,6 +6,7 @@ from sqlalchemy import select
 from hub.auth import accounts
 from hub.auth.service import Door
 from nghitruong.demo.office.supervision import add_demo_supervisions
+from office.kit.rights.tables import closed_account
 from office.kit.tables.cells import format_value
 from office.official.document import Official
 from office.official.files import official_docx
@@ -239,3 +240,40 @@ def test_a_notice_quotes_the_bare_subject_and_names_the_scope(shop):
 def test_a_role_in_a_session_is_no_post_in_a_team():
     titles = ("Phó Chủ tịch HĐND, Chủ tọa", "Thư ký kỳ họp", "Thư ký Hội Nhà báo")
     assert list(map(post_in, titles)) == ["Phó Chủ tịch HĐND", "", "Thư ký Hội Nhà báo"]
+
+
+@pytest.mark.slow
+def test_a_reminder_that_nobody_can_read_is_refused(shop):
+    clerk, reminded = shop.house.clerk, "Lời nhắc đã vào mục thông báo"
+    plan(shop, formed_on=format_value(shop.today - 40 * DAY))
+    form_delegation(shop)
+    clerk.open(ONE)
+    offered = clerk.page
+    with shop.change() as tx:
+        tx.connection.execute(closed_account.insert().values(person=HEAD))
+    assert clerk.fill_in(f"{ONE}/remind").status_code == 400
+    assert (reminded in clerk.text(), shop.notices(HEAD)) == (False, ["joined"])
+    with shop.change() as tx:
+        tx.connection.execute(closed_account.delete())
+    clerk.page = offered
+    clerk.follow(clerk.fill_in(f"{ONE}/remind"))
+    assert reminded in clerk.text()
+
+
+@pytest.mark.slow
+def test_all_reports_are_in_only_if_every_supervised_body_has_reported(shop):
+    clerk, all_in = shop.house.clerk, "Đã nộp đủ báo cáo"
+    plan(shop, bodies="Sở Y tế")
+    form_delegation(shop)
+    send(clerk, f"{OUTLINE}/text", text="I. SỐ THUỐC CÒN THIẾU")
+    record(shop, NOTICE)
+    report = shop.report(1)
+    assert all_in in said(clerk, ONE)
+    shop.judge(report, accepted=False)
+    assert all_in not in said(clerk, ONE)
+    shop.report(1)
+    send(clerk, numbering(NOTICE, "unrecord"))
+    send(clerk, f"{ONE}/edit", bodies="Sở Y tế\nSở Xây dựng")
+    assert shop.house.rows(tasks, "body") == [("Sở Y tế",)]
+    assert all_in not in said(clerk, ONE)
+    assert "Sở Xây dựng Chưa được yêu cầu báo cáo" in clerk.text()
