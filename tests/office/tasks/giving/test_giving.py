@@ -271,3 +271,14 @@ def test_the_demonstration_gives_once(shop):
             tasks_sources.enqueue(tx.connection, tasks_sources.MAKE, {"session": 1})
         shop.house.work()
     assert shop.house.rows(tasks, "subject") == [("petition:1",)]
+
+
+def test_the_sheet_counts_what_is_given_and_does_not_call_it_all(shop):
+    clerk = shop.house.clerk
+    address = instruct(clerk, "1. Giao Sở Y tế rà soát trạm.\n2. Giao Sở Xây dựng sửa cầu.")
+    give(clerk, address)
+    with shop.change() as tx:
+        set_status(tx, 2, Status.WITHDRAWN, "Nhầm")
+    clerk.open(address)
+    assert "Đã giao hết" not in clerk.text()
+    assert "Đã giao 1 nhiệm vụ" in clerk.text()
