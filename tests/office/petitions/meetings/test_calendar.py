@@ -151,3 +151,19 @@ def test_the_end_that_the_clerk_gives_reaches_the_calendars(backoffice, clerk):
         assert re.findall(r"DTEND:\d+T(\d{4})", file) == [end]
     with backoffice.office.connect() as connection:
         assert [it.ends for it in planned_meetings(connection, backoffice.now)] == ["16:30", ""]
+
+
+@pytest.mark.slow
+def test_every_commune_has_a_meeting_only_if_none_is_declined_or_called_off(backoffice, clerk):
+    def said_after(state: str) -> str:
+        with change(backoffice.office, THE_HUB, 0) as tx:
+            tx.update(meetings, 1, state=state)
+        clerk.open(f"{PATH}?view=missing")
+        return clerk.text()
+
+    for place in ("Ưu Lộc", "Phong Hải Đông", "Tân Lộc", "Tấn Lộc"):
+        plan(clerk, place=place)
+    assert "nào cũng đã có buổi" in said_after("confirmed")
+    assert "nào cũng đã có buổi" not in said_after("cancelled")
+    assert "nào cũng đã có buổi" not in said_after("declined")
+    assert "1 buổi xã xin đổi lịch" in clerk.text()
