@@ -76,7 +76,7 @@ def test_open_work_warns_and_is_hidden_but_kept(backoffice, street, public):
     clerk = backoffice.clerk
     citizen = public.guest()
     case = street.case(street.reported())
-    page = f"/office/feedback/{case['id']}"
+    page = f"/office/feedback/{case.id}"
     clerk.follow(save_profile(clerk))
     assert modules_on(backoffice) == {"petitions", "tasks", "feedback", "letters"}
     with street.change() as tx:
