@@ -25,7 +25,15 @@ from nghitruong.cli.address_check import check_address
 from nghitruong.cli.folder_check import folder_problem
 from nghitruong.province.settings import FILE as PROVINCE_FILE
 from office.admin.health.checks import CHECKS
-from office.admin.health.findings import Finding, Report, Status, flatten, problem, with_status
+from office.admin.health.findings import (
+    Finding,
+    Report,
+    Status,
+    flatten,
+    problem,
+    summarize,
+    with_status,
+)
 from office.admin.health.installation import Installation
 from office.admin.health.measures import LevelReport, assess_level
 from office.admin.health.runner import TIMEOUT, run_checks
@@ -187,11 +195,7 @@ def format_text(installation: Installation, report: Report, level: LevelReport) 
             cure = f"{text(language, 'health.cure')}: {finding.cure(language)}"
             details = (cure, finding.link and origin + finding.link, finding.command)
             lines += [f"    {detail}" for detail in details if detail]
-    problems = len(with_status(report, Status.PROBLEM))
-    warnings = len(with_status(report, Status.WARNING))
-    key = "health.summary" if problems or warnings else "health.all_well"
-    summary = text(language, key, problems=problems, warnings=warnings)
-    return "\n".join([*lines, "", summary, *_level_lines(level, language)])
+    return "\n".join([*lines, "", summarize(report, language), *_level_lines(level, language)])
 
 
 def _level_lines(level: LevelReport, language: str) -> Iterator[str]:

@@ -65,7 +65,7 @@ def check_schedule(installation: Installation) -> Iterator[Finding]:
     elif not folders:
         yield warning("backup_not_automatic", BACKUPS_PATH)
     elif filled := [folder for folder in folders if _has_recent_backup(installation, folder)]:
-        yield ok("backup_automatic", folders=_names(filled))
+        yield ok("backup_automatic", folders=_names(filled), hours=_max_age(installation) // HOUR)
     elif installation.settings.database_url and not any(map(_is_present, folders)):
         yield Finding(Status.SKIPPED, "backup_elsewhere", {"folders": _names(folders)})
     else:
@@ -97,6 +97,8 @@ def check_encryption(installation: Installation) -> Iterator[Finding]:
         yield warning(
             "backup_some_readable", BACKUPS_PATH, count=count, folders=_names([*readable])
         )
+    elif copy := _copied_recordings(installation):
+        yield warning("backup_recordings_readable", BACKUPS_PATH, folder=str(copy))
     elif unsure := [folder for folder in away if runs[folder].facts.readable != 0]:
         yield Finding(Status.SKIPPED, "backup_readable_away", {"folders": _names(unsure)})
     elif count:
@@ -129,6 +131,17 @@ def check_sheet(installation: Installation) -> Iterator[Finding]:
         yield Finding(Status.SKIPPED, "backup_sheet_away", {"folders": _names(away)})
     else:
         yield ok("backup_sheet_opens", folders=_names(used))
+
+
+def _copied_recordings(installation: Installation) -> Path | None:
+    """Return the chosen disk's plain copy of the recordings, which `recordings.py` once advised."""
+    chosen = disks.chosen_disk(installation.settings)
+    if chosen is None:
+        return None
+    original = installation.settings.recordings_dir
+    copy = Path(chosen.mount, original.name)
+    is_copy = copy.resolve() != original.resolve() and os.access(copy, os.F_OK)
+    return copy if is_copy and any(map(os.path.isfile, copy.rglob("*"))) else None
 
 
 def _is_scheduled(installation: Installation, last: Run) -> bool:
@@ -174,8 +187,13 @@ def _has_recent_backup(installation: Installation, folder: Path) -> bool:
         return False
     store = backups.ENCRYPTED_FILES if backups.is_encrypted(own[-1].path) else backups.SHARED_FILES
     age = own[-1].age(localtime(installation.now).replace(tzinfo=None))
-    limit = MAX_PROVINCE_BACKUP_AGE if settings.on_province_server else MAX_BACKUP_AGE
+    limit = _max_age(installation)
     return (folder / store).is_dir() and age is not None and age.total_seconds() <= limit / 1e6
+
+
+def _max_age(installation: Installation) -> int:
+    """Return the age up to which a backup counts as recent."""
+    return MAX_PROVINCE_BACKUP_AGE if installation.settings.on_province_server else MAX_BACKUP_AGE
 
 
 def _is_present(folder: Path) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
@@ -16,6 +17,7 @@ if TYPE_CHECKING:
 
 CERTIFICATE_PATH = "/office/admin/certificate"
 EXPIRY_NOTICE = certificates.RENEW_BEFORE / 2
+RENEWAL_OVERDUE = certificates.RENEW_BEFORE - timedelta(days=1)  # a running hub renews at once
 
 
 def check_own_certificates(installation: Installation) -> Iterator[Finding]:
@@ -40,6 +42,8 @@ def _own_certificate(installation: Installation) -> Finding:
         host = urlsplit(installation.settings.public_origins[0]).hostname or ""  # of all links
         if certificates.uncovered(folder, [host], now):
             return warning("certificate_uncovered", CERTIFICATE_PATH, host=host)
+        if installation.running and now >= period[1] - RENEWAL_OVERDUE:
+            return warning("certificate_stale", CERTIFICATE_PATH)
         return ok("certificate_ok", day=f"{period[1]:%d/%m/%Y}")
     return (problem if installation.running else warning)("certificate_stale", CERTIFICATE_PATH)
 

@@ -8,7 +8,7 @@ from enum import StrEnum, auto
 
 from msgspec import Struct
 
-from hub.catalogue import catalogue, fill
+from hub.catalogue import catalogue, fill, text
 
 PATH = "/office/admin/health"
 
@@ -77,3 +77,14 @@ def flatten(report: Report) -> list[tuple[str, Finding]]:
 
 def with_status(report: Report, status: Status) -> list[tuple[str, Finding]]:
     return [(name, finding) for name, finding in flatten(report) if finding.status is status]
+
+
+def summarize(report: Report, language: str, *, problems_elsewhere: int = 0) -> str:
+    """Return the report in one line. A check that could not be made does not count as passed."""
+    problems = len(with_status(report, Status.PROBLEM)) + problems_elsewhere
+    warnings = len(with_status(report, Status.WARNING))
+    if problems or warnings:
+        return text(language, "health.summary", problems=problems, warnings=warnings)
+    if skipped := with_status(report, Status.SKIPPED):
+        return text(language, "health.summary_skipped", count=len(skipped))
+    return text(language, "health.all_well")

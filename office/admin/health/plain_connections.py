@@ -18,6 +18,8 @@ def unencrypted_connections(settings: Settings) -> list[str]:
         and settings.smtp_security == "none"
         and settings.smtp_host not in LOOPBACK
     )
+    plain["origins"] = any(_is_remote(origin, "http") for origin in settings.origins)
+    plain["portal_origin"] = settings.portal != "off" and _is_remote(settings.portal_origin, "http")
     plain["redis_url"] = _is_remote(settings.redis_url, "redis")
     plain["media_janus"] = settings.media_engine == "janus" and any(
         _is_remote(url, "ws") for url in settings.media_janus

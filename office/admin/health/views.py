@@ -12,7 +12,7 @@ from starlette.responses import Response
 from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.admin.health.alerts import clear_alerts, on_other_hubs
-from office.admin.health.findings import PATH, Status, with_status
+from office.admin.health.findings import PATH, Status, summarize, with_status
 from office.admin.log import log_action
 from office.kit.download import download, make_file
 from office.kit.files import scanner_memory, viruses
@@ -39,6 +39,7 @@ def show(request: PageRequest) -> Response:
         "health/index.html",
         groups=groups,
         elsewhere=elsewhere,
+        summary=summarize(report, language, problems_elsewhere=len(elsewhere)),
         checked_at=request.now,
         measures=sorted(level.measures, key=lambda measure: list(Verdict).index(measure.verdict)),
         measures_summary=level.summary(language),

@@ -165,3 +165,26 @@ def test_a_replaced_code_reaches_every_folder_or_health_names_it(house, usb, tmp
     assert finding() == ("backup_sheet_fails", str(away))
     command(house, away)
     assert finding() == ("backup_sheet_opens", f"{away}, {present}")
+
+
+def test_a_chosen_disk_counts_for_a_day_after_the_worker_stops(house, usb):
+    press(house, disk=usb.id)
+    house.later(20 * HOUR)
+    (finding,) = check_site(house.site, "en", ["backup_schedule"])["backup_schedule"]
+    assert "are set up" in finding.message("en")
+    assert "26 hours" in finding.message("en")
+    house.later(60 * 24 * HOUR)
+    (finding,) = check_site(house.site, "en", ["backup_schedule"])["backup_schedule"]
+    assert finding.code == "backup_gone"
+
+
+def test_recordings_that_were_copied_before_encryption_are_found(house, usb):
+    press(house, act="encrypt")
+    press(house, disk=usb.id)
+    copy = usb.mount / "recordings/1/floor.opus"  # as the health page advises without encryption
+    copy.parent.mkdir(parents=True)
+    copy.write_bytes(b"a closed sitting")
+    found = row(house, "encrypted_backups")
+    assert (found.verdict, str(usb.mount / "recordings") in found.description) == ("not_met", True)
+    copy.unlink()
+    assert row(house, "encrypted_backups").verdict == "met"

@@ -15,13 +15,14 @@ from hub.auth import certificates, recovery
 from hub.auth.backups import Backups, record_backup
 from hub.auth.key_history import register_key
 from hub.auth.service import Door
+from hub.catalogue import text
 from hub.clock import localtime
 from hub.record import disks
 from hub.settings import Settings, default_values
 from hub.web.users import HubFaults
 from office.admin.backups.status import BackupStatus
 from office.admin.health import checks, monitor, support
-from office.admin.health.findings import PATH, Status, flatten, with_status
+from office.admin.health.findings import PATH, SKIPPED, Status, flatten, with_status
 from office.admin.health.monitor import HealthMonitor
 from office.admin.health.runner import check_site, installation_of, run_checks
 from office.admin.health.tables import health_problem
@@ -310,7 +311,12 @@ def test_all_is_well_until_the_backup_disk_fills_or_leaves(house, monkeypatch):
         encrypted=True,
     )
     monkeypatch.setattr(checks, "backup_status", lambda *_: status)
-    assert "Mọi thứ đều ổn" in house.signed_in(ADMIN, Door.DESK).open(PATH).text
+    admin = house.signed_in(ADMIN, Door.DESK)
+    assert text("vi", "health.all_well") in admin.open(PATH).text
+    with monkeypatch.context() as patch:
+        patch.setitem(checks.CHECKS, "backup_encryption", lambda _: [SKIPPED])
+        assert text("vi", "health.all_well") not in admin.open(PATH).text
+        assert "Chưa kiểm tra được 1 mục" in admin.text()
     status = structs.replace(status, encrypted=False)
     assert result(house, "backup") == "warning backup_readable"
     status = structs.replace(status, free=1 << 20)
@@ -325,3 +331,18 @@ def test_the_page_opens_although_the_office_database_is_damaged(house, tmp_path)
     (tmp_path / "office.sqlite3").write_bytes(b"damaged" * 1000)
     assert 'data-check="database" data-status="problem"' in admin.open(PATH).text
     assert "database_damaged" in admin.browser.get(f"{PATH}/support").text
+
+
+def test_the_settings_are_valid_until_their_file_is_spoilt(house, tmp_path):
+    assert result(house, "settings") == "ok settings_ok"
+    (tmp_path / "settings.toml").write_text("prot = 8000")
+    assert result(house, "settings") == "problem settings_bad"
+
+
+def test_a_certificate_whose_renewal_is_overdue_is_not_said_to_be_renewed(house, tmp_path):
+    configure(house, tls=True)
+    issued = localtime(house.now) - timedelta(days=365)
+    certificates.ensure_server(tmp_path / "keys", "HĐND", ["localhost"], issued)
+    assert result(house, "certificate") == "ok certificate_ok"
+    house.later(5 * DAY)
+    assert result(house, "certificate") == "warning certificate_stale"

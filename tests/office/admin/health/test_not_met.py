@@ -107,6 +107,20 @@ def mail_goes_unencrypted(house, _monkeypatch):
     configure(house, smtp_host="mail.vn", smtp_from="vp@example.vn", smtp_security="none")
 
 
+@case("transport")
+def a_second_address_is_plain(house, _monkeypatch):
+    configure(house, origins=("https://hdnd.example.vn", "http://localhost:8000"))
+    yield
+    configure(house, origins=("https://hdnd.example.vn", "http://10.0.0.2:8000"))
+
+
+@case("transport")
+def the_portal_is_plain(house, _monkeypatch):
+    configure(house, origins=("https://hdnd.example.vn",), portal_origin="https://dan.example.vn")
+    yield
+    configure(house, portal_origin="http://dan.example.vn")
+
+
 @case("virus_scan")
 def the_scanner_stops(house, _monkeypatch):
     with imitation() as address:
