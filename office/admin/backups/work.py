@@ -82,6 +82,8 @@ def _back_up(job: Job, folder: Path, *, move: bool, remove_unencrypted: bool) ->
         return Outcome("backups.moved")
     if tidied.damaged:
         return Outcome("backups.done_damaged", {"count": len(tidied.damaged)})
+    if lost := copy.office.damaged & copy.office.needed:  # they fail no backup
+        return Outcome("backups.done_without", {"count": len(lost)})
     return Outcome("backups.done")
 
 

@@ -11,10 +11,13 @@ from hub.record import disks, installations
 from office.admin.backups.jobs import BACK_UP
 from office.admin.backups.status import BACKUPS_PATH
 from office.kit.files.content import save_file, storage_key
+from office.kit.files.maintenance import CHECK
 from office.kit.files.tables import attachments
+from office.kit.jobs import enqueue
 from office.kit.jobs.worker import Worker
 from tests.hub.auth.hall import ADMIN
 from tests.nghitruong.cli.test_backup_owner import back_up, install
+from tests.nghitruong.cli.test_encrypted_backup import attach
 from tests.office.admin.backups.test_move import house as house
 
 pytestmark = pytest.mark.slow
@@ -45,6 +48,18 @@ def test_damage_is_told_in_the_readers_language(house, usb):
     assert "stored files are missing" not in backed_up(house, admin, disk=disks.path_id(usb))
     admin.browser.cookies.set("nt-language", "en")
     assert "Details: stored files are missing" in admin.open(BACKUPS_PATH).text
+
+
+def test_a_backup_says_that_it_passed_over_a_file_known_to_be_lost(house, usb):
+    settings = house.doors.settings
+    digest = attach(settings.data_dir, "don.txt", b"a letter")
+    (settings.files_dir / storage_key(digest)).unlink()
+    with write(house.office) as connection:
+        enqueue(connection, CHECK)
+    Worker(house.office, settings, [CHECK]).run_due()
+    page = backed_up(house, house.signed_in(ADMIN, Door.DESK), disk=disks.path_id(usb))
+    assert "Đã sao lưu và kiểm tra lại." not in page
+    assert "trừ 1 tệp" in page
 
 
 def test_a_clerk_gets_a_folder_of_her_own_on_a_shared_disk(house, usb, tmp_path):
