@@ -28,6 +28,7 @@ if TYPE_CHECKING:
 
 UPLOAD_RETENTION = 3 * DAY  # over a weekend
 UNUSED_RETENTION = 30 * DAY  # how long a removed file can be restored
+PLACE_DIGITS = 7  # of a digest, which say how far a check has come
 
 
 def is_used() -> ColumnElement[bool]:
@@ -51,14 +52,20 @@ def clean_up(job: Job) -> Outcome:
 
 
 def check(job: Job) -> Outcome:
-    """Compare every needed file with its digest. Mark the damaged ones, and fail if any is."""
+    """Compare every needed file with its digest. Mark the damaged ones, and fail if any is.
+
+    Progress is the start of a digest, since a place in the list shifts when a file is removed.
+    """
     store = open_store(job.settings)
     with job.office.connect() as connection:
         used = fetch_all(
             connection, StoredFile, select(files).where(is_needed()).order_by(files.c.digest)
         )
-    for number, file in enumerate(used[job.done :], job.done):
-        job.progress(number, len(used))
+    for file in used:
+        place = int(file.digest[:PLACE_DIGITS], 16)
+        if place < job.done:
+            continue
+        job.progress(place, 16**PLACE_DIGITS)
         with store_errors():
             damaged = not is_intact(store, file.digest)
         if damaged != file.damaged:

@@ -5,17 +5,20 @@ import re
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-from msgspec.structs import force_setattr
+from msgspec.structs import force_setattr, replace
 
 from db.engine import write
 from hub.auth.service import DAY, Door
+from hub.errors import UserError
 from office.guests.tables import guests
 from office.kit.changes import change
 from office.kit.files import maintenance
+from office.kit.files.content import storage_key
 from office.kit.files.tables import attachments
-from office.kit.jobs import enqueue, queue
+from office.kit.jobs import Job, enqueue, queue
 from office.kit.jobs.tables import jobs
 from tests.hub.auth.hall import ADMIN, SON, THE_HUB
+from tests.nghitruong.cli.test_encrypted_backup import attach
 from tests.office.kit.files.sending import GUEST, PDF, TUS, add_guest, announce, patch, post, upload
 
 FILE = f"{GUEST}/files/1"
@@ -148,3 +151,23 @@ def test_the_clean_up_takes_only_what_nothing_has_needed_for_long(backoffice, cl
     with change(backoffice.office, THE_HUB, backoffice.now + 60 * DAY) as tx:
         tx.delete(guests, 1)
     assert [left_on(day) for day in (89, 91, 120, 122)] == [(1, 1), (0, 1), (0, 1), (0, 0)]
+
+
+@pytest.mark.slow
+def test_a_resumed_check_skips_no_file_although_another_has_gone(backoffice, clerk):
+    def interrupt(done, _total):
+        reached.append(done)
+        if len(reached) == 2:
+            raise InterruptedError
+
+    settings, reached = backoffice.doors.settings, []
+    first, second = sorted(attach(settings.data_dir, name, name.encode()) for name in "ab")
+    job = Job(id=1, args={}, owner=None, done=0, now=1, office=backoffice.office,
+              settings=settings, progress=interrupt)  # fmt: skip
+    with pytest.raises(InterruptedError):
+        maintenance.check(job)
+    with write(backoffice.office) as connection:
+        connection.execute(attachments.delete().filter_by(file=first))
+    (settings.files_dir / storage_key(second)).write_bytes(b"damaged")
+    with pytest.raises(UserError, match="some_damaged"):
+        maintenance.check(replace(job, done=reached[-1]))
