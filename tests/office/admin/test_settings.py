@@ -129,7 +129,9 @@ def test_a_setting_applies_at_once_and_keeps_a_colleagues_change(backoffice):
     admin = administrator(backoffice, SIGN_IN)
     colleague = administrator(backoffice, SIGN_IN)
     assert admin.fill_in(SIGN_IN, pin_length="8", staff_session_hours="0").status_code == 400
+    assert text("vi", "admin.saved") not in admin.text()
     admin.follow(admin.fill_in(SIGN_IN, staff_session_hours="", totp_required="false"))
+    assert text("vi", "admin.saved") in admin.text()
     colleague.fill_in(SIGN_IN, display_session_days="1.000")
     assert rows(backoffice) == {"pin_length": "8", "display_session_days": "1000"}
     assert len(backoffice.pin_of(ADMIN)) == 8
@@ -218,6 +220,11 @@ def test_a_test_message_names_each_cause_and_the_worker_then_sends(backoffice, t
         fails("password", smtp_security="none", smtp_user="vp", smtp_password="wrong")
         admin.follow(admin.fill_in(MAIL, test="", smtp_password=SECRET))
         assert len(server.mails) == 1
+        assert text("vi", "admin.mail_sent") in admin.text()
+        fails("password", smtp_password="wrong")
+        assert text("vi", "admin.mail_sent") not in admin.text()
+        admin.follow(admin.fill_in(MAIL, smtp_password=SECRET))  # saved, but not tested
+        assert text("vi", "admin.mail_sent") not in admin.text()
         with write(backoffice.office) as connection:
             enqueue(connection, JOB, {})
         Worker(backoffice.office, Settings(data_dir=tmp_path), [JOB]).run_due()
