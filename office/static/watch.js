@@ -209,7 +209,7 @@ function filter() {
     shown += rows.filter((row) => !row.hidden).length;
     all += rows.length;
     byId(id).hidden = rows.length === 0;
-    byId(id).closest("section").querySelector(".nothing").hidden = rows.length > 0;
+    byId(id).closest("section").querySelector(".nothing").hidden = rows.length > 0 || heardAt === undefined;
   }
   tell("found", asked.length === 0 ? "" : say("found", { shown, all }));
 }

@@ -126,6 +126,20 @@ async def test_the_page_says_itself_when_it_is_old_and_goes_on_by_itself(
         assert "stale" not in str(await page.get_attribute("body", "class"))
 
 
+async def test_no_trouble_is_said_only_of_fresh_figures(browser: Browser, hub: Hub) -> None:
+    no_trouble = "section:has(#troubled) .nothing"
+    hub.prepare()
+    hub.start()
+    async with watching(browser, hub) as page:
+        assert await page.is_visible(no_trouble)
+        await page.route("**/watch/now*", lambda route: route.abort())
+        await page.wait_for_selector("#stale:visible")
+        when_old = await page.is_visible(no_trouble)
+        await page.reload()
+        await page.fill("#find", "a")
+        assert (when_old, await page.is_visible(no_trouble)) == (False, False)
+
+
 async def test_whoever_is_signed_out_is_told(browser: Browser, hub: Hub) -> None:
     hub.prepare()
     hub.start()
