@@ -37,6 +37,11 @@ class Checklist(NamedTuple):
     archived: bool
     failed: bool  # the slices' lines could not be read
 
+    @property
+    def is_prepared(self) -> bool:
+        """Whether every line before the sitting is done, also those that are never proposed."""
+        return not self.failed and all(item.done for item in self.before)
+
 
 def load_checklist(request: PageRequest, context: SessionContext) -> Checklist:
     """Return a session's own steps and those of all slices, in the order of their phases."""
