@@ -60,7 +60,8 @@ def test_a_plan_from_a_file_is_looked_at_before_it_is_stored(office: Secretariat
     content = (files("nghitruong.demo") / "hall_plan.json").read_bytes()
     clerk.open(PAGE)
     preview = clerk.follow(clerk.hand_in(f"{PAGE}/plan", "hoi-truong.json", content))
-    assert "Everybody's seat is on this plan" in clerk.text()
+    assert "Everybody's seat is on this plan" not in clerk.text()
+    assert "84 people have no place on the plan" in clerk.text()
     assert office.meeting().plan == SMALL
     clerk.send(f"{preview}/store")
     assert len(office.meeting().plan.seats) == 88
@@ -92,3 +93,5 @@ def test_a_plan_is_made_for_everybody_and_the_list_says_the_same(office: Secreta
     assert all(one.seat for one in meeting.people.values() if one.mandate)
     assert "have no place" not in clerk.text()
     assert clerk.page.count('<tr><th scope="row"') == len(meeting.plan.seats) == 85
+    clerk.follow(clerk.hand_in(f"{PAGE}/plan", "hoi-truong.json", plan_file(meeting.plan)))
+    assert "Everybody's seat is on this plan" in clerk.text()
