@@ -31,6 +31,7 @@ _OTHERS = {
     "plan": "office.seat_plan",
     "questioning": "office.counted_questioning",
 }
+UNLISTED = "office.diff_unlisted"  # storing changes something that has no line of its own
 
 
 class Differences(Struct, frozen=True):
@@ -70,7 +71,7 @@ def changes_nothing(before: Meeting, plan: Plan) -> bool:
 def differences(before: Meeting, plan: Plan) -> Differences:
     """Return what is new, gone and changed."""
     new = after(before, plan)
-    return replace(
+    found = replace(
         _with_items(_of_convening(before, plan), before, new),
         people_added=tuple(person for person in plan.people if person.id not in before.people),
         people_gone=tuple(
@@ -84,6 +85,7 @@ def differences(before: Meeting, plan: Plan) -> Differences:
             key for value, key in _OTHERS.items() if getattr(before, value) != getattr(new, value)
         ),
     )
+    return found if found.count or new == before else replace(found, others=(UNLISTED,))
 
 
 def resolved_differences(result: Differences, match: MatchResult) -> Differences:

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from msgspec.structs import replace
+
 from hub.meeting.kinds import Convener
 from hub.meeting.sitting.outline import Outline
 from office.kit.preview.view import View
@@ -28,6 +30,7 @@ if TYPE_CHECKING:
 
     from hub.errors import UserError
     from hub.web.requests import PageRequest
+    from office.session.importing.contacts import ContactChange
     from office.session.importing.plan import PreparedImport
 
 MOST_OFFERED = 12  # sessions to be replaced, the latest; any other is opened first
@@ -40,13 +43,14 @@ def preview_page(
     work, plan, language = prepared.work, prepared.plan, request.user.language
     reading, stored = work.placed.reading, open_to(request)
     waiting = [number for number, outline in stored.items() if not outline.begun][:MOST_OFFERED]
+    contacts = contact_changes(request, work, prepared.match)
     return render(
         request,
         "importing/preview.html",
         400 if error else 200,
         **prepared._replace(refusal=error or prepared.refusal)._asdict(),
-        **_changes(prepared, language),
-        contacts=contact_changes(request, work, prepared.match),
+        **_changes(prepared, contacts, language),
+        contacts=contacts,
         marks={"seen": prepared.seen, "over": prepared.over},
         upload=request.path["upload"],
         again="again" in request.query,
@@ -98,12 +102,20 @@ def _off_roster(request: PageRequest, prepared: PreparedImport) -> list[str]:
     return off_roster(prepared.plan, roster) if roster else []
 
 
-def _changes(prepared: PreparedImport, language: str) -> dict[str, object]:
+def _changes(
+    prepared: PreparedImport, contacts: list[ContactChange], language: str
+) -> dict[str, object]:
     """Return the preview's values on what changes in the updated session, if there is one."""
     if prepared.target is None or not prepared.work.placed.reading.acceptable:
         return {"differences": None}
     old = prepared.target.meeting
     differing = resolved_differences(differences(old, prepared.plan), prepared.match)
+    beside_plan = {
+        "office.convener": prepared.convener != prepared.stored_convener,
+        "roster.contact": any(contact.allowed for contact in contacts),
+    }
+    others = (key for key, is_changed in beside_plan.items() if is_changed)
+    differing = replace(differing, others=(*differing.others, *others))
     return {
         "differences": differing,
         "changes": changes(differing, old, prepared.plan, language),

@@ -67,3 +67,9 @@ def test_an_answer_follows_its_person_when_rows_shift() -> None:
     work = ImportState(files=files, decisions=Decisions(), wanted=None, placed=placed)
     work = replace(work, doubts=doubts("An", "Bình"), who={"0": "", "1": "A7"})
     assert with_doubts(work, doubts("Bình", "Chi")).who == {"0": "A7"}
+
+
+def test_a_change_that_has_no_line_of_its_own_is_still_told() -> None:
+    was = plan()
+    now = replace(was, sittings=tuple(replace(one, closed=True) for one in was.sittings))
+    assert list(changes(differences(stored(was), now), stored(was), now, "en")) == ["Also changed"]

@@ -2,6 +2,7 @@
 
 import pytest
 
+from hub.catalogue import text
 from hub.meeting.sitting.session import OpenSitting
 from office.session.importing.state import MOST_FILES
 from tests.hub.meeting.sentences import CHAIR, plan
@@ -131,3 +132,27 @@ def test_a_filled_column_of_committees_is_named(office: Secretariat) -> None:
     for cell in ("Ban Pháp chế", ""):
         Preview(clerk, PROGRAMME, f"STT;Họ và tên;Ban\n1;Lê Văn An;{cell}\n2;Hồ Thị Mai;\n")
         assert ("does not keep the column of committees" in clerk.text()) == bool(cell)
+
+
+@pytest.mark.slow
+def test_a_new_address_or_convener_is_a_difference(office: Secretariat) -> None:
+    clerk = office.opens().visitor("C1")
+    listed = LIST.replace("Vị trí X", "Email").replace("B07", "khiem@example.vn")
+    listed = listed.replace("B08", "").replace("B09", "")
+    assert Preview(clerk, PROGRAMME, listed).press() == TWO
+    page = Preview(clerk, PROGRAMME, listed)
+    said = ["Nothing is different" in clerk.text()]
+    page.press("read:", convener="council")
+    said.append("Nothing is different" in clerk.text())
+    Preview(clerk, PROGRAMME, listed.replace("khiem@", "ttkhiem@"))
+    assert [*said, "Nothing is different" in clerk.text()] == [True, False, False]
+
+
+@pytest.mark.slow
+def test_no_error_is_said_only_of_what_was_read(office: Secretariat) -> None:
+    clerk, none = office.opens().visitor("C1"), text("en", "office.preview.none_look")
+    Preview(clerk, PROGRAMME, LIST).press("tab:look")
+    assert none in clerk.text()
+    assert "1 left out" in clerk.text()
+    Preview(clerk, PROGRAMME, LIST.replace("1981", "19y1")).press("tab:look")
+    assert none not in clerk.text()

@@ -103,7 +103,7 @@ def test_differences_are_told_by_what_things_are_called() -> None:
     assert [one.id for one in found.people_added] == ["X"]
     assert [one.id for one in found.people_changed] == ["A5"]
     assert len(found.people_gone) == len(people()) - 1
-    assert differences(BEFORE, plan()).count == 0
+    assert differences(BEFORE, plan(settings=BEFORE.settings)).count == 0
 
 
 def test_a_written_session_has_a_morning_and_an_afternoon_each_day() -> None:
