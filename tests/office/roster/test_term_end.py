@@ -9,6 +9,7 @@ from sqlalchemy import select
 from hub.auth import accounts
 from hub.auth.service import Door
 from hub.meeting.people import Role
+from office.kit.council import store as profile
 from office.kit.notices.tables import notice
 from office.kit.rights.bodies import Body
 from office.kit.rights.tables import unit
@@ -230,3 +231,19 @@ def test_a_closed_leavers_card_is_told_the_day(backoffice):
     assert "đã kết thúc ngày 19/11/2026" in refusal()
     council.correct(LEAVER)
     assert "đã kết thúc" not in refusal()
+
+
+def test_no_work_is_found_only_while_a_leaver_holds_none(backoffice):
+    def has_none():
+        council.shown()
+        return "Không thấy việc nào cần bàn giao" in panel(council.clerk, f"holder-{HA}")
+
+    council = Council(backoffice, AHEAD)
+    assert not has_none()
+    assert council.press({TASK: "to:D3", QUESTION: "to:D4"}) == 303
+    assert has_none()
+    council.give("Mua thuốc", lead=council.legal, person=HA)
+    assert not has_none()
+    with council.change() as tx:
+        profile.save(tx, modules_off="tasks supervision")
+    assert not has_none()
