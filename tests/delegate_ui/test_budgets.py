@@ -125,9 +125,8 @@ async def hidden_essentials(page: Page, view: str) -> list[str]:
     """Say if the draft, or a part of a result's title, takes scrolling to see."""
     if view.endswith("-result") and await page.locator(".votes .asked").evaluate(SCROLLS):
         return ["the title is not whole"]
-    if view == "hall-debate":
-        if await page.evaluate(DRAFT_IS_CUT):
-            return ["the draft is out of sight"]
+    if view == "hall-debate" and await page.evaluate(DRAFT_IS_CUT):
+        return ["the draft is out of sight"]
     return []
 
 
