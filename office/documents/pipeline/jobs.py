@@ -15,6 +15,7 @@ from time import monotonic
 from typing import IO, TYPE_CHECKING
 
 from sqlalchemy import select
+from sqlalchemy.exc import NoResultFound
 
 from db.engine import write
 from hub.auth.keys import load_key
@@ -202,7 +203,11 @@ class RenditionBuilder:
 
     def _fetch(self, digest: str) -> str:
         """Copy a stored file into the workspace, and return its type."""
-        return workspace.fetch(self._job.office, self._job.settings, self._bench, digest)
+        try:
+            return workspace.fetch(self._job.office, self._job.settings, self._bench, digest)
+        except NoResultFound:
+            self._bench.still_wanted()  # an erasure takes the file, and the job's lease with it
+            raise
 
     def _save(self, content: IO[bytes]) -> str:
         """Put content into the file store, and return its digest."""

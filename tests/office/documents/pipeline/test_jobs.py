@@ -14,7 +14,7 @@ from PIL import Image, ImageFilter
 
 from db.engine import LIVE_FILE, write
 from hub.errors import UserError
-from office.documents.pipeline import children, render_again
+from office.documents.pipeline import children, erase, render_again
 from office.documents.pipeline import jobs as pipeline_jobs
 from office.documents.pipeline.parts import JAIL, OCR, WRITER, lacking
 from office.documents.pipeline.queue import RENDER
@@ -106,6 +106,15 @@ def test_a_stamp_that_is_found_once_ocr_is_there_erases_the_scan(mill: Mill, mon
         bare.setenv("PATH", "")
         made = mill.made(saved(stamped(scan(), "MẬT"), "JPEG"))
     assert (made.state, mill.again(made.id).state) == ("ready", "erased")
+
+
+def test_an_erasure_just_after_the_job_has_begun_is_no_failure(any_mill: Mill, monkeypatch):
+    def run(builder, _run=pipeline_jobs.RenditionBuilder.run):
+        erase(any_mill.office, any_mill.settings, builder._id)
+        _run(builder)
+
+    monkeypatch.setattr(pipeline_jobs.RenditionBuilder, "run", run)
+    assert any_mill.made(pdf_of(*LAW)).state == "erased"
 
 
 @pytest.mark.long
