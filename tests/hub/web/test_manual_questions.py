@@ -58,7 +58,7 @@ ANSWERS = {
     "what code style and linter do you use": "CONTRIBUTING#code-style",
     "how to add an API endpoint": "portal-kit#add-a-public",
     "update the screenshots in the manual": "writing-docs#add-or-update-a-screenshot",
-    "report a security vulnerability": "security#our-review",
+    "report a security vulnerability": "security#tự-rà-soát",
 }
 
 

@@ -12,7 +12,6 @@ from pathlib import Path
 import pytest
 from msgspec.structs import replace
 from openpyxl import load_workbook
-from sqlalchemy import select
 
 from hub.auth.service import Door
 from hub.meeting.state.meeting import Sitting
@@ -27,7 +26,6 @@ from office.documents.tables import paper_items
 from office.feedback import answers, dispatch, store
 from office.feedback.rules import Reason
 from office.incoming import book
-from office.incoming.tables import incoming
 from office.kit.jobs import enqueue
 from office.kit.jobs.worker import Worker
 from office.letters import operations
@@ -208,8 +206,7 @@ def test_letters_keep_their_first_limit_and_their_secrets(street, year):
 def test_an_incoming_paper_keeps_its_first_deadline(street, year):
     def amend(paper: int, act=book.amend, *more, **values) -> None:
         with street.change() as tx:
-            row = tx.connection.execute(select(incoming).filter_by(id=paper)).mappings().one()
-            act(tx, row, *more, **values)
+            act(tx, book.read_paper(tx.connection, paper), *more, **values)
 
     paper = {"sender": "Sở", "title": "Ngân sách", "arrived": street.today}
     with street.change() as tx:

@@ -121,7 +121,7 @@ def test_erasure_reaches_answers_remarks_history_and_the_portal(citizen, house, 
     with street.change() as tx:
         edit = {fingerprint_of(VISIT): "Đã xong cầu nhà ông Hoàng Văn Cú."}
         save_edits(tx.connection, "/petitions/KN-0001", edit)
-        notify_body(tx, {"id": 1}, RETURNING, reason="Chưa gặp ông Hoàng Văn Cú")
+        notify_body(tx, 1, RETURNING, reason="Chưa gặp ông Hoàng Văn Cú")
     assert {"notice", "petition_answer", "public_text"} < set(tables_with(house, PRIVATE))
 
     page = house.clerk.follow(fill(house.clerk, "/office/erasure", code=codes[0]))

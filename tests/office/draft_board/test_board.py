@@ -6,6 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 from msgspec.structs import replace
+from sqlalchemy import literal, select
 
 from hub.meeting.kinds import ItemKind, Stage
 from hub.meeting.sitting.session_changes import DeleteSession
@@ -21,6 +22,7 @@ from office.kit.changes import history
 from office.kit.database.tables import changed_rows
 from office.kit.files.content import save_file
 from office.kit.files.tables import attachments
+from office.kit.rights.tables import unit
 from office.outgoing.tables import outgoing
 from office.record.life.tables import drafts, entered
 from tests.hub.auth.hall import CLERK, SON
@@ -200,7 +202,10 @@ def test_a_closed_session_ends_its_tasks_and_leaves_an_undecided_draft_waiting(a
     assert council.house.rows(drafts, "session", "state") == [(1, "ended"), (None, "open")]
     assert [council.task(key).status for key in ("1:file", "2:advice")] == ["withdrawn", "not_done"]
     with council.change() as tx:
-        merged(tx, SimpleNamespace(name="Sở Y tế"), SimpleNamespace(name="Sở Y tế và Dân số"))
+        names = "Sở Y tế", "Sở Y tế và Dân số"
+        others = [column for column in unit.c if column.name != "name"]
+        rows = (select(*others, literal(name).label("name")).limit(1) for name in names)
+        merged(tx, *(tx.connection.execute(row).one() for row in rows))
     assert council.house.rows(drafts, "submitter") == [("Sở Y tế",), ("Sở Y tế và Dân số",)]
 
 

@@ -86,9 +86,9 @@ def test_open_work_warns_and_is_hidden_but_kept(backoffice, street, public):
         return [
             clerk.open(page).is_success,
             'href="/office/feedback' in clerk.open("/office").text,
-            page in clerk.open(f"/office/search?q={case['code']}").text,
+            page in clerk.open(f"/office/search?q={case.code}").text,
             bool(re.search(r"/office/notices/\d", clerk.open("/office/notices").text)),
-            citizen.open(f"/feedback/{case['code']}").is_success,
+            citizen.open(f"/feedback/{case.code}").is_success,
             "/feedback" in citizen.open("/").text,
             "feedback.csv" in citizen.open("/data").text,
         ]
