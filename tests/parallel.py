@@ -1,6 +1,7 @@
 """A pytest plugin: `--workers N` collects the tests once, then forks N processes that run them.
 
 With pytest-xdist every worker imports and collects the whole suite again.
+This plugin uses two private names of pytest.
 """
 
 import multiprocessing

@@ -1,4 +1,7 @@
-"""The coverage of forked hubs: to begin and to end it would cost each more than its pages do."""
+"""The coverage of forked hubs: to begin and to end it would cost each more than its pages do.
+
+It replaces three private names of coverage.
+"""
 
 from __future__ import annotations
 
