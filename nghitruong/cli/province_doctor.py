@@ -34,7 +34,7 @@ def run(arguments: Namespace) -> int:
         status = _from_records(settings, language, error)
     print_status(status, as_json=arguments.json)
     if not (status.has_problems or arguments.json):
-        print(text(language, "health.all_well"))
+        print(text(language, "province.doctor_no_problem"))
     return int(status.has_problems)
 
 

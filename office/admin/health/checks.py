@@ -13,7 +13,7 @@ import sqlite3
 from time import monotonic
 from typing import TYPE_CHECKING
 
-from sqlalchemy import ColumnElement, select
+from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.audit import audit
@@ -84,6 +84,7 @@ JOB_FAULTS = ("jobs.fault", "jobs.too_slow")
 MARGIN_MB = 256  # so that the alert comes before uploads and recordings stop
 QUOTA_WARNING_PERCENT = 90
 MAX_OUTAGE = 15 * MINUTE  # of a connection; a shorter one is only a warning
+MAX_JOB_PAUSE = 15 * MINUTE  # a hub starts its worker at least every five minutes
 PROVINCE = Finding(Status.UNUSED, "province")
 
 
@@ -358,6 +359,24 @@ def check_models(installation: Installation) -> Iterator[Finding]:
     yield ok("models_ok", names=", ".join(names)) if names else unused
 
 
+def check_jobs(installation: Installation) -> Iterator[Finding]:
+    """Check that a worker has run a job lately, if one is due."""
+    if not installation.running:
+        yield Finding(Status.UNUSED, "jobs_no_hub")
+        return
+    times = select(func.max(jobs.c.updated_at), func.min(jobs.c.due_at))
+    rows = installation.office_rows(jobs, times.where(jobs.c.kind.in_(list(job_kinds()))))
+    last_run, next_due = rows[0] if rows else (None, None)
+    if last_run is None:
+        yield Finding(Status.UNUSED, "jobs_none")
+        return
+    with installation.office.connect() as connection:
+        now = queue_time(connection)
+    if next_due is not None and next_due <= now and now - last_run > MAX_JOB_PAUSE:
+        yield problem("jobs_stopped", SERVER_JOBS_PATH, time=format_timestamp(last_run))
+    yield ok("jobs_ok", minutes=MAX_JOB_PAUSE // MINUTE)
+
+
 def check_mail(installation: Installation) -> Iterator[Finding]:
     """Check that the mail server answers, and that no mail is stuck or refused."""
     settings = installation.effective_settings()
@@ -556,6 +575,7 @@ CHECKS: dict[str, Callable[[Installation], Iterator[Finding]]] = {
     "keys": check_keys,
     "converters": check_converters,
     "models": check_models,
+    "jobs": check_jobs,
     "mail": check_mail,
     "connections": check_connections,
     "files": check_files,

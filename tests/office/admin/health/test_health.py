@@ -30,9 +30,10 @@ from office.documents.pipeline import parts
 from office.kit.database.engine import open_office
 from office.kit.files.maintenance import CHECK
 from office.kit.files.tables import files
-from office.kit.jobs import enqueue
+from office.kit.jobs import enqueue, queue
 from office.kit.jobs.tables import jobs
 from office.kit.notices.tables import mailbox, notice
+from office.kit.registry import job_kinds
 from tests.hub.auth.hall import ADMIN, PEOPLE
 from tests.office.backoffice import BackOffice
 from tests.office.kit.notices.test_mail import ADDRESS, MailServer
@@ -91,6 +92,18 @@ def test_a_scanner_that_is_installed_must_answer(house):
         configure(house, clamd_socket=address)
         assert result(house, "scanner") == "ok scanner_ok"
     assert result(house, "scanner") == "problem scanner_away"
+
+
+def test_a_stopped_worker_is_a_problem_until_it_runs_again(house):
+    assert result(house, "jobs") == "unused jobs_none"
+    with write(house.office) as connection:
+        queue.schedule(connection, job_kinds().values(), house.now)
+    house.later(14 * 60)
+    assert result(house, "jobs") == "ok jobs_ok"
+    house.later(2 * 60)
+    assert result(house, "jobs") == "problem jobs_stopped"
+    house.work()
+    assert result(house, "jobs") == "ok jobs_ok"
 
 
 def test_a_lasting_problem_is_announced_once_by_notice_mail_and_today(house):
