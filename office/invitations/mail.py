@@ -27,6 +27,7 @@ from office.kit.jobs import Job
 from office.kit.link_keys import LinkKeys
 from office.kit.notices.mail import receiving_mailbox
 from office.kit.notices.outbox import Outbox
+from office.kit.notices.readers import can_follow_links
 from office.kit.notices.sender import Enclosure, deliver_mail
 from office.kit.rendering import format_iso_date, hours
 from office.kit.zalo.outbox import announce_mail
@@ -107,13 +108,19 @@ def _send(job: Job, queued: Row[Any]) -> None:
         address = rows[0].address or (mailbox.address if mailbox else "")
         if not address:
             raise UserError("members.no_address")
+        has_page = rows[0].by_link or can_follow_links(
+            connection, job.settings, rows[0].person, job.now
+        )
         linked = (row for row in rows if row.by_link and not ended)
         new_keys = {row.session: new_key(connection, row, job.now) for row in linked}
     language = mailbox.language if mailbox else job.settings.language
     subject = text(language, mail.key, name=rows[0].name, when=format_time(rows[0]))
     paragraphs = [text(language, "invitations.dear", name=rows[0].invitee), subject]
-    paragraphs += [_describe(job, language, row, new_keys.get(row.session)) for row in rows]
-    paragraphs.append(text(language, "invitations.mail_ended" if ended else "invitations.mail_how"))
+    for row in rows:
+        link = _link(job, row, new_keys.get(row.session)) if has_page else ""
+        paragraphs.append(_describe(language, row, link))
+    how = "invitations.mail_how" if has_page else "invitations.mail_no_page"
+    paragraphs.append(text(language, "invitations.mail_ended" if ended else how))
     if rows[1:] and mail.key == NEW:
         paragraphs.append(text(language, "invitations.mail_series"))
     files = [
@@ -132,15 +139,19 @@ def _send(job: Job, queued: Row[Any]) -> None:
         announce_mail(job, address)
 
 
-def _describe(job: Job, language: str, invitation: InvitationDetails, key: str | None) -> str:
+def _link(job: Job, invitation: InvitationDetails, key: str | None) -> str:
+    """Return a guest's link if there is a key, or else the invitee's own page."""
+    if key:
+        return KEYS.url(job.settings, key)
+    return f"{job.settings.public_origins[0]}{OWN}/{invitation.session}"
+
+
+def _describe(language: str, invitation: InvitationDetails, link: str) -> str:
     """Return a mail's paragraph on one meeting: time, place, and its link or why it is off."""
     facts = (
         f"{format_time(invitation)} · {format_place(language, invitation.venue, invitation.online)}"
     )
-    if invitation.has_ended:
-        return f"{facts}\n{invitation.reason}".strip()
-    own_page = f"{job.settings.public_origins[0]}{OWN}/{invitation.session}"
-    return f"{facts}\n{KEYS.url(job.settings, key) if key else own_page}"
+    return f"{facts}\n{invitation.reason if invitation.has_ended else link}".strip()
 
 
 OUTBOX = Outbox(mails, "invitations.sending", _send)

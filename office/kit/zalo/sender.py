@@ -15,6 +15,7 @@ from office.kit.connections import ServiceError, record_error, record_success
 from office.kit.database.records import fetch_first
 from office.kit.jobs import Job
 from office.kit.notices.mail import PATH, get_mailbox, is_outdated
+from office.kit.notices.readers import can_follow_links
 from office.kit.notices.rules import topic_of
 from office.kit.notices.tables import notice
 from office.kit.rights.closed_accounts import account_is_open
@@ -132,7 +133,7 @@ def _claim(connection: Connection, job: Job, message: ZaloMessage) -> ZaloConsen
     """Take a message out of the queue. Return its consent, or None if it is skipped."""
     consent = get_consent(connection, message.recipient)
     path = _merge_notices(connection, job, message) if message.notice else message.path
-    if consent is None or path is None or not _is_reachable(connection, job, consent):
+    if consent is None or path is None or not _is_reachable(connection, job, consent, path):
         connection.execute(_SKIP.filter_by(id=message.id))
         return None
     claim = messages.update().filter_by(id=message.id).values(path=path, notice=None)
@@ -142,10 +143,13 @@ def _claim(connection: Connection, job: Job, message: ZaloMessage) -> ZaloConsen
     return consent
 
 
-def _is_reachable(connection: Connection, job: Job, consent: ZaloConsent) -> bool:
-    """Return whether the account is open, and the number is readable and not refused by Zalo."""
-    person = literal(consent.recipient.removeprefix(PERSON))
-    is_open = connection.scalar(select(account_is_open(person)))
+def _is_reachable(connection: Connection, job: Job, consent: ZaloConsent, path: str) -> bool:
+    """Return whether the recipient can open the link, and Zalo can send it to their number."""
+    person = consent.recipient.removeprefix(PERSON)
+    if consent.recipient.startswith(PERSON) and not path.startswith("/account"):
+        is_open = can_follow_links(connection, job.settings, person, job.now)
+    else:
+        is_open = bool(connection.scalar(select(account_is_open(literal(person)))))
     return bool(is_open and not consent.refused and read_phone(job.settings, consent))
 
 

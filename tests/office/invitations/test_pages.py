@@ -1,6 +1,7 @@
 """A meeting from its form to its cancellation, as organizer, members and guests see it."""
 
 import re
+from datetime import date
 from io import BytesIO
 
 import pytest
@@ -23,7 +24,7 @@ from office.kit.changes import change
 from office.kit.files.content import save_file
 from office.kit.jobs import Job
 from office.kit.notices.tables import notice
-from office.kit.rights.tables import post
+from office.kit.rights.tables import post, suspension
 from office.kit.zalo.tables import messages
 from office.members.addresses import keep_address
 from tests.hub.meeting.sentences import ADMIN, CLERK
@@ -171,6 +172,21 @@ def test_invitations_follow_the_posts(office: Secretariat, postbox: Postbox) -> 
         tx.update(post, held, person="A21")
     methods = {who: invitation_in(mail)["METHOD"] for who, mail in postbox.take(2).items()}
     assert methods == {"A12": "CANCEL", "A21": "REQUEST"}
+
+
+def test_a_member_who_is_suspended_until_the_meeting_is_mailed_no_link(office, postbox):
+    for name, value in postbox.settings.items():
+        office.hub.environment[f"NGHITRUONG_{name.upper()}"] = str(value)
+    head = start(office)
+    with office.tables() as engine, change(engine, ActingUser(CLERK, ""), 1) as tx:
+        for person in ("A11", "A12"):
+            keep_address(tx, person, f"{person.lower()}@example.test", "vi")
+        days = {"first_day": date(2020, 1, 1), "last_day": date(2041, 3, 1)}
+        tx.insert(suspension, person="A12", paper="12", end_paper="13", **days)
+    send(head, NEW, **USUAL)
+    mails = {who: mail.get_body(("plain",)).get_content() for who, mail in postbox.take(2).items()}
+    assert all("26/03/2041" in words for words in mails.values())
+    assert {who: OWN in words for who, words in mails.items()} == {"A11": True, "A12": False}
 
 
 def test_series(office: Secretariat) -> None:

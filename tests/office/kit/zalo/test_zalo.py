@@ -21,7 +21,7 @@ from office.kit.council.profile import Profile
 from office.kit.jobs.tables import jobs
 from office.kit.notices import notify
 from office.kit.notices.inbox import mark_read
-from office.kit.rights.tables import closed_account
+from office.kit.rights.tables import closed_account, suspension
 from office.kit.zalo import client, parameters, tokens
 from office.kit.zalo.outbox import queue_message
 from office.kit.zalo.tables import account, consents, messages
@@ -194,6 +194,19 @@ def test_read_notices_closed_accounts_and_old_numbers_are_left_out(backoffice, z
     tell(backoffice, "/office")
     execute(backoffice, closed_account.insert().values(person=CLERK))
     assert zalo.run() == [8, 1]
+
+
+@slow
+@one_database
+def test_a_suspended_delegate_is_sent_no_link(backoffice, zalo):
+    zalo.agree(f"person:{SON}")
+    days = {"first_day": date(2020, 1, 1), "paper": "12", "end_paper": ""}
+    execute(backoffice, suspension.insert().values(person=SON, **days))
+    for occasion, sent in (("while suspended", []), ("afterwards", [8])):
+        with write(backoffice.office) as connection:
+            assert queue_message(connection, f"person:{SON}", "/my", occasion)
+        assert zalo.run() == sent
+        execute(backoffice, suspension.delete())
 
 
 @slow
