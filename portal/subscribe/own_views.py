@@ -65,7 +65,8 @@ def change(request: PortalRequest) -> Response:
     with request.office.connect() as connection:
         subscriber = _subscriber(connection, request)
     if subscriber is None:
-        return _gone(request) if "confirm" in request.form else _stopped(request)
+        # Nothing was erased: the link may be cut short. A repeated stop is no error, though.
+        return _gone(request, 404 if "confirm" in request.form else 200)
     try:
         with write(request.office) as connection:
             outcome = _apply(connection, request, subscriber.id)
@@ -143,9 +144,9 @@ def _own_path(request: PortalRequest) -> str:
     return f"{store.PATH}/{request.path['token']}"
 
 
-def _gone(request: PortalRequest) -> Response:
-    """Answer 404 with the page that says that this link no longer works."""
-    return render_page(request, "subscribe/ended.html", 404, words="subscribe.gone")
+def _gone(request: PortalRequest, status: int = 404) -> Response:
+    """Render the page that says that this link no longer works."""
+    return render_page(request, "subscribe/ended.html", status, words="subscribe.gone")
 
 
 def _stopped(request: PortalRequest) -> Response:

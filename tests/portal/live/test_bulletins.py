@@ -27,7 +27,7 @@ JOURNALS = sorted(it.name for it in GOLDEN.glob("*.jsonl") if len(it.suffixes) =
 @pytest.mark.long
 @pytest.mark.parametrize("name", JOURNALS)
 def test_a_stored_journal_is_told_without_its_closed_votes(name):
-    meeting, visit = Meeting(), SimpleNamespace(t=partial(text, "en"))
+    meeting, visit = Meeting(), SimpleNamespace(t=partial(text, "en"), language="en")
     for row in map(json.loads, (GOLDEN / name).read_bytes().splitlines()):
         meeting = apply_event(meeting, decode_event(row[5].encode()), Stamp(*row[:3], row[7]))
         told = Bulletin(meeting.at, 1, *public_summary(meeting))

@@ -135,7 +135,7 @@ def test_only_the_own_link_shows_and_changes_subscriptions(readers):
     assert citizen.page.count('name="stop"') == 3
     for forged in (other.replace("/2-", "/1-"), link[:-1], "/subscribe/1-é", "/subscribe/1"):
         assert citizen.open(forged).status_code == 404
-        citizen.browser.post(forged, data={"stop": "all"})
+        assert "Đã ngừng nhận tin" not in citizen.browser.post(forged, data={"stop": "all"}).text
     citizen.browser.post(other, data={"stop": "1"})
     assert stored(readers) == [3, 4, 0]
     citizen.browser.post(link, data={"stop": "1"})

@@ -106,4 +106,4 @@ def test_notes_and_photos_outlast_the_network_and_the_browser_and_arrive_once(of
     with office.tables() as tables, tables.connect() as connection:
         saved = list(connection.scalars(select(entries.c.text).order_by(entries.c.id)))
     assert saved == ["Còn mạng", "Mái dột", "Cổng trạm", "Gõ dở", "Máy hết chỗ"]
-    assert "Đã gửi hết<" in office.visitor("C1").open(ONE).text
+    assert "Đã gửi hết, tính đến" in office.visitor("C1").open(ONE).text
