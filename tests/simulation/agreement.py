@@ -5,7 +5,9 @@ A place that is silent about a fact, or closed to the reader, is no fault.
 
 import csv
 import re
+from collections import Counter
 from datetime import UTC, datetime
+from email.message import EmailMessage
 
 from sqlalchemy import func, select
 
@@ -14,6 +16,7 @@ from hub.meeting.rules.day_count import HALL_ZONE
 from office.kit.database.records import get_or_404
 from office.kit.database.tables import changed_rows
 from office.tasks.tables import Task, tasks
+from tests.office.members.council import words_of
 from tests.simulation.council import Council, opens
 from tests.simulation.people import CITIZEN, Person
 
@@ -25,6 +28,13 @@ LATEST_TASKS = (
     .order_by(func.max(changed_rows.c.change).desc(), changed_rows.c.row_id)
     .limit(4)
 )
+MEETING_FACT, TASK_FACT = "a meeting's time and place", "a task's body and deadline"
+TASK_IN_MAIL = re.compile(r"^Nhiệm vụ (\S+): .*\nTheo: .*\nHạn: (\S+)", re.MULTILINE)
+COUNT_IN_MINUTES = re.compile(
+    r"Kết quả: (\d+) đại biểu tán thành.*?(\d+) đại biểu không tán thành"
+    r".*?(\d+) đại biểu không biểu quyết"
+)
+LATEST_MINUTES = 2
 
 
 def check_agreement(council: Council) -> None:
@@ -32,6 +42,7 @@ def check_agreement(council: Council) -> None:
     check_tasks(council, readers)
     check_meetings(council, readers)
     check_results(council)
+    check_minutes(council, readers[0])
 
 
 def expect(council: Council, fact: str, place: str, told: str, *stored: str) -> None:
@@ -43,8 +54,12 @@ def expect(council: Council, fact: str, place: str, told: str, *stored: str) -> 
 
 
 def read_calendar(council: Council, person: Person, path: str) -> dict[str, str]:
+    return parse_calendar(council.open(person, path).response.text)
+
+
+def parse_calendar(calendar: str) -> dict[str, str]:
     """Return each event's lines, by its UID without the host."""
-    text = re.sub(r"\r\n[ \t]|\\(?=[,;])", "", council.open(person, path).response.text)
+    text = re.sub(r"\r?\n[ \t]|\\(?=[,;])", "", calendar)
     events = (" ".join(event.split()) for event in text.split("BEGIN:VEVENT")[1:])
     return {re.search(r"UID:([^@ ]+)", event)[1]: event for event in events}
 
@@ -57,7 +72,7 @@ def check_tasks(council: Council, readers: list[Person]) -> None:
     clerk, feed = readers[0], "/office/tasks/feed/ics"
     calendars = [read_calendar(council, reader, feed) for reader in readers]
     for task in latest:
-        fact, day = "a task's body and deadline", f"{task.due:%d/%m/%Y}"
+        fact, day = TASK_FACT, f"{task.due:%d/%m/%Y}"
         if opens(page := council.open(clerk, f"/office/tasks/{task.id}")):
             expect(council, fact, page.path, page.words(), task.body, day)
         listed = council.open(clerk, f"/office/tasks?q={task.code}")
@@ -68,24 +83,53 @@ def check_tasks(council: Council, readers: list[Person]) -> None:
             expect(council, fact, feed, event, f"LOCATION:{task.body}", start)
 
 
+def time_and_place(council: Council, number: int) -> tuple[datetime, str]:
+    meeting = council.server.meeting(number)
+    first = min(sitting.starts for sitting in meeting.sittings.values())
+    return datetime.fromisoformat(first).replace(tzinfo=HALL_ZONE), meeting.session.venue
+
+
 def check_meetings(council: Council, readers: list[Person]) -> None:
-    """The bodies' planned meetings have their time and place on their page and in calendars."""
+    """The bodies' planned meetings have their time and place on page, paper and calendar."""
     schedule, feed = council.server.schedule, "/office/calendar/feed/ics"
     calendars = [read_calendar(council, reader, feed) for reader in readers]
     for number, outline in schedule.outlines.items():
         is_planned = outline.session.stage is Stage.PLANNED and number not in schedule.deleted
         if not (outline.host and is_planned):
             continue
-        meeting, fact = council.server.meeting(number), "a meeting's time and place"
-        first = min(sitting.starts for sitting in meeting.sittings.values())
-        start = datetime.fromisoformat(first).replace(tzinfo=HALL_ZONE)
-        venue = meeting.session.venue
+        start, venue = time_and_place(council, number)
         if opens(page := council.open(readers[0], f"/office/meetings/{number}")):
             when = f"{start:%H:%M}", f"{start:%d/%m/%Y}"
-            expect(council, fact, page.path, page.words(), venue, *when)
+            expect(council, MEETING_FACT, page.path, page.words(), venue, *when)
+        paper = council.open(readers[0], f"/office/meetings/{number}/invitation?docx")
+        if paper.status == 200 and not paper.text:
+            told = " ".join(words_of(paper.response.content).split())
+            when = f"{start:%H} giờ {start:%M}", f"ngày {start:%d} tháng", f"{start.month} năm"
+            expect(council, MEETING_FACT, paper.path, told, venue, *when)
         for event in filter(None, (events.get(f"meeting-{number}") for events in calendars)):
-            moment = f"DTSTART:{start.astimezone(UTC):%Y%m%dT%H%M}"
-            expect(council, fact, feed, event, venue, moment)
+            expect(council, MEETING_FACT, feed, event, venue, calendar_start(start))
+
+
+def calendar_start(start: datetime) -> str:
+    return f"DTSTART:{start.astimezone(UTC):%Y%m%dT%H%M}"
+
+
+def check_mail(council: Council, mail: EmailMessage) -> None:
+    """A mail that has just left has its task's deadline, or its meeting's time and place."""
+    words = mail.get_body(("plain",)).get_content().replace("\r\n", "\n")
+    for code, told in TASK_IN_MAIL.findall(words):
+        with council.server.office.connect() as connection:
+            due = connection.scalars(select(tasks.c.due).filter_by(code=code)).all()
+        if len(due) == 1:
+            expect(council, TASK_FACT, "a mail", told, f"{due[0]:%d/%m/%Y}")
+    calendars = (part for part in mail.walk() if part.get_content_type() == "text/calendar")
+    for calendar in calendars:
+        for uid, event in parse_calendar(calendar.get_content()).items():
+            if (found := re.fullmatch(r"meeting-(\d+)", uid)) and "STATUS:CANCELLED" not in event:
+                start, venue = time_and_place(council, int(found[1]))
+                when = f"{start:%H:%M}", f"{start:%d/%m/%Y}"
+                expect(council, MEETING_FACT, "a mail", " ".join(words.split()), venue, *when)
+                expect(council, MEETING_FACT, "a mail", event, venue, calendar_start(start))
 
 
 def check_results(council: Council) -> None:
@@ -101,3 +145,20 @@ def check_results(council: Council) -> None:
             told = f"({row['for']}, {row['against']}, {row['abstain']})"
             counted = vote.tally.in_favour, vote.tally.against, vote.tally.abstain
             expect(council, "a vote's count", path, told, str(counted))
+
+
+def check_minutes(council: Council, clerk: Person) -> None:
+    """Each count in the Word file of the latest minutes is that of a vote in the journal."""
+    held = [number for number, outline in council.server.schedule.outlines.items() if outline.over]
+    for number in sorted(held)[-LATEST_MINUTES:]:
+        paper = council.open(clerk, f"/office/sessions/{number}/minutes/file")
+        if paper.status != 200 or paper.text:
+            continue
+        tallies = filter(
+            None, (vote.tally for vote in council.server.meeting(number).votes.values())
+        )
+        counted = Counter((tally.in_favour, tally.against, tally.abstain) for tally in tallies)
+        found = COUNT_IN_MINUTES.findall(words_of(paper.response.content))
+        if unknown := Counter(tuple(map(int, counts)) for counts in found) - counted:
+            detail = f"{paper.path} has {list(unknown)}, and the journal {list(counted)}"
+            council.report("disagreement: a vote's count in the minutes", detail)

@@ -23,7 +23,7 @@ from office.tasks.tables import tasks
 from office.tasks.views.conditions import WAITING
 from tests.form_walk import Page, kind_of
 from tests.simulation.ability import check_unattended
-from tests.simulation.agreement import check_agreement
+from tests.simulation.agreement import check_agreement, check_mail
 from tests.simulation.council import Council, announced_count, list_total, opens
 from tests.simulation.leavers import check_leavers
 from tests.simulation.mentions import check_receipts
@@ -101,6 +101,7 @@ class Messages:
         while not council.server.postbox.mails.empty():
             mail = council.server.postbox.mails.get()
             words = f"{mail['Subject']} {mail.get_body(('plain',)).get_content()}"
+            check_mail(council, mail)
             address = mail["To"].addresses[0].addr_spec
             owner = council.people.present.get(owners.get(address))
             for mark, reason in council.secrets.leaked(words, "/office/" if owner else ""):

@@ -21,6 +21,7 @@ SIGN_IN = re.compile(r"/(sign-in|pair)")
 RECEIPT_CODE = "//*[@id='receipt-code'] | //p[@class='code']"
 OLD_NOTICE, NOTICE_CLOSED = re.compile(r"/office/notices/\d+"), "/office/notices?closed"
 MODULE_OFF = "thuộc một phân hệ đang tắt"  # its notices are hidden until it is on again
+SUSPENDED = "của ông/bà đang tạm đình chỉ"
 SHARED_LINK = r"(/(?:answer|case|invitation|task)/[\w-]{30,})"
 LIST_TOTAL = re.compile(r"\d–[\d.]+ trong ([\d.]+)")
 OUR_FRAME = re.compile(r'File ".*?/((?:office|hub|portal|db)/.*?)", line \d+, in (\w+)')
@@ -113,10 +114,16 @@ class Council:
         if opens(page := self.open(person, link)):
             person.mailed.append(link)
             self.delivered.append((person, page))
+        elif about != "a mail" and self._cannot_read_notices(person):
+            return
         elif not _is_explained(page, is_mail=about == "a mail"):
             route = self.route(person, link) or kind_of(link)
             title = f"dead link{_handicap(person)}: from {about} to {route}"
             self.report(title, f"{person} gets {link}: {page.status} {page.words()[:200]}")
+
+    def _cannot_read_notices(self, person: Person) -> bool:
+        """Return whether a suspension closes the person's inbox, so that its notices wait."""
+        return SUSPENDED in self.open(person, "/my/notices").words()
 
     def send_all(self, step: Step) -> None:
         """Send a recorded step's forms, as far as its person is still offered them."""

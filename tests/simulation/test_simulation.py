@@ -25,17 +25,25 @@ if __name__ == "__main__":
     Change.insert = insert
     sys.exit(main())
 """
-LATE_CALENDAR = """
+WRONG_FACTS = """
 import sys
 from msgspec.structs import replace
+from office.invitations import mail, paper
+from office.record.drafting import votes
+from office.tasks.doing import mail as task_mail
 from office.tasks.reminders import feed
 from tests.simulation.__main__ import main
 
 def event(*arguments, _event=feed._event):
     return replace(_event(*arguments), starts="2030-01-01", ends="2030-01-01")
 
+def counts(wording, vote, tally, frozen, _counts=votes._counts):
+    return _counts(wording, vote, replace(tally, against=999), frozen)
+
 if __name__ == "__main__":
-    feed._event = event
+    feed._event, votes._counts = event, counts
+    mail.format_place = paper.format_place = lambda *_: "elsewhere"
+    task_mail.format_value = lambda _: "01/01/2030"
     sys.exit(main())
 """
 
@@ -90,9 +98,16 @@ def test_a_planted_fault_is_found_shortened_and_repeated(tmp_path, bundled):
 @pytest.mark.long
 @pytest.mark.no_cover
 @pytest.mark.timeout(280)
-def test_a_calendar_that_tells_another_deadline_is_found(tmp_path, bundled):
-    done = simulate(tmp_path, "--steps", 1, "--shrink", 0, program=("-c", LATE_CALENDAR))
-    assert "disagreement: a task's body and deadline in /office/tasks/feed/ics" in done.stdout
+def test_a_calendar_paper_or_mail_that_tells_another_fact_is_found(tmp_path, bundled):
+    options = "--steps", 1, "--shrink", 0, "--keep-going"
+    done = simulate(tmp_path, *options, program=("-c", WRONG_FACTS))
+    assert set(re.findall("Seed 1: disagreement: (.*)", done.stdout)) == {
+        "a task's body and deadline in /office/tasks/feed/ics",
+        "a task's body and deadline in a mail",
+        "a meeting's time and place in /office/meetings/0/invitation?docx",
+        "a meeting's time and place in a mail",
+        "a vote's count in the minutes",
+    }
 
 
 def test_only_the_steps_that_a_fault_needs_remain():
