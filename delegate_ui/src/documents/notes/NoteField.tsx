@@ -10,11 +10,10 @@ interface Props {
   limit: number;
   saved: string;
   save: (text: string) => void;
-  placeholder?: string;
   fieldRef?: Ref<HTMLTextAreaElement>;
 }
 
-export function NoteField({ id, limit, saved, save, placeholder, fieldRef }: Props): JSX.Element {
+export function NoteField({ id, limit, saved, save, fieldRef }: Props): JSX.Element {
   const [unsaved, setUnsaved] = useState<string | null>(null);
   const type = (text: string): void => {
     const fits = lengthOf(text) <= limit;
@@ -28,7 +27,6 @@ export function NoteField({ id, limit, saved, save, placeholder, fieldRef }: Pro
         id={id}
         class="field"
         data-chars={limit}
-        placeholder={placeholder}
         value={unsaved ?? saved}
         onInput={(event) => {
           type(event.currentTarget.value);

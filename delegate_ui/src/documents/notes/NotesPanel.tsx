@@ -90,7 +90,7 @@ function Editor({ notes, pad, own }: PadProps & { own: Address & { note: Note } 
       <SavingNotice notes={notes} />
       <div class="nt-editor">
         {note.quote && <q>{note.quote}</q>}
-        <NoteField key={pad.typing.value?.id} fieldRef={field} id="note" limit={MOST.text} placeholder={say("notebook.hint")} saved={note.text ?? ""} save={(text) => pad.type(text)} />
+        <NoteField key={pad.typing.value?.id} fieldRef={field} id="note" limit={MOST.text} saved={note.text ?? ""} save={(text) => pad.type(text)} />
       </div>
     </>
   );
