@@ -10,6 +10,7 @@ import type { AmendmentShape } from "../../hub/client/protocol.ts";
 import { amendmentsOf } from "../../hub/client/series.ts";
 import { explain } from "../../hub/client/why.ts";
 import { LONGEST_AMENDMENT, LONGEST_PLACE, amendsSomething, mayAmend, mayTakeBack, settledBy, tooLate } from "./amending.ts";
+import { DraftLine } from "./DraftLine.tsx";
 import { FormEdge } from "./FormEdge.tsx";
 import { Panel } from "./Panel.tsx";
 import { nameOf, ownName } from "./people.ts";
@@ -114,7 +115,7 @@ export function AmendView({ tablet }: { tablet: Tablet }): JSX.Element {
         <input id="place" class="field line" autocomplete="off" data-chars={LONGEST_PLACE} value={place} onInput={(event) => change({ place: event.currentTarget.value })} />
         <label for="amendment">{say("tablet.amend_text")}</label>
         <textarea id="amendment" class="field" data-chars={LONGEST_AMENDMENT} value={words} onInput={(event) => change({ text: event.currentTarget.value })} />
-        <p class="k">{say("tablet.writing_kept", { count: words.length, most: LONGEST_AMENDMENT })}</p>
+        <DraftLine of={tablet.amending} count={words.length} most={LONGEST_AMENDMENT} />
       </div>
     </Panel>
   );

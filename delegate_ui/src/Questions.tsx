@@ -7,6 +7,7 @@ import { Key } from "../../hub/client/parts/Key.tsx";
 import type { IssueGroupShape } from "../../hub/client/protocol.ts";
 import { day, postOf, topicOf } from "../../hub/client/questioning.ts";
 import { text } from "../../hub/client/catalogue.ts";
+import { DraftLine } from "./DraftLine.tsx";
 import { registerQuestion } from "./registering.ts";
 import { MyTime } from "./Microphone.tsx";
 import { isAsker, type MyQuestion, mayAskAloud, mayQuestion, questionsOf } from "./my-questions.ts";
@@ -148,7 +149,7 @@ export function AskView({ tablet }: { tablet: Tablet }): JSX.Element {
         <input id="topic" class="field line" data-chars={LONGEST_TOPIC} value={draft.value.topic} onInput={(event) => change({ topic: event.currentTarget.value })} />
         <label for="question">{say("tablet.question_text")}</label>
         <textarea id="question" class="field" data-chars={LONGEST_QUESTION} value={draft.value.text} onInput={(event) => change({ text: event.currentTarget.value })} />
-        <p class="k">{say("tablet.writing_kept", { count: draft.value.text.length, most: LONGEST_QUESTION })}</p>
+        <DraftLine of={tablet.asking} count={draft.value.text.length} most={LONGEST_QUESTION} />
       </div>
     </Panel>
   );

@@ -8,6 +8,7 @@ import { GoldKey } from "../../hub/client/parts/GoldKey.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { Command } from "../../hub/client/protocol.ts";
 import { LONGEST } from "./draft.ts";
+import { DraftLine } from "./DraftLine.tsx";
 import { MyTime } from "./Microphone.tsx";
 import { back, Panel } from "./Panel.tsx";
 import type { Tablet } from "./tablet.ts";
@@ -27,7 +28,7 @@ export function Writing({ tablet }: { tablet: Tablet }): JSX.Element {
           id="opinion" class="field" data-chars={LONGEST} value={draft?.text ?? ""}
           onInput={(event) => tablet.drafts.type(event.currentTarget.value)}
         />
-        <p class="k">{say("tablet.writing_kept", { count: lengthOf(draft?.text ?? ""), most: LONGEST })}</p>
+        <DraftLine of={tablet.drafts} count={lengthOf(draft?.text ?? "")} most={LONGEST} />
       </div>
     </Panel>
   );

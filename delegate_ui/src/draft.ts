@@ -4,6 +4,7 @@ import { type Signal, signal } from "@preact/signals";
 import { isObject } from "../../hub/client/merge.ts";
 import { draftMemory } from "../../hub/client/owner/drafts.ts";
 import type { Memory } from "../../hub/client/storage.ts";
+import { DraftSlot } from "./draft-slot.ts";
 
 export interface Draft {
   readonly text: string;
@@ -34,23 +35,21 @@ export interface Drafts {
   begin(item: string | undefined, request: string | undefined): void;
   type(text: string): void;
   drop(): void;
+  isSaved(): boolean;
 }
 
 export function createDrafts(memory: Memory = draftMemory): Drafts {
   const draft = signal<Draft | undefined>(undefined);
-  let key: string | undefined;
+  const slot = new DraftSlot("draft", memory);
   const set = (next: Draft | undefined): void => {
     draft.value = next;
-    if (key !== undefined) memory.set(key, next?.text ? JSON.stringify(next) : undefined);
+    slot.write(next?.text ? JSON.stringify(next) : undefined);
   };
   return {
     draft,
-    belongTo(owner) {
-      const own = `nghitruong.draft.${owner}`;
-      if (own === key) return;
-      key = own;
-      draft.value = readDraft(memory.get(own));
-    },
+    belongTo: (owner) => slot.belongTo(owner, (kept) => {
+      draft.value = readDraft(kept);
+    }),
     begin(item, request) {
       if (!draft.peek()?.text) draft.value = { text: "", item, request };
     },
@@ -59,5 +58,6 @@ export function createDrafts(memory: Memory = draftMemory): Drafts {
       set({ text, item, request });
     },
     drop: () => set(undefined),
+    isSaved: () => slot.isSaved(),
   };
 }

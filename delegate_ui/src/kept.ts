@@ -4,6 +4,7 @@ import { type Signal, signal } from "@preact/signals";
 import { isObject } from "../../hub/client/merge.ts";
 import { draftMemory } from "../../hub/client/owner/drafts.ts";
 import type { Memory } from "../../hub/client/storage.ts";
+import { DraftSlot } from "./draft-slot.ts";
 
 /** Every field is a text; what can't be read is as if it weren't there. */
 export type Fields<T> = { readonly [K in keyof T]: string };
@@ -14,6 +15,7 @@ export interface Kept<T> {
   belongTo(owner: string): void;
   change(changes: Partial<T>): void;
   drop(): void;
+  isSaved(): boolean;
 }
 
 export function readKept<T extends Fields<T>>(kept: string | null, empty: T): T {
@@ -31,20 +33,18 @@ export function readKept<T extends Fields<T>>(kept: string | null, empty: T): T 
 /** `some` says whether there is anything in it worth keeping. */
 export function createKept<T extends Fields<T>>(name: string, empty: T, some: (draft: T) => boolean, memory: Memory = draftMemory): Kept<T> {
   const draft = signal(empty);
-  let key: string | undefined;
+  const slot = new DraftSlot(name, memory);
   const set = (next: T): void => {
     draft.value = next;
-    if (key !== undefined) memory.set(key, some(next) ? JSON.stringify(next) : undefined);
+    slot.write(some(next) ? JSON.stringify(next) : undefined);
   };
   return {
     draft,
-    belongTo(owner) {
-      const own = `nghitruong.${name}.${owner}`;
-      if (own === key) return;
-      key = own;
-      draft.value = readKept(memory.get(own), empty);
-    },
+    belongTo: (owner) => slot.belongTo(owner, (kept) => {
+      draft.value = readKept(kept, empty);
+    }),
     change: (changes) => set({ ...draft.peek(), ...changes }),
     drop: () => set(empty),
+    isSaved: () => slot.isSaved(),
   };
 }

@@ -4,6 +4,7 @@ import { type Signal, signal } from "@preact/signals";
 import { isObject } from "../../hub/client/merge.ts";
 import { draftMemory } from "../../hub/client/owner/drafts.ts";
 import type { Memory } from "../../hub/client/storage.ts";
+import { DraftSlot } from "./draft-slot.ts";
 
 export interface QuestionDraft {
   readonly to: string;
@@ -34,28 +35,27 @@ export interface QuestionDrafts {
   belongTo(owner: string): void;
   change(changes: Partial<QuestionDraft>): void;
   drop(): void;
+  isSaved(): boolean;
 }
 
 export function createQuestionDrafts(memory: Memory = draftMemory): QuestionDrafts {
   const draft = signal(EMPTY);
   const topic = signal("");
-  let key: string | undefined;
+  const slot = new DraftSlot("question", memory);
   const set = (next: QuestionDraft): void => {
     draft.value = next;
     const some = next.text !== "" || next.topic !== "";
-    if (key !== undefined) memory.set(key, some ? JSON.stringify(next) : undefined);
+    slot.write(some ? JSON.stringify(next) : undefined);
   };
   return {
     draft,
     topic,
-    belongTo(owner) {
-      const own = `nghitruong.question.${owner}`;
-      if (own === key) return;
-      key = own;
+    belongTo: (owner) => slot.belongTo(owner, (kept) => {
       topic.value = "";
-      draft.value = readQuestion(memory.get(own));
-    },
+      draft.value = readQuestion(kept);
+    }),
     change: (changes) => set({ ...draft.peek(), ...changes }),
     drop: () => set(EMPTY),
+    isSaved: () => slot.isSaved(),
   };
 }

@@ -4,6 +4,8 @@ import { test } from "node:test";
 import { entries } from "../../delegate_ui/src/agenda.ts";
 import { currentIndex } from "../../hub/client/item-state.ts";
 import { createDrafts, readDraft } from "../../delegate_ui/src/draft.ts";
+import { createKept } from "../../delegate_ui/src/kept.ts";
+import { createQuestionDrafts } from "../../delegate_ui/src/question-draft.ts";
 import { callOf, createReading, messagesOf } from "../../delegate_ui/src/notices.ts";
 import { revealed, stateOf } from "../../delegate_ui/src/seats.ts";
 import { numberOf } from "../../hub/client/figures.ts";
@@ -61,6 +63,25 @@ test("what was sent or thrown away is forgotten", () => {
   drafts.drop();
   assert.equal(store.kept.size, 0);
   assert.equal(drafts.draft.value, undefined);
+});
+
+test("no kind of draft counts as saved while the storage refuses it", () => {
+  const store = memory();
+  let full = true;
+  const refusing: Memory = { get: store.get, set: (key, value) => (full ? undefined : store.set(key, value)) };
+  const [opinion, question] = [createDrafts(refusing), createQuestionDrafts(refusing)];
+  const amendment = createKept("amendment", { text: "" }, ({ text }) => text !== "", refusing);
+  const all = [opinion, question, amendment];
+  const savedAfter = (text: string): boolean[] => {
+    opinion.type(text);
+    question.change({ text });
+    amendment.change({ text });
+    return all.map((one) => one.isSaved());
+  };
+  for (const one of all) one.belongTo("a");
+  assert.deepEqual(savedAfter("Đề"), [false, false, false]);
+  full = false;
+  assert.deepEqual(savedAfter("Đề nghị"), [true, true, true]);
 });
 
 test("what can't be read is as if it weren't there", () => {

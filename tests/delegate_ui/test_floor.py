@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 import pytest
+from playwright.async_api import expect
 
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import AttendanceKind, MicrophoneMode, RequestKind
@@ -19,6 +20,7 @@ from hub.meeting.speaking.speakers import AskFor
 from hub.meeting.votes.vote_end import CloseVote
 from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, PHONE, present
 from tests.delegate_ui.sitting import CHAIR, CLERK, HA, INVITEE, SECRETARY, SITTING, SON, YEN
+from tests.delegate_ui.test_look import looked_over
 
 if TYPE_CHECKING:
     from tests.delegate_ui.conftest import Hall
@@ -26,6 +28,13 @@ if TYPE_CHECKING:
 pytestmark = pytest.mark.timeout(60)
 
 TALKING = (OPENED, present(*OTHERS, HA), DISCUSSED, (CHAIR, OpenRegistration()))
+
+FILL_STORAGE = """() => {
+  for (let size = 1 << 22, number = 0; size > 0; number++) {
+    try { localStorage.setItem(`filler${number}`, 'x'.repeat(size)); } catch { size >>= 1; }
+  }
+}"""
+SAVED, UNSAVED = "Tự lưu trên máy này", "Chưa lưu được, đừng đóng trang"
 
 
 async def asked_by(hall: Hall, person: str = HA) -> str:
@@ -200,6 +209,38 @@ async def test_an_opinion_outlives_a_reload_another_item_and_a_vote(hall: Hall) 
     await tablet.due("Gửi ý kiến")
     await opinion.wait_for(state="detached")
     assert "draft" not in await tablet.page.evaluate("Object.keys(localStorage).join()")
+
+
+@pytest.mark.slow
+async def test_an_opinion_is_not_called_saved_while_the_storage_is_full(hall: Hall) -> None:
+    await hall.open(*TALKING)
+    tablet = await hall.tablet()
+    page = tablet.page
+    await tablet.key("Gửi ý kiến bằng văn bản").click()
+    await page.set_viewport_size({"width": PHONE[0], "height": PHONE[1]})
+    opinion, line = page.locator("#opinion"), page.locator("#opinion + p")
+    await opinion.fill("Đề nghị")
+    await expect(line).to_contain_text(SAVED)
+    await page.evaluate(FILL_STORAGE)
+    await opinion.fill("Đề nghị bổ sung nguồn lực.")
+    await expect(line).to_contain_text(UNSAVED)
+    await looked_over(tablet, "opinion-unsaved")
+    await page.evaluate("localStorage.removeItem('filler0')")
+    await opinion.fill("Đề nghị bổ sung nguồn vốn.")
+    await expect(line).to_contain_text(SAVED)
+
+
+@pytest.mark.slow
+async def test_an_opinion_is_not_called_saved_once_another_tab_discards_it(hall: Hall) -> None:
+    await hall.open(*TALKING)
+    first = await hall.tablet()
+    await first.key("Gửi ý kiến bằng văn bản").click()
+    await first.page.locator("#opinion").fill("Đề nghị")
+    await expect(first.page.locator("#opinion + p")).to_contain_text(SAVED)
+    second = await hall.page(first.page.context)
+    await second.key("Soạn tiếp ý kiến").click()
+    await second.key("Bỏ bản soạn").click()
+    await expect(first.page.locator("#opinion + p")).to_contain_text(UNSAVED)
 
 
 @pytest.mark.slow
