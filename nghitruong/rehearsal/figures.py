@@ -302,6 +302,14 @@ def _of_the_load(result: Figures) -> Iterator[Reason]:
 def _of_the_tablets(result: Figures) -> Iterator[Reason]:
     if result.wifi == "weak":
         yield Reason(key="wifi", grave=True)
+    elif result.returned and result.wifi == "few":
+        values: dict[str, int | str] = {
+            "count": result.returned.tablets,
+            "of": result.began.delegates,
+        }
+        yield Reason(key="few_tablets", grave=False, values=values)
+    elif result.tablets and result.wifi == "untried":
+        yield Reason(key="wifi_untried", grave=False)
     weak = sum(bool(tablet.weak) for tablet in result.tablets)
     if weak:
         yield Reason(key="weak", grave=False, values={"count": weak, "of": len(result.tablets)})

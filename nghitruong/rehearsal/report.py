@@ -105,7 +105,7 @@ class _Words:
             yield self._say("reason_none")
         if (returned := self._found.returned) and self._found.wifi != "weak":
             seconds = self._number(max(returned.seconds))
-            yield self._say(f"wifi_{self._found.wifi}", count=returned.tablets, seconds=seconds)
+            yield self._say("wifi_good", count=returned.tablets, seconds=seconds)
 
     def _facts(self) -> Iterator[tuple[str, str]]:
         figures, say = self._found, self._say

@@ -128,7 +128,7 @@ def test_every_fault_has_to_be_tried_and_outlived() -> None:
 
 
 def test_without_encryption_or_tablets_something_was_not_tried() -> None:
-    assert reasons(whole(first=began(encrypted=False))) == ["no_tablets", "not_encrypted"]
+    assert reasons(whole(first=began(encrypted=False), returned=None)) == ["no_tablets", "not_encrypted"]
 
 
 def test_tablets_that_were_expected_and_never_came_are_counted() -> None:
@@ -194,7 +194,25 @@ def test_notes_are_read_back_as_they_were_written(tmp_path: Path) -> None:
     ],
 )
 def test_the_wifi_is_judged_by_how_soon_real_tablets_return(tablets, seconds, wifi):
-    found = figures(whole(*tablet(1), TabletsReturned(at=9, tablets=tablets, seconds=seconds)))
+    returned = TabletsReturned(at=9, tablets=tablets, seconds=seconds)
+    found = figures(whole(*tablet(1), returned=returned))
     assert (found.wifi, found.verdict is Verdict.NOT_READY) == (wifi, wifi == "weak")
     said = " ".join(report(found, "en").reasons)
     assert f"The Wi-Fi is {'not ' * (wifi == 'weak')}good enough" in said
+
+
+@pytest.mark.parametrize(
+    ("returned", "said"),
+    [
+        (None, "The tablets’ reconnecting over Wi-Fi was not tried."),
+        (
+            TabletsReturned(at=9, tablets=1, seconds=(1.0,)),
+            "A full hall was not tried: 1 tablet for 20 delegates.",
+        ),
+    ],
+)
+def test_wifi_that_was_not_tried_with_a_full_hall_is_worth_a_note(
+    returned: TabletsReturned | None, said: str
+) -> None:
+    page = report(figures(whole(*tablet(1), returned=returned)), "en")
+    assert (page.verdict, page.reasons[0]) == (Verdict.NOTES, said)

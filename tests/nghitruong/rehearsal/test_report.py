@@ -29,7 +29,11 @@ BAD = whole(
 def test_it_says_first_whether_the_hall_is_ready() -> None:
     page = report(figures(whole(*tablet(1))), "vi")
     assert page.verdict_said == "Sẵn sàng"
-    assert page.reasons == ("Mọi phép thử đều đạt; hệ thống chịu được gấp đôi số đại biểu.",)
+    assert page.reasons == (
+        "Mọi phép thử đều đạt; hệ thống chịu được gấp đôi số đại biểu.",
+        "Wi-Fi đạt với 20 máy tính bảng: nối lại 1,0 giây sau khi máy chủ trở lại "
+        "(mức đạt: 95 % trong 5 giây).",
+    )
     facts = dict(page.facts)
     assert facts["Sức chịu tải"] == "ít nhất 40 đại biểu"
     assert facts["Thời lượng"] == "2,0 phút"
@@ -46,7 +50,7 @@ def test_weak_tablets_are_listed_with_their_reasons_as_far_as_there_is_room() ->
 
 @pytest.mark.slow
 def test_a_rehearsal_that_was_stopped_says_so_under_its_title() -> None:
-    stopped = whole(sittings=[], strikes=(), ending=Ending.STOPPED)
+    stopped = whole(sittings=[], strikes=(), returned=None, ending=Ending.STOPPED)
     page = report(figures(stopped), "vi")
     assert page.subtitle.startswith("Buổi diễn tập chưa hoàn tất")
     assert page.verdict_said == "Chưa sẵn sàng"

@@ -16,6 +16,7 @@ from nghitruong.rehearsal.notes import (
     TabletSeated,
     TabletSeen,
     TabletShowed,
+    TabletsReturned,
     Told,
 )
 
@@ -24,6 +25,7 @@ KILLED_AT = 40.0
 STRIKES = tuple(
     Struck(at=KILLED_AT, strike=strike, struck=6, back=6, seconds=2.0) for strike in Strike
 )
+ALL_RETURNED = TabletsReturned(at=KILLED_AT, tablets=DELEGATES, seconds=(1.0,) * DELEGATES)
 
 
 def began(*, tablets: int = 0, encrypted: bool = True) -> Began:
@@ -70,6 +72,7 @@ def whole(
     first: Began | None = None,
     sittings: list[Note] | None = None,
     strikes: tuple[Struck, ...] = STRIKES,
+    returned: TabletsReturned | None = ALL_RETURNED,
     ending: Ending = Ending.DONE,
     lost_ballots: int = 0,
     wrong: str = "",
@@ -80,6 +83,7 @@ def whole(
         first or began(),
         *(good if sittings is None else sittings),
         *strikes,
+        *([returned] if returned else []),
         *more,
         Ended(at=120, ending=ending, messages=2),
         Proven(at=120, events=400, lost=lost_ballots, wrong=wrong),
