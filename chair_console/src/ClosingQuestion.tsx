@@ -5,7 +5,7 @@ import { itemSubject } from "../../hub/client/item-subject.ts";
 import { useModal } from "../../hub/client/parts/Dialog.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
 import type { SittingShape } from "../../hub/client/protocol.ts";
-import { type Matter, endsSitting, openMatters, whenHeld } from "./closing.ts";
+import { type Matter, endsSitting, leftOpen, openMatters, whenHeld } from "./closing.ts";
 import type { Desk } from "./desk.ts";
 import { isLastSitting } from "./facts.ts";
 import { say, told } from "./words.ts";
@@ -20,7 +20,7 @@ export function ClosingQuestion({ desk, sitting }: Props): JSX.Element {
   const matters = openMatters(desk.facts.value);
   const last = isLastSitting(desk.facts.value);
   const close = (): void => { desk.opened.value = undefined; };
-  const left = matters.length === 0 ? say("desk.left.nothing") : say("desk.left.count", { count: matters.length });
+  const left = told(leftOpen(desk.facts.value, matters));
   const then = matters.some(({ blocks }) => blocks) ? "desk.left.blocked" : last ? "desk.ask_close_session_then" : "desk.ask_close_sitting_then";
   return (
     <dialog ref={dialog} class="dlg closing" aria-labelledby="closing" aria-describedby="closing-then" onCancel={(event) => { event.preventDefault(); close(); }}>

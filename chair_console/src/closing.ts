@@ -41,6 +41,12 @@ export function openMatters(f: Facts): readonly Matter[] {
   return [...vote ? [vote] : [], ...others, ...ofElections(f), ...ofRatings(f), ...ofQuestions(f)].sort((a, b) => (a.number ?? 0) - (b.number ?? 0));
 }
 
+/** Sums up the open matters. A desk that is out of date can't know what others have begun since. */
+export function leftOpen(f: Facts, matters: readonly Matter[]): Phrase {
+  if (!f.fresh || f.desk?.ahead === undefined) return ["desk.left.unknown"];
+  return matters.length === 0 ? ["desk.left.nothing"] : ["desk.left.count", { count: matters.length }];
+}
+
 /** Questions wait with an interrupted item, but not beyond the session. */
 function ofQuestions(f: Facts): readonly Matter[] {
   const count = isLastSitting(f) ? owedAtClosing(f) : talking(f) ? 0 : unanswered(f).length;

@@ -91,7 +91,7 @@ def answer_dialog(desk, act):
             dialog.get_by_label(DELEGATES[person]).check()
     desk.screenshot(path=ARTEFACTS / f"first-{act.split(':')[:2][-1]}.png")
     if act.startswith(CLOSING):
-        expect(dialog).to_contain_text("Không còn việc gì mở")
+        expect(dialog).to_contain_text("Phiên này không còn mục nào chưa xong")
     dialog.locator("[type=submit], .acts .key.danger").click()
     dialog.wait_for(state="detached")
 
