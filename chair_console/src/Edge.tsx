@@ -6,7 +6,7 @@ import { DeskEdge } from "../../hub/client/parts/DeskEdge.tsx";
 import { GoldKey } from "../../hub/client/parts/GoldKey.tsx";
 import { Key, UndoKey } from "../../hub/client/parts/Key.tsx";
 import { explain } from "../../hub/client/why.ts";
-import { type NextAct, DUE, NOT_DUE } from "./act.ts";
+import { type NextAct, DUE } from "./act.ts";
 import type { Desk } from "./desk.ts";
 import { isStep } from "./guidance.ts";
 import { nextAct } from "./next-act.ts";
@@ -36,13 +36,14 @@ function usePress(desk: Desk, act: string | undefined): readonly [Resting | unde
   return [said?.moment === moment ? said : undefined, (slot) => ("off" in slot ? tell({ ...slot, moment }) : desk.run(slot.does))];
 }
 
-function reasonOf(desk: Desk, next: NextAct | undefined, resting: Resting | undefined): { small: JSX.Element | string; bold: string } {
+function reasonOf(desk: Desk, next: NextAct | undefined, resting: Resting | undefined): { small: JSX.Element | string | undefined; bold: string } {
   const answer = desk.answer.value;
   const asked = desk.phase.value === "interrupted";
   if (resting) return { small: told(resting.label), bold: told(resting.off) };
   if (answer !== undefined) return { small: <span class="refused">{say("desk.not_done")}</span>, bold: answer };
+  const small: Phrase | undefined = desk.undone.value ? ["desk.undone"] : next?.small ?? (asked ? DUE : undefined);
   return {
-    small: told(desk.undone.value ? ["desk.undone"] : next?.small ?? (asked ? DUE : NOT_DUE)),
+    small: small && told(small),
     bold: told(next?.bold ?? [asked ? "desk.interrupted_choose" : "desk.nothing_needed"]),
   };
 }

@@ -163,8 +163,9 @@ async def test_when_everybody_has_pressed_the_key_is_due(chamber: Chamber) -> No
     await page.locator(".gold.wait").wait_for()
     await page.locator(".stage .comb").wait_for()
     await sound(page, "vote-open-1920-dark")
+    await chamber.ask(*present(PRESENT[60]))  # too late for a ballot
     await press(chamber, vote, few[-1])
-    await gold(page).get_by_text("Mọi đại biểu có mặt đã biểu quyết").wait_for()
+    await gold(page).get_by_text("Mọi đại biểu có phiếu đã biểu quyết").wait_for()
     assert await page.locator(".gold:not(.wait):not(.lock)").count() == 1
 
 

@@ -245,7 +245,7 @@ function Edges(): JSX.Element {
       />
       <DeskEdge
         acts={<Menu acts={ACTS} label={text("words.other_acts")} look="square" />}
-        small="Chưa cần làm gì" bold={text("words.closes_itself")}
+        small="Chưa đến việc tiếp theo" bold={text("words.closes_itself")}
         gold={<GoldKey mode="allowed" act="close" reason="Còn 9 đại biểu và 18 giây" label={text("words.close_early")} onAct={nothing} />}
       />
       <DeskEdge

@@ -82,7 +82,7 @@ async def test_the_gold_key_leads_from_sealing_to_discharge(hub, browser):
         assert await hall.wall.locator(".w-strip .qr-code").get_attribute("data-text") == address
         await hall.gold("Cho hủy khóa", "Cho hủy khóa")
         await wiped(hall, MEMBERS, "discharged")
-        await hall.seen("result", "Mọi thành viên đã hủy khóa", "chưa được chuyên gia")
+        await hall.seen("result", "Mọi khóa đã được báo hủy hoặc báo mất", "chưa được chuyên gia")
 
 
 async def objected(hall):
