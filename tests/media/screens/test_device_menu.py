@@ -92,7 +92,7 @@ async def test_a_refusal_is_named_with_its_cure_and_the_cure_works(hall: Hall) -
         await picture(page, "devices-refused")
         assert await grave(page) == []
         await allow_devices(page)
-        await page.get_by_text("Máy dùng được").wait_for()
+        await page.locator(".edge").get_by_text("Micro thu được tiếng").wait_for()
 
 
 @pytest.mark.long
