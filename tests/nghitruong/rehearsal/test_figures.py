@@ -128,7 +128,10 @@ def test_every_fault_has_to_be_tried_and_outlived() -> None:
 
 
 def test_without_encryption_or_tablets_something_was_not_tried() -> None:
-    assert reasons(whole(first=began(encrypted=False), returned=None)) == ["no_tablets", "not_encrypted"]
+    assert reasons(whole(first=began(encrypted=False), returned=None)) == [
+        "no_tablets",
+        "not_encrypted",
+    ]
 
 
 def test_tablets_that_were_expected_and_never_came_are_counted() -> None:
