@@ -2,7 +2,6 @@
 
 import io
 from datetime import date
-from types import SimpleNamespace
 from zipfile import ZipFile
 
 import pytest
@@ -14,11 +13,13 @@ from office.kit.files.attachments import attach
 from office.kit.files.content import save_file
 from office.kit.jobs.worker import Worker
 from office.kit.rights.bodies import Body
+from office.outgoing.tables import outgoing
 from office.record.life.tables import drafts, entered, stages
 from office.record.resolutions.tables import resolutions
 from office.tasks.tables import reports
 from tests.office.draft_board.council import BUDGET, LEGAL, NEW
 from tests.office.kit.files.sending import PDF
+from tests.office.outgoing.papers import submitted
 from tests.office.paperwork.issuing import annul_paper, issue_paper
 from tests.office.secretariat import read_pdf
 
@@ -162,7 +163,8 @@ def appraise_for_the_next_session(council):
 
 def then_the_issued_resolution_replaces_its_proposal(council, item):
     with council.change() as tx:
-        tx.insert(resolutions, session=2, item=item, paper=99)
-        issued(tx, SimpleNamespace(id=99, subject=f"resolution:2:{item}"))
+        paper = submitted(tx, f"resolution:2:{item}")
+        tx.insert(resolutions, session=2, item=item, paper=paper)
+        issued(tx, tx.connection.execute(outgoing.select().filter_by(id=paper)).one())
     assert council.house.rows(entered, "title") == [("Quy định phí công viên",)]
     assert NAME in council.said(FEES)

@@ -23,6 +23,7 @@ from tests.delegate_ui.conftest import RESTED
 from tests.delegate_ui.reading import SCROLLED
 from tests.hub.meeting.sentences import CHAIR, SECRETARY
 from tests.hub.served import DOORS
+from tests.menus import choose
 from tests.office.documents.papers import TEXT
 from tests.office.documents.presenting.test_presenting import UNDER_WAY
 from tests.pace import PATIENCE_MS
@@ -183,8 +184,7 @@ async def test_following_puts_pen_and_zoom_away_and_taking_the_pen_ends_it(hall:
     await presenting_a_clause(hall)
     tablet = await hall.screen("A5")
     await press_gold(tablet, "Đọc cùng thư ký, trang 2")
-    await tablet.locator(".top .menu > button").click()
-    await tablet.get_by_role("menuitem", name="Ghi chú", exact=True).click()
+    await choose(tablet, "Ghi chú")
     await key(tablet, "Viết tay").click()
     await key(tablet, "Phóng to").click()
     await press_gold(tablet, "Trở lại trang 2 cùng thư ký")
