@@ -12,7 +12,6 @@ from hub.meeting.agenda.programme import ItemDropped
 from hub.meeting.agenda.step_back import with_step_back
 from hub.meeting.base import Stamp
 from hub.meeting.media.call_access import is_admitted_guest
-from hub.meeting.media.remote_floor import released_by_doors
 from hub.meeting.questioning.question_groups import GroupChanged, GroupsAdopted
 from hub.meeting.questioning.question_requests import early_registrations
 from hub.meeting.questioning.unanswered import deferrals
@@ -24,6 +23,7 @@ from hub.meeting.sitting.presentations import with_lasting_presentations
 from hub.meeting.sitting.roll import is_remote
 from hub.meeting.sitting.session import PlanSession
 from hub.meeting.sitting.sittings import SessionClosed
+from hub.meeting.speaking.floor_return import released_by_doors
 from hub.meeting.votes.hands import CountConfirmed
 from hub.meeting.votes.losses import refuse_held
 from hub.meeting.votes.unreached import unreached_events

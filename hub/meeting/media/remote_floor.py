@@ -10,7 +10,6 @@ from hub.errors import UserError
 from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp
 from hub.meeting.kinds import RequestKind, RequestStage
 from hub.meeting.people import Role
-from hub.meeting.speaking.availability import is_cut_off
 from hub.meeting.speaking.clocks import running, speech_in, standing_still
 from hub.meeting.speaking.floor import counted, floor_left
 from hub.meeting.speaking.microphones import MicrophoneClosed
@@ -64,23 +63,21 @@ class ReleaseFloor(Command, frozen=True):
         return events
 
 
-def released_by_doors(meeting: Meeting, at: int) -> list[Event]:
-    """Return what takes floor and microphone from those whom a closed sitting has cut off."""
-    room = meeting.rooms[HALL]
-    speaker = (room.speech.person,) if room.speech else ()
-    people = dict.fromkeys((*room.microphones.asking, *room.microphones.open, *speaker))
-    cut_off = (person for person in people if is_cut_off(meeting, person))
-    return [event for person in cut_off for event in _released(room, person, at)]
-
-
 def _released(room: Room, person: str, since: int) -> list[Event]:
     events: list[Event] = []
     if person in (*room.microphones.open, *room.microphones.asking):
         events.append(MicrophoneClosed(room=room.id, person=person))
     if room.speech and room.speech.person == person:
-        events.append(ClockAutoPaused(room=room.id, speech=room.speech.id, since=since))
-        events.append(SpeakerLeft(room=room.id, speech=room.speech.id, person=person))
+        events += leaving(room.id, room.speech, since)
     return events
+
+
+def leaving(room: str, speech: Speech, since: int) -> list[Event]:
+    """Return the events that end a speech whose speaker has been gone from `since` on."""
+    return [
+        ClockAutoPaused(room=room, speech=speech.id, since=since),
+        SpeakerLeft(room=room, speech=speech.id, person=speech.person),
+    ]
 
 
 class _OnSpeech(Event, frozen=True, kw_only=True):

@@ -10,10 +10,12 @@ from hub.errors import UserError
 from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import business_room, is_queued
 from hub.meeting.kinds import RequestKind, RequestStage
-from hub.meeting.media.remote_floor import SpeakerLeft
+from hub.meeting.media.remote_floor import SpeakerLeft, leaving
 from hub.meeting.sitting.session import CHAIR
+from hub.meeting.speaking.availability import is_cut_off
 from hub.meeting.speaking.clocks import rest, speech_in, spoken
 from hub.meeting.speaking.floor import HEARD, GiveFloor, counted, ending, floor_left
+from hub.meeting.speaking.microphones import MicrophoneClosed
 from hub.meeting.speaking.speakers import floor_people, placed, with_request
 from hub.meeting.state.undoable import undoable
 
@@ -63,12 +65,32 @@ class PostponeSpeech(Command, frozen=True):
         return [event, *(replace(entry, continues=True) for entry in called)]
 
 
+def released_by_doors(meeting: Meeting, at: int) -> list[Event]:
+    """Return what takes floor and microphone from those whom a closed sitting has cut off.
+
+    A speaker who has time left keeps it, and the turn.
+    """
+    room = meeting.rooms[HALL]
+    events: list[Event] = [
+        MicrophoneClosed(room=HALL, person=person)
+        for person in dict.fromkeys((*room.microphones.asking, *room.microphones.open))
+        if is_cut_off(meeting, person)
+    ]
+    speech = room.speech
+    if speech is None or not is_cut_off(meeting, speech.person):
+        return events
+    if rest(speech, at) <= 0:
+        return events + leaving(HALL, speech, at)
+    return [*events, SpeechPostponed(speech=speech.id, person=speech.person, cut_off=True)]
+
+
 class SpeechPostponed(Event, frozen=True, kw_only=True):
     """Somebody will speak later; the time spoken is counted, the turn is not."""
 
     room: str = HALL
     speech: str
     person: str
+    cut_off: bool = False  # by a closed sitting, so no undo can give the floor back
 
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
         room = meeting.rooms[self.room]
@@ -76,7 +98,8 @@ class SpeechPostponed(Event, frozen=True, kw_only=True):
         request = replace(meeting.requests[speech.request], time_left=rest(speech, stamp.at))
         meeting = counted(_waiting_again(meeting, request), speech, stamp.at, sign=1, turn=False)
         meeting = floor_left(meeting, self.room, stamp.at)
-        return meeting.with_room(self.room, undoable=undoable(meeting, room, stamp, self))
+        kept = None if self.cut_off else undoable(meeting, room, stamp, self)
+        return meeting.with_room(self.room, undoable=kept)
 
     def touches(self, meeting: Meeting) -> tuple[str, ...]:
         return (self.person, *floor_people(meeting, self.room))

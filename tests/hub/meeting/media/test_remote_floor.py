@@ -6,7 +6,7 @@ from hub.meeting.media.remote_floor import AutoPauseClock, AutoResumeClock, Rele
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.sittings import SuspendSitting
 from hub.meeting.speaking.clocks import PauseClock, ResumeClock
-from hub.meeting.speaking.floor import GiveFloorTo
+from hub.meeting.speaking.floor import GiveFloor, GiveFloorTo
 from hub.meeting.speaking.microphones import ApproveMicrophone, heard
 from hub.meeting.state.floor_state import SpeakingTime
 from hub.meeting.state.question_state import QuestionStage
@@ -72,8 +72,22 @@ def test_closing_the_doors_ends_a_speech_from_afar_and_closes_microphones_there(
     sitting = speaking().given(*((CHAIR, ApproveMicrophone(person=who)) for who in ("A83", "A9")))
     sitting.when(CHAIR, SHUT)
     assert (room(sitting).speech, heard(sitting.meeting, HALL)) == (None, ("A9",))
-    assert sitting.meeting.speaking["A82"] == SpeakingTime(used=MINUTE, turns=1)
     sitting.refused(CHAIR, GiveFloorTo(person="A82"), "speaker_shut_out")
+
+
+def test_a_speaker_cut_off_by_the_doors_keeps_the_turn_and_the_unused_time() -> None:
+    sitting = speaking().when(CHAIR, SHUT)
+    kept = request(sitting, "A82")
+    assert (kept.stage, room(sitting).undoable) == (RequestStage.WAITING, None)
+    assert sitting.meeting.speaking["A82"] == SpeakingTime(used=MINUTE, turns=0)
+    sitting.after(600).when(CHAIR, DecidePrivacy(sitting="B1", closed=False, reason="Xong"))
+    assert speech(sitting.when(CHAIR, GiveFloor(request=kept.id))).allowed == 6 * MINUTE
+
+
+def test_a_speaker_cut_off_with_no_time_left_has_had_the_turn() -> None:
+    sitting = speaking().after(6 * 60).when(CHAIR, SHUT)
+    assert request(sitting, "A82").stage is RequestStage.SPOKEN
+    assert sitting.meeting.speaking["A82"] == SpeakingTime(used=7 * MINUTE, turns=1)
 
 
 def test_a_speaker_in_the_hall_goes_on_behind_closed_doors() -> None:
