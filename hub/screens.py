@@ -47,6 +47,7 @@ class Screen:
         "kind",
         "live",
         "missed",
+        "name",
         "own",
         "own_number",
         "person",
@@ -81,6 +82,7 @@ class Screen:
         self.compresses = False  # it asked for compressed snapshots
         self.digests = NO_DIGESTS  # of the parts it came with, until its first snapshot
         self.address = ""
+        self.name = ""  # of the paired display, or of the person who is signed in
         self.at_hub = False  # on the hub's own machine
         self.health: wire.Signal | None = None  # its latest health report
         self.close_reason = ""  # why the hub closed it

@@ -68,6 +68,13 @@ class VoiceShape(Struct, frozen=True, kw_only=True):
     operator: str = ""
 
 
+class MuteDisplay(Struct, frozen=True):
+    """A hall display that plays no sound, and why."""
+
+    name: str
+    state: PlaybackState
+
+
 class Audibility(FromHub, frozen=True, tag="audibility"):
     """Whether the hall hears those afar who may be heard; the desk and they are told the same.
 
@@ -75,7 +82,9 @@ class Audibility(FromHub, frozen=True, tag="audibility"):
     speaker may be called, `frozen` those whose picture comes and stands still on the wall,
     `spare` those with another microphone that hears something. `needed`: somebody takes part from
     afar or is expected to, so a silent hall is worth a warning. `hall_silent`: the hall's own sound
-    is being sent, and has been nothing but silence for some seconds.
+    is being sent, and has been nothing but silence for some seconds. `mute` are the displays that
+    play nothing while another plays. Any of them may feed the loudspeakers, so the `loudspeaker` is
+    then `unknown` and no voice is `heard`.
     """
 
     loudspeaker: LoudspeakerState
@@ -85,6 +94,7 @@ class Audibility(FromHub, frozen=True, tag="audibility"):
     spare: tuple[str, ...] = ()
     needed: bool = False
     hall_silent: bool = False
+    mute: tuple[MuteDisplay, ...] = ()
 
 
 FRAMES_FROM_SCREEN = (Capture, Playback, Remind)

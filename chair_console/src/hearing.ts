@@ -12,6 +12,8 @@ export interface Speaker extends VoiceShape {
   /** The remote room whose devices carry the voice; none at home. */
   readonly room: string | undefined;
   readonly seconds: number;
+  /** One display plays and another does not, so the hub cannot tell whether the hall hears. */
+  readonly displaysDiffer: boolean;
 }
 
 export interface ChainLink {
@@ -32,7 +34,8 @@ export function speakerAfar(f: Facts): Speaker | undefined {
   if (found === undefined) return undefined;
   const [party, voice] = found;
   const room = party.startsWith("room/") ? party.slice("room/".length) : undefined;
-  return { ...voice, party, room, seconds: Math.max(0, Math.ceil((f.now - voice.since) / SECOND)) };
+  const displaysDiffer = f.audibility?.mute?.[0] !== undefined;
+  return { ...voice, party, room, displaysDiffer, seconds: Math.max(0, Math.ceil((f.now - voice.since) / SECOND)) };
 }
 
 /** Whether a camera afar shows this person, so that the wall has a picture beside their name. */
@@ -50,6 +53,7 @@ export function isFault(speaker: Speaker | undefined): boolean {
 export function verdictWords(speaker: Speaker): Phrase {
   const { state, seconds, since } = speaker;
   if (state === "microphone" || state === "line" || state === "loudspeaker") return ["desk.voice.unheard"];
+  if (state === "starting" && speaker.displaysDiffer) return ["desk.voice.unconfirmed"];
   return [`desk.voice.${state}`, { seconds, time: hour(since / 1000) }];
 }
 
@@ -82,11 +86,16 @@ export function wallTrouble(f: Facts): readonly [what: Phrase, cure: Phrase] | u
     const remoteAllowed = Object.values(f.session?.rooms ?? {}).some(({ id, kind }) => kind === "remote" && !isExcluded(f, `room/${id}`));
     return remoteAllowed ? [["desk.wall_excluded"], ["desk.wall_excluded_cure"]] : undefined;
   }
-  const { loudspeaker, frozen = [] } = audibility;
+  const { loudspeaker, frozen = [], mute = [] } = audibility;
+  const picture: ReturnType<typeof wallTrouble> = frozen.length > 0 ? [["words.wall_frozen"], ["words.wall_cure_unconnected"]] : undefined;
+  // A display may be silent on purpose all day, and must not hide another fault.
+  if (mute[0] && loudspeaker === "unknown") {
+    return picture ?? [["desk.display_mute", { names: mute.map(({ name }) => name).join(", ") }], [`words.wall_cure_${mute[0].state}`]];
+  }
   // The display may be reporting to a hub that this one cannot reach.
   if (loudspeaker === "unknown" && f.connectionsUnknown) return undefined;
   if (loudspeaker !== "plays") return [[loudspeaker === "unknown" ? "words.wall_unproven" : "words.wall_silent"], [`words.wall_cure_${loudspeaker}`]];
-  return frozen.length > 0 ? [["words.wall_frozen"], ["words.wall_cure_unconnected"]] : undefined;
+  return picture;
 }
 
 /** Return the wall's trouble if this desk should be told unasked: a technician's always, another when a remote speaker has the floor or is next, or those afar hear nothing. */

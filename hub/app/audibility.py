@@ -18,7 +18,7 @@ from hub.meeting.sitting.attendance import ATTENDING
 from hub.meeting.sitting.home import HOME
 from hub.meeting.sitting.roll import is_remote, party_of, whereabouts
 from hub.meeting.speaking.microphones import heard
-from hub.sound_frames import Capture, LoudspeakerState, VoiceState
+from hub.sound_frames import Capture, LoudspeakerState, MuteDisplay, VoiceState
 
 if TYPE_CHECKING:
     from hub.meeting.base import Command
@@ -62,6 +62,7 @@ class Evidence(Struct, frozen=True, kw_only=True):
     loud: frozenset[str]
     sounding: frozenset[str]  # played in the hall
     complete: bool = True  # the other hubs and the media process are reachable
+    mute: tuple[MuteDisplay, ...] = ()  # beside one that plays; any may feed the loudspeakers
 
 
 class Voice(Struct, frozen=True, kw_only=True):
@@ -196,7 +197,8 @@ def _state(evidence: Evidence, voice: Voice) -> tuple[VoiceState | None, int]:
         return fault
     if evidence.loudspeaker not in ("plays", "unknown") or voice.unplayed >= SILENCE:
         return "loudspeaker", now - voice.unplayed
-    return "heard" if now < voice.played_at + PROOF else "starting", now
+    proven = now < voice.played_at + PROOF and not evidence.mute
+    return "heard" if proven else "starting", now
 
 
 def _sender_fault(

@@ -115,7 +115,9 @@ class AudioMonitor:
         return self.audibility
 
     def _without_speakers(self) -> Audibility:
-        return Audibility(self._reports.loudspeaker(), {}, needed=self.audibility.needed)
+        mute = self._reports.mute_displays()
+        loudspeaker = "unknown" if mute else self._reports.loudspeaker()
+        return Audibility(loudspeaker, {}, needed=self.audibility.needed, mute=mute)
 
     def _remind(self, frame: Remind) -> None:
         for participant, party in self._screens.afar():
@@ -153,6 +155,7 @@ class AudioMonitor:
             started=self._started,
             sources=self._reports.sources(),
             loudspeaker=self._reports.loudspeaker(),
+            mute=self._reports.mute_displays(),
             open=flow.open,
             connected=flow.connected,
             stalled=flow.stalled,
@@ -176,15 +179,17 @@ class AudioMonitor:
         }
         unplayed = any(voice.state == "loudspeaker" for voice in voices.values())
         contradicted = unplayed and evidence.loudspeaker == "plays"
+        reported = "unknown" if evidence.mute else evidence.loudspeaker
         captures = {party: evidence.sources[party].capture for party in sorted(self.present)}
         return Audibility(
-            loudspeaker="unconnected" if contradicted else evidence.loudspeaker,
+            loudspeaker="unconnected" if contradicted else reported,
             voices=voices,
             ready=tuple(party for party, capture in captures.items() if capture.ready),
             spare=tuple(party for party, capture in captures.items() if capture.spare),
             frozen=self._frozen(evidence.now, flow),
             needed=needs_sound(self._processor.meeting, evidence),
             hall_silent=self._is_hall_silent(evidence.now, flow),
+            mute=evidence.mute,
         )
 
     def _is_hall_silent(self, now: int, flow: MediaFlow) -> bool:

@@ -7,7 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from typing import TYPE_CHECKING
 
-from hub.auth import accounts, rights, sessions
+from hub.auth import accounts, pairing, rights, sessions
 from hub.auth.service import HOUR
 from hub.auth.sessions import ActiveSessions
 from hub.bus import Topic
@@ -40,6 +40,7 @@ class SocketUser:
         self.standing = frozenset({Role.DISPLAY}) if session.is_display else roles
         self.private = private
         self.address = ""
+        self.display_name = ""  # of a paired display
         self.signed_in = True
         self.latest = latest
 
@@ -55,6 +56,7 @@ class GuestUser:
 
     signed_in = True
     latest = True
+    display_name = ""
     standing: frozenset[Role] = frozenset()
 
     def __init__(self, person: str) -> None:
@@ -144,11 +146,15 @@ class SocketUsers:
             )
             people = {session.person for session in by_token.values()}
             standing = accounts.standing_roles_in(connection, people)
+            has_display = any(session.is_display for session in by_token.values())
+            names = pairing.display_names_in(connection) if has_display else {}
 
         def visitor(session: Session) -> SocketUser:
-            return SocketUser(
+            user = SocketUser(
                 session, session.id in latest, standing.get(session.person, frozenset()), private
             )
+            user.display_name = names.get(session.person, "")
+            return user
 
         return [visitor(by_token[token]) if token in by_token else None for token in tokens]
 

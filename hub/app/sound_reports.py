@@ -11,7 +11,7 @@ from msgspec import Struct
 from hub.app.audibility import Source
 from hub.app.presence import EXPIRY_SECONDS, PUBLISH_SECONDS
 from hub.bus import Topic
-from hub.sound_frames import LoudspeakerState, Playback, PlaybackState, Remind
+from hub.sound_frames import LoudspeakerState, MuteDisplay, Playback, PlaybackState, Remind
 
 if TYPE_CHECKING:
     from hub.bus import Bus
@@ -22,6 +22,7 @@ class Report(Struct, frozen=True):
 
     sources: tuple[Source, ...] = ()
     displays: tuple[Playback | None, ...] = ()
+    mute: tuple[MuteDisplay, ...] = ()
 
 
 _encode = msgspec.msgpack.Encoder().encode
@@ -76,6 +77,13 @@ class Reports:
         if incomplete and "plays" not in states:
             return "unknown"
         return min(states, key=get_args(PlaybackState).index) if states else "no_display"
+
+    def mute_displays(self) -> tuple[MuteDisplay, ...]:
+        """Return the displays that play nothing while another one plays."""
+        if self.loudspeaker() != "plays":
+            return ()
+        mute = (display for report in self._all() for display in report.mute)
+        return tuple(sorted(mute, key=lambda display: display.name))
 
     def _all(self) -> list[Report]:
         return [self.own, *(report for _, report in self._others.values())]

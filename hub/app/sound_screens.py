@@ -14,7 +14,7 @@ from hub.meeting.media.admission import is_afar, own_admission
 from hub.meeting.media.watchers import watches
 from hub.meeting.people import Party
 from hub.meeting.viewers import ViewerKind
-from hub.sound_frames import Capture, Playback
+from hub.sound_frames import Capture, MuteDisplay, Playback
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -110,8 +110,13 @@ class SoundScreens:
             for participant, source in self._sources.items()
             if not participant.replaced
         )
-        displays = tuple(display.playback() for display in self._displays.values())
-        return Report((*attached, *self._detached.values()), displays)
+        displays = {one.screen: display.playback() for one, display in self._displays.items()}
+        mute = tuple(
+            MuteDisplay(screen.name, playback.state)
+            for screen, playback in displays.items()
+            if playback and playback.state != "plays"
+        )
+        return Report((*attached, *self._detached.values()), tuple(displays.values()), mute)
 
 
 def _party(meeting: Meeting, participant: Participant) -> str:

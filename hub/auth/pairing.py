@@ -143,6 +143,11 @@ def displays(auth: AuthService) -> list[Display]:
         return [Display(**row) for row in rows.mappings()]
 
 
+def display_names_in(connection: Connection) -> dict[str, str]:
+    """Return the displays' names by id."""
+    return {row.id: row.name for row in connection.execute(select(display))}
+
+
 def _insert_display(connection: Connection, name: str, room: str, now: int) -> Display:
     row = {"id": f"display-{secrets.token_hex(4)}", "name": name, "room": room, "made_at": now}
     connection.execute(insert(display).values(row))

@@ -4783,6 +4783,12 @@ export interface VoiceShape {
   readonly operator?: string;
 }
 
+/** A hall display that plays no sound, and why. */
+export interface MuteDisplay {
+  readonly name: string;
+  readonly state: "blocked" | "no_device" | "plays" | "unconnected";
+}
+
 /**
  * Whether the hall hears those afar who may be heard; the desk and they are told the same.
  *
@@ -4790,7 +4796,9 @@ export interface VoiceShape {
  * speaker may be called, `frozen` those whose picture comes and stands still on the wall,
  * `spare` those with another microphone that hears something. `needed`: somebody takes part from
  * afar or is expected to, so a silent hall is worth a warning. `hall_silent`: the hall's own sound
- * is being sent, and has been nothing but silence for some seconds.
+ * is being sent, and has been nothing but silence for some seconds. `mute` are the displays that
+ * play nothing while another plays. Any of them may feed the loudspeakers, so the `loudspeaker` is
+ * then `unknown` and no voice is `heard`.
  */
 export interface Audibility {
   readonly say: "audibility";
@@ -4801,6 +4809,7 @@ export interface Audibility {
   readonly spare?: readonly string[];
   readonly needed?: boolean;
   readonly hall_silent?: boolean;
+  readonly mute?: readonly MuteDisplay[];
 }
 
 /**

@@ -198,6 +198,8 @@ class LiveEndpoint:
         key = secrets.token_hex(6)
         screen = Screen(key, visitor.person, kind, viewer, room, line, now)
         screen.current_viewer = eyes_now
+        person = meeting.people.get(visitor.person)
+        screen.name = person.name if person else visitor.display_name
         screen.address = websocket.client.host if websocket.client else ""
         screen.at_hub = screen.address == (websocket.scope.get("server") or [""])[0]
         return screen

@@ -115,3 +115,11 @@ test("the question before a closed sitting names a remote speaker", () => {
   assert.match(asked("Lê Thị Hà"), /ask_private_speaker.*Lê Thị Hà/u);
   assert.doesNotMatch(asked(), /ask_private_speaker/u);
 });
+
+test("a mute display beside one that plays is named, and hides no frozen picture", () => {
+  const differing = { loudspeaker: "unknown", mute: [{ name: "Sân khấu", state: "blocked" }] } as const;
+  const f = afar("starting", 0, differing);
+  assert.deepEqual(wallTrouble(f), [["desk.display_mute", { names: "Sân khấu" }], ["words.wall_cure_blocked"]]);
+  assert.deepEqual(nextAct(f)?.does, NEXT);
+  assert.deepEqual(wallTrouble(afar("starting", 0, { ...differing, frozen: [PARTY] }))?.[0], ["words.wall_frozen"]);
+});

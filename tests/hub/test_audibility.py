@@ -25,7 +25,7 @@ from hub.meeting.speaking.clocks import ResumeClock, spoken
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.speaking.microphones import CutMicrophone
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from hub.sound_frames import Capture
+from hub.sound_frames import Capture, MuteDisplay
 from tests.hub.meeting.discussions import ORDER, room, speech
 from tests.hub.meeting.media.test_gates import without_operator
 from tests.hub.meeting.sentences import CHAIR, DELEGATES, START, Sitting85
@@ -36,6 +36,7 @@ if TYPE_CHECKING:
 
 WHO, PARTY = "A82", "person/A82"
 ONE, NONE = frozenset({PARTY}), frozenset[str]()
+MUTE = (MuteDisplay("Hành lang", "blocked"),)
 
 
 class Called(Sitting85):
@@ -119,6 +120,8 @@ def test_silence_is_given_back_and_muting_is_not() -> None:
         ({"loudspeaker": "no_display"}, ("loudspeaker", 21)),
         ({"loud": ONE}, ("loudspeaker", 20)),
         ({"loudspeaker": "unknown", "loud": ONE}, ("starting", 51)),
+        ({"mute": MUTE, "loud": ONE, "sounding": ONE}, ("starting", 51)),
+        ({"mute": MUTE, "loud": ONE}, ("loudspeaker", 20)),
     ],
 )
 def test_the_broken_link_is_named(fault: dict[str, Any], then: tuple[str, int]) -> None:

@@ -7,7 +7,9 @@ from typing import TYPE_CHECKING, NamedTuple
 
 import pytest
 
+from hub.auth.pairing import make_display
 from hub.auth.service import Door
+from hub.meeting.base import HALL
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskFor
 from tests.browsing import grave, pictured
@@ -17,6 +19,8 @@ from tests.media.at_home import key, opens_microphone, press_due
 from tests.media.from_afar import discussing
 from tests.media.machines import a_machine
 from tests.media.own_devices import HEADSET, AtHome, in_the_lobby
+from tests.media.screens.test_wall_sound import SPEAKER, speaking
+from tests.media.signalling.test_hearing import say
 from tests.media.sound_card import MICROPHONE, SoundCard
 from tests.media.through_hub import a_hall
 from tests.pace import PATIENCE
@@ -123,3 +127,16 @@ async def test_a_speech_from_home(tmp_path: Path) -> None:
         await play.before_an_untouched_wall()
         await play.with_a_microphone_that_fails()
         await play.until_the_tab_is_closed()
+
+
+async def test_the_desk_names_a_mute_display_beside_one_that_plays(tmp_path: Path) -> None:
+    async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine() as office:
+        await speaking(hall)
+        stage = make_display(hall.hub.doors, "Sân khấu", HALL, hall.hub.clock.now())
+        corridor, mute = await hall.screen("W1", "hall"), await hall.screen(stage.id, "hall")
+        await say(corridor, "playback", state="plays", sounding=[SPEAKER.key])
+        await say(mute, "playback", state="blocked")
+        desk = await office.open(hall, "/desk", CHAIR, Door.DESK)
+        await desk.get_by_text("Có màn hình chưa có tiếng: Sân khấu").wait_for()
+        await desk.get_by_text("Chưa rõ hội trường có tiếng").wait_for()
+        await pictured(desk, ARTEFACTS / "desk-mute-display.png")

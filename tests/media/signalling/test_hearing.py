@@ -9,6 +9,8 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
+from hub.auth.pairing import make_display
+from hub.meeting.base import HALL
 from hub.meeting.media.admission import Admit
 from hub.meeting.media.gates import Track
 from hub.meeting.sitting.closed import DecidePrivacy
@@ -112,6 +114,18 @@ async def test_a_standing_picture_and_a_wall_that_stops_answering_are_told(hall:
     with wall.unplugged():
         await told(desk, loudspeaker="unconnected")
         await judged("loudspeaker", desk, home)
+    await judged("heard", desk, home)
+
+
+async def test_a_display_that_plays_does_not_hide_a_mute_one(hall: Hall) -> None:
+    desk, _, home = await heard(hall, hall)
+    stage = make_display(hall.hub.doors, "Sân khấu", HALL, hall.hub.clock.now())
+    second = await hall.screen(stage.id, "hall")
+    await say(second, "playback", state="blocked")
+    await told(desk, loudspeaker="unknown", mute=[{"name": "Sân khấu", "state": "blocked"}])
+    await judged("starting", desk, home)
+    assert "mute" not in home.parts["audibility"]
+    await say(second, "playback", state="plays")
     await judged("heard", desk, home)
 
 
