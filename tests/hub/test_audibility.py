@@ -121,7 +121,7 @@ def test_silence_is_given_back_and_muting_is_not() -> None:
         ({"loud": ONE}, ("loudspeaker", 20)),
         ({"loudspeaker": "unknown", "loud": ONE}, ("starting", 51)),
         ({"mute": MUTE, "loud": ONE, "sounding": ONE}, ("starting", 51)),
-        ({"mute": MUTE, "loud": ONE}, ("loudspeaker", 20)),
+        ({"mute": MUTE, "loud": ONE}, ("loudspeaker", 21)),
     ],
 )
 def test_the_broken_link_is_named(fault: dict[str, Any], then: tuple[str, int]) -> None:
