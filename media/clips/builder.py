@@ -7,6 +7,7 @@ from hashlib import sha256
 from typing import TYPE_CHECKING
 
 import msgspec
+from msgspec.structs import replace
 
 from hub.meeting.base import HALL
 from hub.meeting.media.clips import (
@@ -110,6 +111,10 @@ class ClipBuilder:
         result = self._workspace.made(wanted.id)
         if result is None or result.wish != digest or not self._is_complete(result):
             result = self._try(wanted, pieces, digest)
+        unrecorded = (wanted.length - sum(piece.length for piece in pieces)) // SECOND
+        if result.unrecorded != unrecorded:  # also of a clip that an earlier release has cut
+            result = replace(result, unrecorded=unrecorded)
+            self._workspace.write(f"{wanted.id}.json", result)
         if result.voice:
             self._gains.setdefault(result.voice, []).append(result.gain)
         self._problems += [Problem(wanted.id, why) for why in result.problems]

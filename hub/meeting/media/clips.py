@@ -100,6 +100,7 @@ class Made(Struct, frozen=True, kw_only=True):
     """A clip that was made: `length` in microseconds, `peaks` of a hundred, loudness in LUFS.
 
     `wish` is the digest of what it was made from; `problems` are words of the catalogue.
+    `unrecorded` is how many whole seconds of it no recorded file covers; they play as silence.
     """
 
     id: str
@@ -110,6 +111,7 @@ class Made(Struct, frozen=True, kw_only=True):
     gain: float = 0.0
     voice: str = ""
     problems: tuple[str, ...] = ()
+    unrecorded: int = 0
 
 
 class Film(Struct, frozen=True, kw_only=True):

@@ -46,6 +46,7 @@ from office.record.archive.secrecy import secrets_of
 from office.record.loader import strictly_open_account
 from office.record.minutes.queries import minutes_of
 from office.record.minutes.rules import lines_of
+from office.record.recordings.storage import unrecorded_in
 from office.record.transcripts.queries import clip_of, speech_texts
 
 if TYPE_CHECKING:
@@ -212,7 +213,8 @@ def _with_sound(job: Job, session: Session) -> Iterator[Speech]:
         job.progress(done, len(session.speeches))
         with clip.open("rb") as sound:
             digest = save_file(job.office, job.settings, sound, job.now)
-        yield replace(speech, clip=digest, clip_size=clip.stat().st_size)
+        size = clip.stat().st_size
+        yield replace(speech, clip=digest, clip_size=size, unrecorded=unrecorded_in(clip))
 
 
 def _prepare(job: Job[PrepareArgs]) -> Outcome:

@@ -116,7 +116,7 @@ def _closed(sitting: Sitting) -> Sitting:
 def _speech(speech: Speech, newest: Speech) -> Speech:
     """Return a speech without its text or sound, if the newest version lacks those."""
     speech = speech if newest.text else replace(speech, text="", confirmed=False)
-    return speech if newest.clip else replace(speech, clip="", clip_size=0)
+    return speech if newest.clip else replace(speech, clip="", clip_size=0, unrecorded=0)
 
 
 def _vote(vote: Vote, newest: Vote) -> Vote:

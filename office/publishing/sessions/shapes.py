@@ -96,6 +96,7 @@ class Speech(Struct, frozen=True, kw_only=True):
     confirmed: bool = False  # a person has checked the text
     clip: str = ""  # the digest of a kept MP3
     clip_size: int = 0
+    unrecorded: int = 0  # seconds of the clip
 
     @property
     def path(self) -> str:

@@ -26,7 +26,7 @@ from office.record.archive.timeline import Timeline
 from office.record.drafting import Wording
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
+    from collections.abc import Iterable, Iterator, Mapping
 
     from office.record.account import Account
     from office.record.archive.holdings import ArchiveWriter
@@ -53,7 +53,7 @@ def notices(account: Account, record: JournalWithBoxes, language: str) -> Iterat
 
 
 def write_front(
-    writer: ArchiveWriter, record: JournalWithBoxes, spoken: Spoken, clips: Iterable[str]
+    writer: ArchiveWriter, record: JournalWithBoxes, spoken: Spoken, clips: Mapping[str, Path]
 ) -> None:
     """Write `index.html`, `README.txt`, `verify.py` and the viewer's files."""
     account, language, viewer = writer.account, writer.language, writer.folder / VIEWER

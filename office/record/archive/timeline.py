@@ -20,10 +20,12 @@ from office.record.account import to_local_time
 from office.record.drafting import DraftLine
 from office.record.drafting.repeats import status_note, with_status
 from office.record.drafting.votes import unreached_clauses, vote_lines
+from office.record.recordings.storage import unrecorded_in
 from office.session.paper.verifiable import brief, notice
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
+    from collections.abc import Iterable, Iterator, Mapping
+    from pathlib import Path
 
     from hub.record.shapes import SittingRecord, SpeechRecord
     from hub.record.vote_shapes import FrozenRecord, TallyRecord, VoteRecord
@@ -64,11 +66,14 @@ class Moment(Struct, frozen=True, kw_only=True, omit_defaults=True):
 
 
 class Timeline:
-    """Builds the moments from an account, its transcripts and the paths of its clips."""
+    """Builds the moments from an account, its transcripts and its clips by archive path."""
 
-    def __init__(self, account: Account, wording: Wording, spoken: Spoken, clips: Iterable[str]):
+    def __init__(
+        self, account: Account, wording: Wording, spoken: Spoken, clips: Mapping[str, Path]
+    ):
         self.account, self.wording, self.word, self.spoken = account, wording, wording.word, spoken
         self.clips = {path.rpartition("/")[2]: path for path in clips}
+        self.files = clips
         self.rooms = {room.id: room.name for room in account.export.rooms if room.id != HALL}
 
     def data(self) -> dict[str, object]:
@@ -186,6 +191,9 @@ class Timeline:
         machine = (
             self.word("archive.by_machine") if speech_text and not speech_text.confirmed else ""
         )
+        clip = self.clips.get(f"{Subject.SPEECH}-{speech.id}.mp3", "")
+        seconds = unrecorded_in(self.files[clip]) if clip else 0
+        holes = (self.word("office.recordings_unrecorded", seconds=seconds),) if seconds else ()
         return Moment(
             at=_time(speech.started_at),
             until=_time(speech.ended_at or account.export.head.at),
@@ -196,10 +204,10 @@ class Timeline:
             detail=kind,
             kicker=kind,
             title=account.name_of(speech.person),
-            notes=(account.people[speech.person].title, *asked, *promised, machine),
+            notes=(account.people[speech.person].title, *asked, *promised, machine, *holes),
             said=speech_text.text if speech_text else "",
             words=tuple((word.text, word.start) for word in words),
-            clip=self.clips.get(f"{Subject.SPEECH}-{speech.id}.mp3", ""),
+            clip=clip,
         )
 
     def _closed_doors(self, sitting: SittingRecord) -> Iterator[Moment]:

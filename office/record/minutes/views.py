@@ -35,6 +35,7 @@ from office.record.minutes.rules import is_over
 from office.record.minutes.submission import SUBMIT, approval_context, queue
 from office.record.minutes.tables import edits
 from office.record.resolutions.submission import SUBMIT as SUBMIT_RESOLUTIONS
+from office.record.recordings.storage import unrecorded_in
 from office.record.transcripts.queries import clip_of
 from office.session.access import command_id, get_session
 from office.signing.issuing import load_issuing
@@ -54,6 +55,7 @@ if TYPE_CHECKING:
 class Clip(NamedTuple):
     file: Path
     seconds: int
+    unrecorded: int  # seconds
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
@@ -229,4 +231,5 @@ def _clip(request: PageRequest, context: MinutesContext, speech: str) -> Clip | 
         return None
     sitting = context.account.by_number[int(speech)].sitting
     file = clip_of(request.site.auth.settings, context.held.number, sitting, speech)
-    return Clip(file, round((record.spoken_ms or 0) / 1000)) if file else None
+    seconds = round((record.spoken_ms or 0) / 1000)
+    return Clip(file, seconds, unrecorded_in(file)) if file else None

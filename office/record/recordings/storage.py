@@ -103,6 +103,12 @@ class RecordingFolder(Struct, frozen=True):
         (self.folder / MADE / ASKED).touch(mode=0o600)
 
 
+def unrecorded_in(clip: Path) -> int:
+    """Return how many seconds of a clip's sound file were not recorded, or 0 if that is unknown."""
+    made = read_json(clip.with_suffix(".json"), Made)
+    return made.unrecorded if made else 0
+
+
 def read_json(file: Path, kind: type[Kind]) -> Kind | None:
     """Decode a JSON file, or return None if it is missing or invalid."""
     try:

@@ -36,6 +36,7 @@ class Player(NamedTuple):
     box: str
     film: str
     film_from: float
+    unrecorded: int = 0  # seconds
 
 
 def player_of(request: PageRequest, context: SessionContext, speech: Speech) -> Player | None:
@@ -52,7 +53,7 @@ def player_of(request: PageRequest, context: SessionContext, speech: Speech) -> 
     film, second = _film(shelf, name)
     drawn = waveform(made.peaks), f"0 0 {len(made.peaks)} {2 * HALF_HEIGHT}"
     sound = f"{path}/{name}.mp3", made.length / SECOND, made.wish
-    return Player(*sound, *drawn, film and f"{path}/{film}", second)
+    return Player(*sound, *drawn, film and f"{path}/{film}", second, made.unrecorded)
 
 
 def demo_sound(request: PageRequest, speech: Speech) -> DemoSound | None:

@@ -157,6 +157,20 @@ def test_a_votes_moment_is_cut_from_what_the_hall_heard(recording: Recording) ->
 
 
 @pytest.mark.slow
+def test_a_clip_counts_the_seconds_that_were_not_recorded(recording: Recording) -> None:
+    recording.voice("p-A5", 0.0, tone(A, 2))
+    recording.voice("p-A5", 4.0, tone(A, 2))
+    wished = plan(speech(10, "person/A5", (0.0, 7.5)), speech(11, "person/A5", (4.0, 6.5)))
+    make(recording, wished)
+    assert [of(recording, clip).unrecorded for clip in ("speech-10", "speech-11")] == [3, 0]
+    earlier = msgspec.to_builtins(of(recording, "speech-10"))
+    del earlier["unrecorded"]
+    (recording.made / "speech-10.json").write_bytes(msgspec.json.encode(earlier))
+    make(recording, wished)
+    assert of(recording, "speech-10").unrecorded == 3
+
+
+@pytest.mark.slow
 def test_a_voice_is_pictured_by_its_peaks(recording: Recording) -> None:
     recording.voice("p-A5", 0.0, tone(A, 2, 0.4) + tone(A, 2, 0.1))
     make(recording, plan(speech(10, "person/A5", (0.0, 6.0))))

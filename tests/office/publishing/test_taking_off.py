@@ -46,6 +46,7 @@ def test_an_earlier_version_loses_what_is_unticked_and_keeps_the_rest(council: C
 
     speech = next(id for id, words in council.record.speeches.items() if words == SAID)
     council.publishes(council.previews(document=["1", "2"], unchecked="on"))
+    assert "Có 25 giây không được ghi âm" in first(f"speeches/{speech}").text
     council.papers.documents[1] = 1
     paper, revised = first("documents/1").content, council.papers.revise(1, ["Bản mới"])
     seen = council.previews(item=["mo", "nq", "het"], document=[str(revised)], sound=None)

@@ -9,6 +9,8 @@ import wave
 from datetime import date
 from typing import TYPE_CHECKING
 
+from msgspec import json
+
 from db import journal
 from db.box import counted_ballot
 from db.engine import live_engine, write
@@ -17,6 +19,7 @@ from hub.batch import EMPTY_CHECKPOINT, Batch
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.base import HALL, HUB_ACTOR, SECOND
 from hub.meeting.kinds import ItemKind, RequestKind
+from hub.meeting.media.clips import Made
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.session import PlanSession
@@ -118,6 +121,8 @@ def spoken(papers: Papers, speech: str, text: str) -> None:
     made = papers.settings.recordings_dir / "1/B1/made"
     made.mkdir(parents=True, exist_ok=True)
     (made / f"speech-{speech}.mp3").write_bytes(silence() + text.encode())
+    clip = Made(id=f"speech-{speech}", wish="1", unrecorded=25)
+    (made / f"{clip.id}.json").write_bytes(json.encode(clip))
     with (made / "floor.opus").open("ab") as floor:
         floor.write(text.encode())
     words = [{"text": one, "start": n, "end": n + 1} for n, one in enumerate(text.split())]

@@ -69,6 +69,10 @@ def test_it_is_checked_without_our_software_against_the_minutes(plain: Path) -> 
     subprocess.run(["sha256sum", "--quiet", "-c", "SHA256SUMS"], cwd=plain, check=True, timeout=60)
 
 
+def test_its_viewer_says_how_much_of_a_speech_was_not_recorded(plain: Path) -> None:
+    assert "Có 25 giây không được ghi âm" in (plain / "viewer/session.js").read_text("utf-8")
+
+
 def test_the_signatures_of_its_papers_hold(plain: Path) -> None:
     papers = [*plain.glob("minutes/*.pdf"), *plain.glob("resolutions/*.pdf")]
     settings = Settings(data_dir=plain.parent / "data")

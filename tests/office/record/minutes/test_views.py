@@ -103,6 +103,8 @@ def heard(secretary, papers, speech):
     (folder := RecordingFolder.of(papers.settings, 1, "B1").folder / MADE).mkdir(parents=True)
     (folder / f"{clip_name(speech[7:])}.mp3").write_bytes(b"sound")
     assert "Nghe 0 giây" in page(secretary, f"{MINUTES}?line={speech}")
+    (folder / f"{clip_name(speech[7:])}.json").write_text('{"id":"","wish":"","unrecorded":25}')
+    assert "Có 25 giây không được ghi âm" in page(secretary, f"{MINUTES}?line={speech}")
     assert secretary.open(clip).content == b"sound"
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -14,8 +15,10 @@ from media.clips.workspace import Workspace
 from tests.browsing import faults, pictured_now
 from tests.hub.meeting.sentences import items, people, plan
 from tests.hub.web.test_in_browser import SIDEWAYS, SIZES
-from tests.office.record.recordings.recorded import held, recorded
+from tests.media.clips.tones import Recording, tone
+from tests.office.record.recordings.recorded import HALL_TONE, held, recorded
 from tests.office.record.recordings.test_views import B1, clips, make, until
+from tests.office.secretariat import ONE
 from tests.office.test_in_browser import GOLD, SMALL
 from tests.pace import PATIENCE_MS
 
@@ -96,6 +99,26 @@ def test_any_speech_is_heard_and_seen_again_on_every_screen(
         look_at(page, f"recordings-none-{'-'.join(look)}")
         assert complaints == []
         context.close()
+
+
+def test_the_players_say_how_much_of_a_speech_was_not_recorded(
+    chromium: Browser, office: Secretariat
+) -> None:
+    recording = Recording(office.hub.data / "recordings/1/B1", held(office.hub))
+    recording.voice("r-hall", 0.0, tone(HALL_TONE, 3.5))  # the first speech lasts from 2 s to 6 s
+    recording.voice("r-hall", 6.5, tone(HALL_TONE, 17.5))
+    recording.film(1.0, [40, 90, 140, 190, 235, 60, 120, 200])
+    assert make(office).returncode == 0
+    office.hub.start()
+    first, *_ = clips(recording)
+    context, page = page_in(chromium, office, "desktop", "light", "en")
+    notes = page.get_by_text(re.compile(r"\d s not recorded"))
+    page.goto(f"{B1}?play={first}")
+    look_at(page, "recordings-unrecorded")
+    assert notes.all_inner_texts() == ["2 s not recorded"] * 2  # at its video and at its sound
+    page.goto(f"{ONE}/transcripts/{first.removeprefix('speech-')}")
+    assert notes.all_inner_texts() == ["2 s not recorded"]
+    context.close()
 
 
 def shown_from(page: Page) -> float:
