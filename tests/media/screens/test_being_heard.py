@@ -10,6 +10,8 @@ import pytest
 from hub.auth.pairing import make_display
 from hub.auth.service import Door
 from hub.meeting.base import HALL
+from hub.meeting.sitting.home import AttendFromHome
+from hub.meeting.speaking.microphones import CutMicrophone
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskFor
 from tests.browsing import grave, pictured
@@ -140,3 +142,12 @@ async def test_the_desk_names_a_mute_display_beside_one_that_plays(tmp_path: Pat
         await desk.get_by_text("Có màn hình chưa có tiếng: Sân khấu").wait_for()
         await desk.get_by_text("Chưa rõ hội trường có tiếng").wait_for()
         await pictured(desk, ARTEFACTS / "desk-mute-display.png")
+
+
+async def test_a_speaker_whose_microphone_is_cut_is_still_at_home(tmp_path: Path) -> None:
+    async with a_hall(tmp_path, NGHITRUONG_LANGUAGE="vi") as hall, a_machine() as office:
+        chair = await speaking(hall)
+        await chair.ask(AttendFromHome(person=REMOTE))
+        await chair.ask(CutMicrophone(person=REMOTE))
+        desk = await office.open(hall, "/desk", CHAIR, Door.DESK)
+        assert (await desk.locator(".now .sub").inner_text()).endswith(" · Tại nhà")
