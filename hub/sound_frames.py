@@ -72,7 +72,7 @@ class MuteDisplay(Struct, frozen=True):
     """A hall display that plays no sound, and why."""
 
     name: str
-    state: PlaybackState
+    state: Literal["blocked", "no_device", "unconnected"]
 
 
 class Audibility(FromHub, frozen=True, tag="audibility"):

@@ -4786,7 +4786,7 @@ export interface VoiceShape {
 /** A hall display that plays no sound, and why. */
 export interface MuteDisplay {
   readonly name: string;
-  readonly state: "blocked" | "no_device" | "plays" | "unconnected";
+  readonly state: "blocked" | "no_device" | "unconnected";
 }
 
 /**

@@ -26,7 +26,7 @@ from office.record.archive.timeline import Timeline
 from office.record.drafting import Wording
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping
+    from collections.abc import Iterator, Mapping
 
     from office.record.account import Account
     from office.record.archive.holdings import ArchiveWriter

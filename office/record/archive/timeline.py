@@ -24,7 +24,7 @@ from office.record.recordings.storage import unrecorded_in
 from office.session.paper.verifiable import brief, notice
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping
+    from collections.abc import Iterator, Mapping
     from pathlib import Path
 
     from hub.record.shapes import SittingRecord, SpeechRecord

@@ -34,8 +34,8 @@ from office.record.minutes.queries import load_history
 from office.record.minutes.rules import is_over
 from office.record.minutes.submission import SUBMIT, approval_context, queue
 from office.record.minutes.tables import edits
-from office.record.resolutions.submission import SUBMIT as SUBMIT_RESOLUTIONS
 from office.record.recordings.storage import unrecorded_in
+from office.record.resolutions.submission import SUBMIT as SUBMIT_RESOLUTIONS
 from office.record.transcripts.queries import clip_of
 from office.session.access import command_id, get_session
 from office.signing.issuing import load_issuing
