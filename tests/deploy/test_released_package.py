@@ -1,4 +1,4 @@
-"""From the package of release 0e26858e to today's, on clean Debians with their own systemd."""
+"""From the packages of earlier releases to today's, on clean Debians with their own systemd."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack, contextmanager
+from functools import cache
 from pathlib import Path
 from pprint import pformat
 from threading import Event
@@ -59,7 +60,7 @@ if TYPE_CHECKING:
 
 pytestmark = [pytest.mark.long, pytest.mark.no_cover, pytest.mark.timeout(3600)]
 
-RELEASE = "0e26858e"
+RELEASE, LATEST_RELEASE = "0e26858e", "6befadfa"
 OLD_DEB = "/srv/released.deb"
 DOMAIN = "hdnd.example"
 PROVINCE = "/var/lib/nghitruong-province"
@@ -120,12 +121,12 @@ class Council(NamedTuple):
             return httpx.get(url, headers=headers, verify=False, trust_env=False, timeout=SECONDS)
 
 
-@pytest.fixture(scope="module")
-def old_deb(deb: Path) -> Path:  # noqa: F811
-    """Built by that release's own script, which shares our folder of downloaded wheels."""
-    source = deb.parent / RELEASE
+@cache
+def build_release(folder: Path, release: str) -> Path:
+    """Build a release with its own script, which shares our folder of downloaded wheels."""
+    source = folder / release
     package.run("git", "clone", "--quiet", "--no-checkout", package.ROOT, source)
-    package.run("git", "-C", source, "checkout", "--quiet", RELEASE)
+    package.run("git", "-C", source, "checkout", "--quiet", release)
     (source / "build").symlink_to(package.ROOT / "build")
     command = [sys.executable, "-m", "scripts.package"]
     subprocess.run(command, cwd=source, check=True, timeout=package.SECONDS)
@@ -186,9 +187,10 @@ def check_upgrade_is_refused(pc: Machine, name: str) -> None:
     assert run(pc, state) == before
 
 
+@pytest.mark.parametrize("release", [RELEASE, LATEST_RELEASE])
 def test_a_pc_is_upgraded_during_a_sitting_only_on_demand(
     deb: Path,  # noqa: F811
-    old_deb: Path,
+    release: str,
     debian: Layers,  # noqa: F811
 ) -> None:
     async def open_sitting() -> None:
@@ -196,7 +198,7 @@ def test_a_pc_is_upgraded_during_a_sitting_only_on_demand(
             await desk.ask(OpenSitting(sitting="B2"))
 
     with booted(deb, debian) as (pc, place):
-        install_release(pc, old_deb)
+        install_release(pc, build_release(deb.parent, release))
         council = Council(place, "localhost", 8000, fill(pc, "nghitruong", DATA))
         wait_for(pc, ONE_READY)
         name = "HĐND tỉnh (Kỳ họp thứ 31)"
@@ -210,13 +212,12 @@ def test_a_pc_is_upgraded_during_a_sitting_only_on_demand(
 
 def test_a_province_is_upgraded_lost_and_restored(
     deb: Path,  # noqa: F811
-    old_deb: Path,
     server: Layers,
     disk: str,  # noqa: F811
 ) -> None:
     mount = f"mount --mkdir {disk} /mnt/disk"
     with booted(deb, server, f"--bind={disk}") as (pc, place):
-        install_release(pc, old_deb)
+        install_release(pc, build_release(deb.parent, RELEASE))
         run(pc, f"{mount}; install -d -m 700 -o nghitruong -g nghitruong /mnt/disk/backups")
         [code] = re.findall(r"\b(?:[0-9A-Z]{4,}[- ]){4,}[0-9A-Z]+", run(pc, INSTALL_SERVER))
         councils = create_councils(pc, place)

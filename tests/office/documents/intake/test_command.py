@@ -2,7 +2,6 @@
 
 import json
 import os
-import signal
 import subprocess
 import sys
 from contextlib import closing
@@ -28,10 +27,22 @@ from tests.office.secretariat import Secretariat
 from tests.pace import PATIENCE
 
 pytestmark = pytest.mark.timeout(900)
+# Presses Ctrl-C between the first file and the second.
+INTERRUPTED = """
+import signal, sys
+from nghitruong.__main__ import main
+from office.documents.intake.unattended import UnattendedImport
+
+def hand_in(intake, number, *file, _hand_in=UnattendedImport.hand_in):
+    _hand_in(intake, number, *file) if number == 1 else signal.raise_signal(signal.SIGINT)
+
+UnattendedImport.hand_in = hand_in
+sys.exit(main())
+"""
 
 
-def started(data: Path, *typed: object) -> subprocess.Popen[str]:
-    command = [sys.executable, "-m", "nghitruong", "documents", "import", "--data", data]
+def started(data: Path, *typed: object, program=("-m", "nghitruong")) -> subprocess.Popen[str]:
+    command = [sys.executable, *program, "documents", "import", "--data", data]
     pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
     english = os.environ | {"NGHITRUONG_LANGUAGE": "en"}
     return subprocess.Popen([*command, "--json", *typed], env=english, **pipes)
@@ -116,11 +127,10 @@ def test_interrupted_beside_a_hub_and_asked_again_it_ends_with_each_file_once(
 ) -> None:
     (folder / "3.pdf").write_bytes(pdf(VAGUE, Kind.REPORT))
     delegate = office.opens(agenda()).visitor("A5", Door.SEAT)
-    with started(office.hub.data, folder) as process:
-        assert "no state secrets" in process.stderr.readline()
-        assert "Imported 1 of 3" in process.stderr.readline()
-        process.send_signal(signal.SIGINT)
-        process.communicate(timeout=PATIENCE)
+    with started(office.hub.data, folder, program=("-c", INTERRUPTED)) as process:
+        warning, progress, *_ = process.communicate(timeout=PATIENCE)[1].splitlines()
+    assert "no state secrets" in warning
+    assert "Imported 1 of 3" in progress
     _, files, _ = imported(office.hub.data, folder, "--review")
     assert sorted(one["outcome"] for one in files.values()) == ["filed", "review", "review"]
     status, files, _ = imported(office.hub.data, folder, "--no-secrets", "--issue")
