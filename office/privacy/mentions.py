@@ -18,6 +18,8 @@ from office.privacy.vocabulary import phrases
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
 
+END_WORDS = 6  # no real name has more than twice as many
+
 
 class Mention(NamedTuple):
     """Where a text has or may have a name, and how sure that is."""
@@ -33,7 +35,7 @@ def find_mentions(names: Iterable[str], text: str, *, protected: bool = False) -
 
     Beside a sure mention, a likely one counts as sure, or it would fill the other's gap.
     """
-    people = [name for name in (Sentence(name, 0, len(name)) for name in names) if name.words]
+    people = [name for name in map(_parse_name, names) if name.words]
     found: list[Mention] = []
     for start, end in sentence_spans(text) if people else ():
         letters = fold(text[start:end])
@@ -46,6 +48,18 @@ def find_mentions(names: Iterable[str], text: str, *, protected: bool = False) -
             for mention in found
         ]
     return sorted(found)
+
+
+def _parse_name(name: str) -> Sentence:
+    """Return a name's words. Of a text that was pasted as a name, keep only the first and last.
+
+    The time to match a name grows with the fourth power of its length.
+    """
+    whole = Sentence(name, 0, len(name))
+    if len(whole.words) <= 2 * END_WORDS:
+        return whole
+    ends = " ".join([*whole.words[:END_WORDS], *whole.words[-END_WORDS:]])
+    return Sentence(ends, 0, len(ends))
 
 
 def _may_occur(name: Sentence, letters: str, protected: bool) -> bool:

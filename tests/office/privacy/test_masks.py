@@ -136,3 +136,9 @@ def test_a_text_that_names_its_writer_leaves_no_name_to_fill_the_gap(name, typed
 
 def test_an_illness_is_masked_with_its_organ():
     assert "phổi" not in mask_flagged("Tôi là Lương Văn Thoại, bị ung thư phổi.")
+
+
+def test_a_letter_that_was_pasted_as_a_name_does_not_stall_the_masking():
+    pasted = " ".join(["Nguyễn Văn Hùng", *(f"từ{number}x" for number in range(500)), "kính đơn"])
+    masked = mask_writer(Writer(name=pasted), f"Ông Nguyễn Văn Hùng viết: {pasted}", protected=True)
+    assert masked.startswith("Ông […] viết: ")
