@@ -7,7 +7,7 @@ from tempfile import TemporaryDirectory
 
 import msgspec
 
-from tests.simulation import busy_leaver, merged_answer, unable_people
+from tests.simulation import busy_leaver, mailed_facts, merged_answer, unable_people
 from tests.simulation.installation import STARTS
 from tests.simulation.routes import post_routes
 from tests.simulation.runs import Options, Runs
@@ -19,6 +19,7 @@ SHOWN_STEPS = 30
 # What a random year seldom reaches, with the installation that it starts from.
 SCENARIOS = {
     "busy-leaver": ("demo", busy_leaver.play),
+    "mailed-facts": ("demo", mailed_facts.play),
     "merged-answer": ("empty", merged_answer.play),
     "unable-people": ("empty", unable_people.play),
 }

@@ -149,7 +149,9 @@ def check_results(council: Council) -> None:
 
 def check_minutes(council: Council, clerk: Person) -> None:
     """Each count in the Word file of the latest minutes is that of a vote in the journal."""
-    held = [number for number, outline in council.server.schedule.outlines.items() if outline.over]
+    schedule = council.server.schedule
+    begun = (n for n, outline in schedule.outlines.items() if outline.begun)
+    held = [number for number in begun if council.server.meeting(number).votes]
     for number in sorted(held)[-LATEST_MINUTES:]:
         paper = council.open(clerk, f"/office/sessions/{number}/minutes/file")
         if paper.status != 200 or paper.text:

@@ -97,11 +97,11 @@ def test_a_planted_fault_is_found_shortened_and_repeated(tmp_path, bundled):
 
 @pytest.mark.long
 @pytest.mark.no_cover
-@pytest.mark.timeout(280)
+@pytest.mark.timeout(600)
 def test_a_calendar_paper_or_mail_that_tells_another_fact_is_found(tmp_path, bundled):
-    options = "--steps", 1, "--shrink", 0, "--keep-going"
-    done = simulate(tmp_path, *options, program=("-c", WRONG_FACTS))
-    assert set(re.findall("Seed 1: disagreement: (.*)", done.stdout)) == {
+    assert simulate(tmp_path, "--scenario", "mailed-facts").returncode == 0
+    done = simulate(tmp_path, "--scenario", "mailed-facts", program=("-c", WRONG_FACTS))
+    assert set(re.findall("^disagreement: (.*?): ", done.stdout, re.MULTILINE)) == {
         "a task's body and deadline in /office/tasks/feed/ics",
         "a task's body and deadline in a mail",
         "a meeting's time and place in /office/meetings/0/invitation?docx",

@@ -1,0 +1,27 @@
+"""Moves a meeting and mails a task's link, so that both facts are also told in a mail."""
+
+from sqlalchemy import select
+
+from office.tasks.store import COUNTED
+from office.tasks.tables import tasks
+from tests.office.roster.lists import submit
+from tests.simulation.busy_leaver import send
+from tests.simulation.checks import audit
+from tests.simulation.council import Council
+from tests.simulation.steps import Step
+from tests.simulation.terms import visitor_for
+from tests.simulation.year import Year
+
+
+def play(council: Council) -> None:
+    clerk = council.people.regulars("clerk")[0]
+    meeting = max(council.server.schedule.unopened_private())
+    edit = f"/office/meetings/{meeting}/edit"
+    assert submit(visitor_for(council, clerk), edit, venue="Phòng họp số 9")
+    undone = select(tasks.c.id, tasks.c.body).where(COUNTED, tasks.c.status == "not_done")
+    with council.server.office.connect() as connection:
+        task, body = connection.execute(undone.order_by(tasks.c.due.desc())).first()
+    links = f"/office/tasks/{task}/link"
+    send(council, clerk, links, links, act="mail", body=body, address="so@example.test")
+    Year(council, 0).take(Step(number=1, kind="night", now=council.clock.now))
+    audit(council, verifies=False)
