@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(600)]
 
-PLACE = re.compile(r"\*\*(On both PCs|At A|At B)\b")
+PLACE = re.compile(r"\*(On both PCs|At A|At B)\b")
 READY_SECONDS = 60.0
 # What stands on both PCs before the page begins: docs/operate/install.md and Debian's packages.
 BEFORE = """

@@ -73,7 +73,7 @@ def go_on_choosing(table) -> None:
     table.click(".next [type=reset]")
     shows(table.locator("tbody tr").first, "Kè sông")
     table.check("[data-page]")
-    shows(table.locator(".next:visible"), "3 nhiệm vụ")
+    shows(table.locator("section.next:visible"), "3 nhiệm vụ")
 
 
 def test_changes_arrive_and_leave_typing_ticks_and_focus_alone(chromium, context, office):
