@@ -23,7 +23,9 @@ tell = sitting.tell
 
 
 async def play(studio):
-    operators = await studio.screens(OPERATORS[0], Door.DESK, "/tablet")
+    # One person on two devices would be warned of the other.
+    two_rooms = dict(zip(sitting.AT_TABLETS, OPERATORS, strict=True))
+    operators = await studio.screens(two_rooms, Door.DESK, "/tablet")
     meeting = studio.council.meeting
     attendance = meeting.attendance[sitting.SITTING]
     present = [person for person, entry in attendance.items() if entry.kind in sitting.HERE]
