@@ -64,14 +64,18 @@ def start(office: Secretariat) -> Visitor:
     return office.visitor("A10")
 
 
+def start_with_mail(office: Secretariat, postbox: Postbox) -> Visitor:
+    for name, value in postbox.settings.items():
+        office.hub.environment[f"NGHITRUONG_{name.upper()}"] = str(value)
+    return start(office)
+
+
 def link_in(content: str) -> str:
     return re.findall(r"/invitation/[\w-]{40,}", content)[0]
 
 
 def test_mails_follow_the_meeting(office: Secretariat, postbox: Postbox) -> None:
-    for name, value in postbox.settings.items():
-        office.hub.environment[f"NGHITRUONG_{name.upper()}"] = str(value)
-    head = start(office)
+    head = start_with_mail(office, postbox)
     with office.tables() as engine, change(engine, ActingUser(CLERK, ""), 1) as tx:
         keep_address(tx, "A12", "a12@example.test", "vi")
     send(head, NEW, **USUAL, outside=GUEST)
@@ -123,9 +127,7 @@ def test_each_meeting_of_a_series_has_its_own_invitation(
             context = {"now": now, "office": engine, "settings": settings, "owner": None}
             OUTBOX.send_waiting(Job(id=0, args={}, done=0, progress=lambda *_: None, **context))
 
-    for name, value in postbox.settings.items():
-        office.hub.environment[f"NGHITRUONG_{name.upper()}"] = str(value)
-    head = start(office)
+    head = start_with_mail(office, postbox)
     with office.tables() as engine, change(engine, ActingUser(CLERK, ""), 1) as tx:
         keep_address(tx, "A12", "a12@example.test", "vi")
     send(head, NEW, **USUAL | {"day": "04/06/2041"}, repeat="weekly", count="3")
@@ -159,9 +161,7 @@ def test_members_and_guests_hear_by_zalo(office: Secretariat, postbox: Postbox) 
 
 @pytest.mark.slow
 def test_invitations_follow_the_posts(office: Secretariat, postbox: Postbox) -> None:
-    for name, value in postbox.settings.items():
-        office.hub.environment[f"NGHITRUONG_{name.upper()}"] = str(value)
-    head = start(office)
+    head = start_with_mail(office, postbox)
     with office.tables() as engine, change(engine, ActingUser(CLERK, ""), 1) as tx:
         for person in ("A12", "A21"):
             keep_address(tx, person, f"{person.lower()}@example.test", "vi")
@@ -175,9 +175,7 @@ def test_invitations_follow_the_posts(office: Secretariat, postbox: Postbox) -> 
 
 
 def test_a_member_who_is_suspended_until_the_meeting_is_mailed_no_link(office, postbox):
-    for name, value in postbox.settings.items():
-        office.hub.environment[f"NGHITRUONG_{name.upper()}"] = str(value)
-    head = start(office)
+    head = start_with_mail(office, postbox)
     with office.tables() as engine, change(engine, ActingUser(CLERK, ""), 1) as tx:
         for person in ("A11", "A12"):
             keep_address(tx, person, f"{person.lower()}@example.test", "vi")
