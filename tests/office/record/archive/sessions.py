@@ -19,7 +19,7 @@ from hub.batch import EMPTY_CHECKPOINT, Batch
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.base import HALL, HUB_ACTOR, SECOND
 from hub.meeting.kinds import ItemKind, RequestKind
-from hub.meeting.media.clips import Made
+from hub.meeting.media.clips import Made, Progress, Step
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.session import PlanSession
@@ -27,6 +27,7 @@ from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.state.meeting import Item
 from hub.meeting.votes.vote_results import DeclareResult
+from media.clips.workspace import Workspace
 from office.record.transcripts.tables import passages, transcripts
 from tests.hub.meeting.sentences import CHAIR, START, plan
 from tests.hub.record.records import AGAINST, PRESENT, Recorded
@@ -123,6 +124,7 @@ def spoken(papers: Papers, speech: str, text: str) -> None:
     (made / f"speech-{speech}.mp3").write_bytes(silence() + text.encode())
     clip = Made(id=f"speech-{speech}", wish="1", unrecorded=25)
     (made / f"{clip.id}.json").write_bytes(json.encode(clip))
+    Workspace(made.parent).write_progress(Progress(step=Step.DONE))  # or a hub cuts it again
     with (made / "floor.opus").open("ab") as floor:
         floor.write(text.encode())
     words = [{"text": one, "start": n, "end": n + 1} for n, one in enumerate(text.split())]
