@@ -18,7 +18,6 @@ from office.kit.files.tables import attachments
 from office.kit.jobs import Job, enqueue, queue
 from office.kit.jobs.tables import jobs
 from tests.hub.auth.hall import ADMIN, SON, THE_HUB
-from tests.nghitruong.cli.test_encrypted_backup import attach
 from tests.office.kit.files.sending import GUEST, PDF, TUS, add_guest, announce, patch, post, upload
 
 FILE = f"{GUEST}/files/1"
@@ -161,7 +160,10 @@ def test_a_resumed_check_skips_no_file_although_another_has_gone(backoffice, cle
             raise InterruptedError
 
     settings, reached = backoffice.doors.settings, []
-    first, second = sorted(attach(settings.data_dir, name, name.encode()) for name in "ab")
+    for name in ("a.pdf", "b.pdf"):
+        upload(clerk, PDF + name.encode(), name)
+    backoffice.work()
+    first, second = sorted(digest for (digest,) in backoffice.rows(attachments, "file"))
     job = Job(id=1, args={}, owner=None, done=0, now=1, office=backoffice.office,
               settings=settings, progress=interrupt)  # fmt: skip
     with pytest.raises(InterruptedError):
