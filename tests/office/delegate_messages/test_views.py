@@ -7,7 +7,9 @@ import pytest
 from sqlalchemy import select
 
 from hub.auth.service import DAY
+from hub.clock import localtime
 from hub.meeting.kinds import Stage
+from office.deadlines.calculator import Deadlines
 from office.delegate_messages import operations
 from office.delegate_messages.jobs import NOTIFY, REMIND
 from office.delegate_messages.rules import PATH
@@ -163,6 +165,8 @@ def test_an_unanswered_message_is_overdue_and_its_delegate_reminded_once(council
     council.start().write("Cầu hỏng.")
     council.run(NOTIFY)
     council.days_later = 17
+    while not Deadlines(None).works(localtime(council.now).date()):  # none is sent on a day off
+        council.days_later += 1
     for _ in range(2):
         council.run(REMIND)
     keys = sorted(key for (key,) in rows(council, notice.c.key))
