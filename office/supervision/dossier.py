@@ -19,6 +19,7 @@ from hub.catalogue import text
 from office.deadlines.calculator import Deadlines
 from office.kit.tables.cells import format_value
 from office.official.document import Annex
+from office.paperwork.answers import decode_answers
 from office.paperwork.drafts import PaperDraft, Settled, say
 from office.paperwork.paper import build_paper
 from office.paperwork.store import stored_text, with_corrections
@@ -108,6 +109,18 @@ class Dossier(Struct, frozen=True):
         if kind in WITH_FACTS:
             return "" if self.bodies else "supervision.lacks_bodies"
         return "" if kind in self.written else "supervision.lacks_text"
+
+    def numbering_refusal(self, connection: Connection, kind: Kind) -> str:
+        """Return the key of what keeps a paper from getting a typed number, if anything does."""
+        if self.is_locked(kind):
+            return "paperwork.locked"
+        if reason := self.lacks(kind):
+            return reason
+        # A paper that is issued elsewhere is never submitted, and cannot change the record.
+        paper = self.paper(connection, kind)
+        if decode_answers(paper.stored.answers).requests:
+            return "supervision.asks_for_change"
+        return "" if paper.review.is_settled else "paperwork.unsettled"
 
     def draft(self, connection: Connection, kind: Kind) -> PaperDraft:
         """Return a paper's draft as somebody gets it who may only read it."""

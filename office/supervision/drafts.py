@@ -67,11 +67,12 @@ def load_draft(request: PageRequest, key: str) -> PaperDraft | None:
         if supervision.closed_on or not matches(connection, id, managed_by(actor)):
             return draft
         notes = tuple(_notes(connection, request, dossier, kind))
+        links = tuple(_links(connection, dossier, kind))
     return replace(
         draft,
         may_edit=not draft.settled,
         notes=notes,
-        links=tuple(_links(dossier, kind)),
+        links=links,
         on_submit=partial(_submitted, request, dossier, kind),
     )
 
@@ -127,7 +128,7 @@ def _notes(
         yield t(error.reason, **error.values)
 
 
-def _links(dossier: Dossier, kind: Kind) -> Iterator[tuple[str, str]]:
+def _links(connection: Connection, dossier: Dossier, kind: Kind) -> Iterator[tuple[str, str]]:
     """Yield the label's key and the address of each link beside a paper."""
     if dossier.is_issued(kind):
         if kind is Kind.CONCLUSION:
@@ -141,7 +142,7 @@ def _links(dossier: Dossier, kind: Kind) -> Iterator[tuple[str, str]]:
         yield "supervision.do_notice", paper_path(dossier.subject(Kind.NOTICE))
     elif kind is Kind.NOTICE:
         yield "supervision.write_outline", f"{paper_path(dossier.subject(Kind.OUTLINE))}/text"
-    if not dossier.lacks(kind):
+    if not dossier.numbering_refusal(connection, kind):
         yield "supervision.record", f"{dossier.path}/papers/{kind}/issued"
     elif not dossier.people:
         yield "supervision.do_delegation", f"{dossier.path}/delegation"

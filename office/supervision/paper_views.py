@@ -23,7 +23,6 @@ from office.kit.rights import actor_of
 from office.kit.subjects import Subject
 from office.official.files import official_pdf
 from office.outgoing.series import check_typed_number, series_of
-from office.paperwork.answers import decode_answers
 from office.paperwork.drafts import paper_path, say
 from office.supervision import hooks, store
 from office.supervision.dossier import dossier_of
@@ -64,15 +63,8 @@ def _get_dossier(connection: Connection, request: PageRequest) -> Dossier:
 def _get_ready_dossier(connection: Connection, request: PageRequest, kind: Kind) -> Dossier:
     """Return that dossier, or refuse if its paper is not ready to be given a typed number."""
     dossier = _get_dossier(connection, request)
-    if dossier.is_locked(kind):
-        raise UserError("paperwork.locked")
-    if reason := dossier.lacks(kind):
+    if reason := dossier.numbering_refusal(connection, kind):
         raise UserError(reason)
-    # A paper that is issued elsewhere is never submitted, and cannot change the record.
-    paper = dossier.paper(connection, kind)
-    if decode_answers(paper.stored.answers).requests:
-        raise UserError("supervision.asks_for_change")
-    paper.review.require_settled()
     return dossier
 
 

@@ -117,7 +117,10 @@ def test_a_correction_of_a_conclusion_asks_only_about_changed_work(house):
 def test_a_number_from_elsewhere_is_refused_for_words_that_differ(house):
     clerk = house.clerk
     file = clerk.open(f"{NOTICE}/file?as=docx").content
+    assert numbering(NOTICE) in clerk.open(NOTICE).text
     upload(clerk, NOTICE, edited(file, {"Sở Y tế": "Sở Tài chính"}))
+    assert numbering(NOTICE) not in clerk.open(NOTICE).text
     assert text("vi", "paperwork.unsettled") in said(clerk, numbering(NOTICE))
     answer(clerk, NOTICE, "ask", "record")
+    assert numbering(NOTICE) not in clerk.open(NOTICE).text
     assert text("vi", "supervision.asks_for_change") in said(clerk, numbering(NOTICE))
