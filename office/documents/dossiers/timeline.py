@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from datetime import date
 
     from hub.meeting.state.meeting import Meeting
-    from office.documents.dossiers.folders import Folder
+    from office.documents.dossiers.folders import FiledDocument, Folder
 
 BEFORE = (Kind.DRAFT_RESOLUTION, Kind.APPRAISAL, Kind.SUBMISSION, Kind.VERIFICATION)
 
@@ -67,4 +67,11 @@ def _issue_steps(folder: Folder) -> Iterator[TimelineStep]:
     yield TimelineStep(
         "approval", all(version.state in (State.APPROVED, State.ISSUED) for version in latest)
     )
-    yield TimelineStep("issue", issued, localtime(max(sent)).date() if issued else None)
+    name = "issue_named" if any(map(_may_have_missed_voters, folder.papers)) else "issue"
+    yield TimelineStep(name, issued, localtime(max(sent)).date() if issued else None)
+
+
+def _may_have_missed_voters(paper: FiledDocument) -> bool:
+    """Return whether a draft is for named people, who are no longer compared with the voters."""
+    is_draft = paper.is_living and paper.latest.kind == Kind.DRAFT_RESOLUTION
+    return is_draft and not paper.latest.to_all and not paper.for_voters

@@ -88,6 +88,20 @@ def test_a_draft_waits_for_its_readers_only_until_the_result_is_declared(papers:
     assert seen() == (0, [])
 
 
+@pytest.mark.parametrize(("to", "step"), [(None, "issue"), (["A5"], "issue_named")])
+def test_a_decided_draft_is_called_sent_to_the_delegates_only_if_it_is_for_all(
+    papers: Papers, to: list[str] | None, step: str
+) -> None:
+    papers.add(PAGE, item="3", kind=Kind.DRAFT_RESOLUTION, to=to)
+    with papers.office.connect() as connection:
+        filed = papers_where(connection, documents.c.item == "3")
+    hall = Voting().here(PRESENT_80)
+    hall.opened(item="3").pressed(PRESENT_80).closed().declared()
+    item = hall.meeting.items["3"]
+    folder = Folder(id="3", item=item, number=3, papers=filed, withheld="", missing=None)
+    assert timeline_of(hall.meeting, folder)[-2][:2] == (step, True)
+
+
 def test_an_election_does_not_decide_the_draft_that_confirms_it(papers: Papers) -> None:
     hall = Electing().here(PRESENT_80)
     hall.election_id = hall.meeting.next_id
