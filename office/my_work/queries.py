@@ -1,6 +1,7 @@
 """A delegate's to-dos, next events and unread documents."""
 
 from datetime import date, time
+from functools import partial
 from typing import Any, NamedTuple
 
 from sqlalchemy import Connection, Select, select
@@ -36,16 +37,17 @@ class UnreadDocument(NamedTuple):
 
 
 def todos(request: PageRequest) -> list[Todo]:
-    """Return the to-dos that lead to a delegate's own pages, the earliest deadline first."""
+    """Return the to-dos that lead to own pages that the user may open, the earliest first."""
+    may_open = partial(may_see, request.site, request.user)
     of_user = (
         item
         for slice_ in active_slices()
         if slice_.today and any(page.path.startswith(MY) for page in slice_.pages)
         for item in slice_.today(request)
-        if isinstance(item, Todo) and item.path.startswith(MY)
+        if isinstance(item, Todo) and item.path.startswith(MY) and may_open(item.path)
     )
     # Whoever leads a body's meeting signs its papers with the same sign-in.
-    to_sign = signing_todos(request) if may_see(request.site, request.user, SIGNING) else ()
+    to_sign = signing_todos(request) if may_open(SIGNING) else ()
     return sorted(
         (*of_user, *task_todos(request), *to_sign),
         key=lambda todo: (not todo.urgent, todo.due or date.max, todo.hour or time.max),
