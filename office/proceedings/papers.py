@@ -135,10 +135,15 @@ def is_over(meeting: Meeting) -> bool:
     return all(sitting.stage is Stage.CLOSED for sitting in meeting.sittings.values())
 
 
+def secret_items(connection: Connection, session: int, meeting: Meeting) -> frozenset[str]:
+    """Return the items that are marked as state secrets, and their parts."""
+    marked = connection.scalars(select(paper_items.c.item).filter_by(session=session))
+    return with_children(meeting, frozenset(marked))
+
+
 def open_items(connection: Connection, session: int, meeting: Meeting) -> dict[str, Item]:
     """Return the agenda without secret and dropped items, and without titles given in private."""
-    marked = connection.scalars(select(paper_items.c.item).filter_by(session=session))
-    secret = with_children(meeting, frozenset(marked))
+    secret = secret_items(connection, session, meeting)
     items = without_any_closed_period(meeting).items
     return {
         key: items[key]

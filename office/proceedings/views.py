@@ -153,6 +153,7 @@ def overview(request: PageRequest, subject: str) -> dict[str, object] | None:
         linked = papers.targets_of(connection, number)
         offered = appraisals.list_targets(site, connection, number) if items else {}
         titles = papers.open_items(connection, number, meeting)
+        secret = papers.secret_items(connection, number, meeting)
     shows_open_conclusions = not papers.is_over(meeting) and roles & READERS
     bodies = agenda.body_keys(meeting.host) if shows_open_conclusions else ()
     return {
@@ -161,8 +162,8 @@ def overview(request: PageRequest, subject: str) -> dict[str, object] | None:
         "papers": [
             (paper, edition)
             for paper, edition in listed.items()
-            if _may_read(roles, paper)
-            if has_begun(meeting) and (manages or (edition and edition.state == State.ISSUED))
+            if _may_read(roles, paper) and has_begun(meeting) and paper.item not in secret
+            if manages or (edition and edition.state == State.ISSUED and not edition.withheld)
         ],
         "agenda": titles,
         "appraised": items,

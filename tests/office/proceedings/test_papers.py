@@ -285,6 +285,20 @@ def test_an_issued_appraisal_follows_its_link_on_the_tablets(clerk, office):
 
 @slow
 @pytest.mark.timeout(120)
+def test_a_meeting_lists_no_report_on_an_item_that_became_secret(clerk, office):
+    number = clerk.council.held(BUDGET, purpose=MeetingPurpose.APPRAISAL)
+    clerk.start()
+    page, path = f"/office/meetings/{number}", path_of(number, "appraisal-1")
+    clerk.issue(path)
+    assert path in clerk.web.open(page).text
+    with clerk.change() as tx:
+        mark_paper_item(tx, number, office.meeting(number), "1")
+    assert clerk.web.browser.get(path).is_client_error
+    assert path not in clerk.web.open(page).text
+
+
+@slow
+@pytest.mark.timeout(120)
 def test_a_report_did_not_read_a_version_that_came_after_its_meeting(clerk, office):
     number = clerk.council.held(BUDGET, purpose=MeetingPurpose.APPRAISAL)
     clerk.start()
