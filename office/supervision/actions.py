@@ -16,7 +16,7 @@ from office.kit.acts import ActionSummary, run_idempotent, submission_key, undoa
 from office.kit.confirm import confirm_action
 from office.kit.notices import notify
 from office.kit.rights import actor_of
-from office.kit.rights.closed_accounts import account_is_open
+from office.kit.rights.ability import Action, find_unable
 from office.kit.rights.departures import owner_or_clerks
 from office.kit.tables.cells import format_value
 from office.supervision import hooks, store
@@ -95,7 +95,7 @@ def remind(request: PageRequest) -> Response:
         if owed is None:
             raise UserError("supervision.nothing_owed")
         kind, due = owed
-        if not (people := _people_to_remind(tx, supervision)):
+        if not (people := _people_to_remind(tx, request, supervision)):
             raise UserError("supervision.nobody_to_remind")
         payload = {
             "link": f"{PATH}/{supervision.id}",
@@ -116,13 +116,14 @@ def remind(request: PageRequest) -> Response:
     return request.redirect(f"{PATH}/{run_idempotent(request, do)}?reminded")
 
 
-def _people_to_remind(tx: Change, supervision: Supervision) -> list[str]:
-    """Return the head and deputies who can still sign in, or the owner if there is no team yet."""
+def _people_to_remind(tx: Change, request: PageRequest, supervision: Supervision) -> list[str]:
+    """Return the head and deputies who can still act, or the owner if there is no team yet."""
     leading = select(members.c.person).filter_by(supervision=supervision.id)
     leading = leading.where(members.c.rank != "member").order_by(members.c.person)
     if tx.connection.scalar(leading.limit(1)) is None:
         return sorted(owner_or_clerks(tx, supervision.owner))
-    return list(tx.connection.scalars(leading.where(account_is_open(members.c.person))))
+    unable = find_unable(tx.connection, request.site, Action.WORK, request.today)
+    return [person for person in tx.connection.scalars(leading) if person not in unable]
 
 
 def undo(request: PageRequest) -> Response:

@@ -17,6 +17,7 @@ from office.deadlines.calculator import Deadlines
 from office.kit.database.records import fetch_all
 from office.kit.hooks import Origin
 from office.kit.notices import notify
+from office.kit.rights.ability import Action, find_unable, list_obstacles
 from office.kit.rights.bodies import Body
 from office.kit.rights.departures import owner_or_clerks
 from office.official.prose import words_of
@@ -78,10 +79,7 @@ def note_issue(tx: Change, id: int, kind: Kind, notation: str, day: date, owner:
         due = supervision.answers_due or Deadlines(tx.connection).due("supervision_answer", day).day
         tx.update(supervisions, id, answers_due=due)
         ask_bodies(tx, id, (day, due), owner)
-    people = {
-        *owner_or_clerks(tx, owner),
-        *(member.person for member in delegation_of(tx.connection, id)),
-    }
+    people = {*owner_or_clerks(tx, owner), *_able_members(tx, id)}
     payload: dict[str, Any] = {
         "link": f"{PATH}/{id}",
         "number": notation,
@@ -89,6 +87,15 @@ def note_issue(tx: Change, id: int, kind: Kind, notation: str, day: date, owner:
     }
     for person in sorted(people - {"", tx.by.actor}):
         notify(tx.connection, person, "supervision.notice_issued", tx.now, **payload)
+
+
+def _able_members(tx: Change, id: int) -> set[str]:
+    """Return the delegation's members, without those who have left or are suspended."""
+    today = localtime(tx.now).date()
+    people = {member.person for member in delegation_of(tx.connection, id)}
+    if tx.request is None:  # a job knows no roles
+        return people - list_obstacles(tx.connection, Action.WORK, today).keys()
+    return people - find_unable(tx.connection, tx.request.site, Action.WORK, today)
 
 
 def ask_bodies(

@@ -6,7 +6,7 @@ from sqlalchemy import select
 from hub.auth import accounts
 from hub.auth.service import Door
 from nghitruong.demo.office.supervision import add_demo_supervisions
-from office.kit.rights.tables import closed_account
+from office.kit.rights.tables import closed_account, mandates, post
 from office.kit.tables.cells import format_value
 from office.official.document import Official
 from office.official.files import official_docx
@@ -14,6 +14,7 @@ from office.official.prose import blocks_of
 from office.outgoing import operations
 from office.outgoing.series import next_number
 from office.outgoing.tables import outgoing
+from office.roster.operations import begin_term
 from office.supervision.delegation import post_in
 from office.supervision.tables import bodies, members, supervisions
 from office.tasks.giving.sources import passages_of
@@ -258,6 +259,23 @@ def test_a_reminder_that_nobody_can_read_is_refused(shop):
     clerk.page = offered
     clerk.follow(clerk.fill_in(f"{ONE}/remind"))
     assert reminded in clerk.text()
+
+
+@pytest.mark.slow
+def test_a_head_whose_mandate_has_ended_gets_no_notice(shop):
+    clerk, first_day = shop.house.clerk, shop.today - 400 * DAY
+    plan(shop, formed_on=format_value(shop.today - 40 * DAY))
+    form_delegation(shop)
+    clerk.open(ONE)
+    with shop.change() as tx:
+        term = begin_term(tx, "X", "", first_day)
+        mandate = {"term": term.id, "name": "Mai", "sex": "", "reason": "", "first_day": first_day}
+        tx.insert(mandates, person=SON, **mandate)
+        tx.insert(mandates, person=HEAD, last_day=shop.today - DAY, **mandate)
+        tx.connection.execute(post.delete().filter_by(person=HEAD))
+    assert clerk.fill_in(f"{ONE}/remind").status_code == 400
+    assert record(shop, NOTICE).is_redirect
+    assert shop.notices(HEAD) == ["joined"]
 
 
 @pytest.mark.slow
