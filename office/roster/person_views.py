@@ -50,7 +50,7 @@ def detail(
     except SQLAlchemyError:  # accounts must be manageable even then
         log.warning("the roster could not be read")
         context, parted = {}, []
-    on_roster = [person] if context else []
+    on_roster = [person] if context or parted else []  # a parting may take their only mandate
     entry = or_404(load_directory(request, request.today, *on_roster).get(person))
     editable = _may_edit_contact(request, entry, context.get("mandate"))
     if request.form and not editable:

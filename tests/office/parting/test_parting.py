@@ -17,6 +17,7 @@ from office.publishing import editions
 from office.publishing.sessions import public
 from office.roster.contacts import Contact, load_contacts, save_contacts
 from office.roster.operations import add_delegate, begin_term
+from office.roster.queries import term_on
 from office.roster.rules import Delegate, Position, with_role
 from tests.hub.auth.hall import THE_HUB
 from tests.office.delegate_messages.council import FIVE, page, submit
@@ -133,6 +134,15 @@ def test_a_mandate_is_cut_in_two_and_mended(joined):
     assert serving(joined.office, "2023-03-01")[newcomer(joined)].group == "Tổ 1"
     submit(joined.clerk, PARTING, f"{PARTING}/rejoin")
     assert serving(joined.office, "2024-01-01") == before
+
+
+def test_somebody_who_is_parted_from_their_only_mandate_keeps_a_page(joined):
+    with change(joined.office, THE_HUB, 1) as tx:
+        term = term_on(tx.connection, SECOND)
+        add_delegate(tx, term, SECOND, Delegate(person="B7", name="Lê Văn Bảy", positions=GROUP))
+    submit(joined.clerk, "/office/people/B7/part", day="01/07/2021")
+    assert '"/office/people/B7"' in joined.clerk.open(PARTING).text
+    assert PARTING in joined.clerk.open("/office/people/B7").text
 
 
 def test_a_clerk_cannot_end_an_administrators_sign_in(council):
