@@ -17,6 +17,7 @@ from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import call_in_workspace
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.rights import INSIDE, POST_HOLDERS, Policy, PostRole, may, permitted
+from office.kit.rights.ability import Action, can_act
 from office.kit.rights.departures import has_left, has_left_unit, unit_heads
 from office.kit.rights.groups import COMMITTEES, DELEGATION_STAFF, LEADERS, OFFICE
 from office.kit.rights.tables import post
@@ -78,9 +79,13 @@ def leads(connection: Connection, actor: Actor, task: Task) -> bool:
 
 @cached_sql
 def giver_has_left(day: date) -> ColumnElement[bool]:
-    """Return the condition that a task's giver has left the council or their unit."""
+    """Return the condition that a task's giver has left the council or their unit.
+
+    A giver who is suspended, and has no other post, counts as gone until the suspension ends.
+    """
     left_unit = has_left_unit(tasks.c.owner, tasks.c.owner_unit, day)
-    return has_left(tasks.c.owner, tasks.c.given_on, day) | left_unit
+    is_suspended = ~can_act(Action.BE_NOTIFIED, tasks.c.owner, day)
+    return has_left(tasks.c.owner, tasks.c.given_on, day) | left_unit | is_suspended
 
 
 @cached_sql
