@@ -14,7 +14,7 @@ from office.kit.changes import change
 from office.kit.files.attachments import attach
 from office.kit.files.content import save_file
 from office.kit.rights.tables import post
-from office.letters.reception.tables import days
+from office.letters.reception.tables import days as receptions
 from tests.hub.web.guests import HA, where
 from tests.office.delegation.test_workspace import THEIRS
 
@@ -39,7 +39,7 @@ def test_no_to_do_leads_to_a_page_that_is_only_for_the_councils_delegates(house,
     reception = dict.fromkeys(("kind", "place", "points", "note", "host", "uid"), "")
     reception |= {"day": localtime(house.now).date(), "starts": "08:00", "ends": "23:59"}
     with change(house.office, CLERK, house.now) as tx:
-        tx.insert(days, person="QH01", cancelled=False, sequence=0, changed_at=0, **reception)
+        tx.insert(receptions, person="QH01", cancelled=False, sequence=0, changed_at=0, **reception)
     assert deputy.browser.get("/my/reception").status_code == 403
     assert TODO in deputy.open("/my").text
     assert "/my/reception" not in deputy.page
