@@ -117,6 +117,7 @@ def grant(request: PageRequest) -> Response:
     """Give a permit or take it away; either stays in the change log."""
     person = accounts.find(request.site.auth, request.form.get("person", "")).person
     with change(request.site.office, request.acting_user, request.now) as tx:
+        tx.request = request  # the notice's link depends on its reader's roles
         is_valid, wanted = has_permit(tx.connection, person), "revoke" not in request.form
         if is_granted(tx.connection, person) and not (is_valid and wanted):
             tx.delete(permits, person)

@@ -1,5 +1,8 @@
 """The filters and the export of the identity log."""
 
+from hub.auth import accounts
+from office.kit.notices.tables import notice
+from tests.hub.auth.hall import THE_HUB
 from tests.office.admin.audit.reading import csv_rows
 from tests.office.letters.counter import PATH, WHY, permit, receive
 from tests.office.letters.test_identity import tells
@@ -25,3 +28,11 @@ def test_looks_are_filtered_by_letter_and_day_and_exported(backoffice):
     administrator.open(f"{LOOKS}?from=hôm+qua&export=csv")
     assert "hôm qua" in administrator.refusal()
     assert clerk.browser.get(f"{LOOKS}?export=csv").status_code == 403
+
+
+def test_the_notice_of_a_permit_leads_to_a_page_that_its_reader_can_open(backoffice):
+    new = accounts.NewAccount(person="DC01", name="Hồ Thị Bưởi")
+    accounts.enrol(backoffice.doors, [new], THE_HUB, backoffice.now)
+    permit(backoffice)
+    permit(backoffice, "DC01")
+    assert backoffice.rows(notice, "link") == [("/office/notices",), ("/account",)]
