@@ -360,3 +360,12 @@ def test_a_forms_address_opened_again_leads_to_its_page(office):
     answer = office.admin.browser.get(CLOSE, headers={"sec-fetch-mode": "navigate"})
     assert (answer.status_code, answer.headers["location"]) == (303, PAGE)
     assert office.admin.browser.get(CLOSE).status_code == 405
+
+
+def test_a_clerk_is_not_led_back_to_a_persons_page_that_only_administrators_have(backoffice):
+    new = accounts.NewAccount(person="a1", name="Lê An")
+    accounts.enrol(backoffice.doors, [new], THE_HUB, backoffice.now)
+    path, admin = "/office/people/a1", backoffice.signed_in(ADMIN, Door.DESK)
+    assert f'href="{path}"' in admin.open(f"{path}/holdings").text
+    assert backoffice.clerk.browser.get(path).status_code == 404
+    assert f'href="{path}"' not in backoffice.clerk.open(f"{path}/holdings").raise_for_status().text
