@@ -18,10 +18,10 @@ from hub.meeting.sitting.names import sort_key
 from hub.meeting.sitting.schedule import DUTIES
 from hub.meeting.sitting.suspensions import WITHHELD
 from hub.web.requests import PageRequest
-from hub.web.users import Site
 from office.kit.holdings import Departure
 from office.kit.rights.ability import Action, Obstacle, find_unable, get_obstacle
 from office.kit.rights.actors import post_in_force, post_role
+from office.kit.rights.departures import session_roles
 from office.kit.rights.rules import Actor
 from office.kit.rights.tables import post, unit
 
@@ -48,7 +48,7 @@ def departure_of(
     units = {held.unit for held in own_posts}
     # Colleagues of the same unit come first.
     users.sort(key=lambda user: units.isdisjoint(held.unit for held in posts[user.person]))
-    roles_before = accounts.standing_roles(site.auth, person) | _session_roles(site, person)
+    roles_before = accounts.standing_roles(site.auth, person) | session_roles(site, person)
     before = Actor(person, roles_before, own_posts)
     kept_roles = before.roles if roles is None else roles
     obstacle = get_obstacle(connection, Action.SERVE, person, day)
@@ -70,7 +70,7 @@ def departure_of(
         colleagues={
             user.person: Actor(
                 user.person,
-                user.standing | _session_roles(site, user.person),
+                user.standing | session_roles(site, user.person),
                 tuple(posts[user.person]),
             )
             for user in users
@@ -83,12 +83,6 @@ def departure_of(
     if departure.leaves_staff:
         return replace(departure, after=replace(remaining, roles=remaining.roles - DUTIES))
     return departure
-
-
-def _session_roles(site: Site, person: str) -> frozenset[Role]:
-    """Return the roles that somebody has in sessions, without the `DUTIES` that they lack today."""
-    roles = site.roles_of(person)
-    return roles - (DUTIES - site.roles_today(person)) if roles & DUTIES else roles
 
 
 def _posts_on(connection: Connection, day: date) -> defaultdict[str, list[Post]]:

@@ -2,8 +2,10 @@
 
 import re
 from datetime import date, timedelta
+from types import SimpleNamespace
 
 import pytest
+from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.auth import accounts, sessions
@@ -18,6 +20,7 @@ from office.kit.holdings import handover
 from office.kit.jobs import enqueue
 from office.kit.registry import job_kinds
 from office.kit.rights.closed_accounts import copy_closed_accounts
+from office.kit.rights.departures import owner_or_clerks
 from office.kit.rights.tables import post
 from office.letters.permissions import has_permit
 from office.letters.tables import permits
@@ -369,3 +372,19 @@ def test_a_clerk_is_not_led_back_to_a_persons_page_that_only_administrators_have
     assert f'href="{path}"' in admin.open(f"{path}/holdings").text
     assert backoffice.clerk.browser.get(path).status_code == 404
     assert f'href="{path}"' not in backoffice.clerk.open(f"{path}/holdings").raise_for_status().text
+
+
+def test_a_clerk_whom_only_a_session_still_lists_is_not_told_of_their_old_work(office):
+    def told(today: set[Role]) -> list[str]:
+        site = replace(
+            office.house.site,
+            roles_of=lambda person: frozenset({Role.CLERK} if person == LAN else ()),
+            roles_by_roster=lambda _: frozenset(today),
+        )
+        with office.change(ADMIN) as tx:
+            tx.request = SimpleNamespace(site=site)
+            return owner_or_clerks(tx, LAN)
+
+    office.run_out(office.post)
+    assert told({Role.CLERK}) == [LAN]
+    assert told(set()) == [CLERK]
