@@ -139,6 +139,7 @@ PAGES: dict[str, tuple[Allowed, tuple[Door, ...]]] = {
 SITTING_PATHS = ("/desk", "/card", "/tablet", "/meetings", "/display", "/call", "/join", "/box")
 # Here a mandate that has ended counts no longer, even if a session still lists it.
 OFFICE_PATHS = ("/office", "/my")
+SESSION_PAGES = "/office/sessions/{session}"
 
 # These also accept `metrics_token` as a bearer token, if it is set.
 BEARER_PATHS = frozenset({"/metrics"})

@@ -23,7 +23,7 @@ from hub.meeting.rules.grounds import BEHIND
 from hub.meeting.rules.rule_table import cited
 from hub.meeting.sitting.namesakes import with_apart
 from hub.meeting.state.meeting import Meeting
-from hub.web.access import SITTING_PATHS, STAFF_DOOR
+from hub.web.access import SESSION_PAGES, SITTING_PATHS, STAFF_DOOR
 from hub.web.page_owner import Owner, owner_of
 from hub.web.static_files import content_hash
 from hub.web.user_agents import browser_name
@@ -121,7 +121,9 @@ def may_see(site: Site, user: User, path: str) -> bool:
     at_seat = user.session is not None and user.session.door is Door.SEAT
     if at_seat and rule.doors == STAFF_DOOR and not opens_for_leader(site, user, rule, session):
         return False
-    if user.unlisted_roles and (session or rule.path.startswith(SITTING_PATHS)):
+    if session and rule.path.startswith(SESSION_PAGES):
+        user = replace(user, roles=frozenset())  # only the roles in that session count
+    elif user.unlisted_roles and (session or rule.path.startswith(SITTING_PATHS)):
         user = replace(user, roles=user.roles - user.unlisted_roles)
     allowed = rule.allowed
     is_councils_row = user.workspaces == ("council",) and path.startswith(f"{user.path}/")
