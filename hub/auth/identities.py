@@ -8,6 +8,7 @@ from msgspec.structs import asdict, replace
 from sqlalchemy import Connection, RowMapping, delete, insert, select, update
 
 from db.accounts import account, identity
+from db.accounts import link as sign_in_link
 from db.engine import write
 from db.sessions import session
 from hub.auth import accounts, devices, lockout, sessions, sign_in
@@ -36,10 +37,17 @@ def find(auth: AuthService, person: str) -> Identity | None:
     return Identity(row.issuer, row.subject, row.label) if row else None
 
 
-def linked_people(auth: AuthService) -> frozenset[str]:
-    """Return everybody who can use single sign-on."""
+def without_password(auth: AuthService, now: int) -> frozenset[str]:
+    """Return the people who have no password, single sign-on or reusable link for staff pages."""
+    by_link = (
+        select(sign_in_link.c.person)
+        .filter_by(reusable=True, ended_at=None, purpose=Door.DESK)
+        .where(sign_in_link.c.expires_at > now)
+    )
     with auth.engine.connect() as connection:
-        return frozenset(connection.scalars(select(identity.c.person)))
+        able = set(connection.scalars(select(identity.c.person).union(by_link)))
+    everybody = accounts.list_accounts(auth)
+    return frozenset(each.person for each in everybody if not each.has_password) - able
 
 
 def has_ended_on(auth: AuthService, device: str) -> bool:

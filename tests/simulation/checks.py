@@ -177,7 +177,8 @@ def check_work(council: Council) -> None:
             for id, *owner in connection.execute(work.rows):
                 is_left = owner and owner[0] not in council.people.present
                 name = f"{work.name}, of a closed account" if is_left else work.name
-                unseen[f"{work.register}/{id}"] = work._replace(name=name)
+                if not (owner and _is_awaited_without_password(council, owner[0])):
+                    unseen[f"{work.register}/{id}"] = work._replace(name=name)
     people = council.people.with_role(*WORKERS)
     for person in people:
         if unseen and Door.DESK in person.doors:
@@ -185,6 +186,15 @@ def check_work(council: Council) -> None:
     for path, work in unseen.items():
         if opens(council.open(people[0], work.register)):  # its module may be switched off
             council.report(f"unseen work: {work.name}", f"{path} is on nobody's Today")
+
+
+def _is_awaited_without_password(council: Council, owner: str) -> bool:
+    """Whether somebody has only a PIN, and the administrator's Today leads to their account."""
+    person = council.people.present.get(owner)
+    if person is None or Door.DESK in person.doors:
+        return False
+    today = council.open(council.people.with_role("administrator")[0], "/office")
+    return f"/office/people/{owner}" in today.links(TODOS)
 
 
 def _discard_seen(council: Council, person: Person, unseen: dict[str, Work]) -> None:

@@ -77,8 +77,7 @@ def departure_of(
             if not user.closed and user.person not in (person, *unable)
         },
         names={user.person: user.name for user in users},
-        without_password=frozenset(user.person for user in users if not user.has_password)
-        - identities.linked_people(site.auth),
+        without_password=identities.without_password(site.auth, request.now),
     )
     if departure.leaves_staff:
         return replace(departure, after=replace(remaining, roles=remaining.roles - DUTIES))

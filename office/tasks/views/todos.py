@@ -3,19 +3,22 @@
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
+from urllib.parse import quote
 
 from sqlalchemy import CompoundSelect, Select, func, literal, select, union_all
 
+from hub.auth import accounts, identities
 from hub.catalogue import text
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.formats import format_number
 from office.kit.rights import Actor, actor_of, permitted
+from office.kit.roles import CARD_ISSUERS
 from office.kit.text import gist
 from office.kit.today import Todo
 from office.tasks.importing.importer import IMPORTER
 from office.tasks.links import list_link
-from office.tasks.permissions import DECIDE, DECIDE_REFERRED, READ, decidable
+from office.tasks.permissions import DECIDE, DECIDE_REFERRED, READ, decidable, giver_has_left
 from office.tasks.store import BACKLOG, COUNTED, PATH, overdue
 from office.tasks.tables import tasks
 from office.tasks.views.conditions import WAITING, followed_by
@@ -86,6 +89,8 @@ def today(request: PageRequest) -> Iterator[Todo]:
     if not request.user.may(READ.allowed):
         return
     yield from IMPORTER.today(request)
+    if request.user.may(CARD_ISSUERS):
+        yield from _givers_without_password(request)
     with request.site.office.connect() as connection:
         rows = connection.execute(_summaries(actor_of(request), request.today)).all()
     language = request.user.language
@@ -102,4 +107,29 @@ def today(request: PageRequest) -> Iterator[Todo]:
             act=text(language, f"views.act_{group}"),
             due=due if group in ("overdue", "extension", "referred", "backlog") else None,
             backlog=group == "backlog",
+        )
+
+
+@cached_sql
+def _awaited_givers(day: date) -> Select[str, int]:
+    """Select each giver who is still there, and how many tasks wait for their decision."""
+    waits = COUNTED & (WAITING["report"] | WAITING["extension"]) & ~giver_has_left(day)
+    query = select(tasks.c.owner, func.count()).where(waits, in_workspace(tasks))
+    return query.group_by(tasks.c.owner)
+
+
+def _givers_without_password(request: PageRequest) -> Iterator[Todo]:
+    """Yield a to-do for each giver who cannot open the reports and requests that wait for them."""
+    with request.site.office.connect() as connection:
+        waiting = dict(connection.execute(_awaited_givers(request.today)).all())
+    waiting.pop(request.session.person, None)
+    if not waiting:
+        return
+    auth, language = request.site.auth, request.user.language
+    names = accounts.names(auth)
+    for person in sorted(waiting.keys() & identities.without_password(auth, request.now)):
+        yield Todo(
+            title=text(language, "views.no_password", name=names[person], count=waiting[person]),
+            path=f"/office/people/{quote(person)}",
+            act=text(language, "views.act_no_password"),
         )
