@@ -306,6 +306,8 @@ def check_missing_disk_stops_the_upgrade(pc: Machine, mount: str) -> None:
 
 def upgrade(pc: Machine) -> None:
     """The single council was left on by mistake, with its hourly backup."""
+    # The backup is started by hand below. Its timer might fire before the upgrade.
+    run(pc, "systemctl stop nghitruong-backup.timer")
     run(pc, "systemctl enable --now nghitruong; touch /srv/began")
     wait_for(pc, "test -e /run/nghitruong/set-up-link")
     told = run(pc, INSTALL)

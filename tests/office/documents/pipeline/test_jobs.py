@@ -195,7 +195,7 @@ def test_a_child_that_crashes_is_told_from_one_that_the_server_stops(how, why):
     "how", [signal.SIGKILL, pytest.param(signal.SIGTERM, marks=pytest.mark.long)]
 )
 def test_a_killed_worker_loses_no_page_and_makes_none_twice(mill: Mill, how):
-    texts = [f"Trang {number}" for number in range(1, 13)]
+    texts = [f"Trang {number}" for number in range(1, 61)]  # a worker ends a few more as it stops
     rendition, data = mill.start(pdf_of(*texts)), mill.settings.data_dir
     (data / LIVE_FILE).touch()
     command = [sys.executable, "-m", "nghitruong", "work", "--data", data]
