@@ -171,14 +171,14 @@ def verify_record(council: Council) -> None:
 
 def check_work(council: Council) -> None:
     """Each open piece of work is on somebody's Today, or in a list that a to-do there opens."""
-    unseen: dict[str, Work] = {}
     with council.server.office.connect() as connection:
-        for work in WORK:
-            for id, *owner in connection.execute(work.rows):
-                is_left = owner and owner[0] not in council.people.present
-                name = f"{work.name}, of a closed account" if is_left else work.name
-                if not (owner and _is_awaited_without_password(council, owner[0])):
-                    unseen[f"{work.register}/{id}"] = work._replace(name=name)
+        rows = [(work, *row) for work in WORK for row in connection.execute(work.rows)]
+    unseen: dict[str, Work] = {}
+    for work, id, *owner in rows:
+        is_left = owner and owner[0] not in council.people.present
+        name = f"{work.name}, of a closed account" if is_left else work.name
+        if not (owner and _is_awaited_without_password(council, owner[0])):
+            unseen[f"{work.register}/{id}"] = work._replace(name=name)
     people = council.people.with_role(*WORKERS)
     for person in people:
         if unseen and Door.DESK in person.doors:
