@@ -23,7 +23,7 @@ from hub.errors import UserError
 from hub.meeting.state.host_state import Body
 from hub.meeting.state.meeting import Meeting
 from hub.settings import Settings
-from hub.web.access import STAFF_DOOR, Allowed, OwnPage
+from hub.web.access import SESSION_PAGES, STAFF_DOOR, Allowed, OwnPage
 from hub.web.requests import MAX_FIELDS, Endpoint, PageRequest
 from hub.web.users import Site
 from office.kit.calendar_entries import CalendarEntry, CalendarQuery
@@ -48,7 +48,7 @@ from office.kit.today import Panel, Todo
 
 SESSIONS = "/office/prepare"
 MEETINGS = "/office/meetings"
-SESSION = "/office/sessions/{session}"
+SESSION = SESSION_PAGES
 MY = "/my"  # a delegate's own pages
 
 Handler = Callable[[PageRequest], Response]

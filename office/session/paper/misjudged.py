@@ -28,6 +28,7 @@ from office.kit.jobs import Job, JobKind
 from office.kit.notices import notify
 from office.kit.notices.tables import notice
 from office.kit.roles import RECORD_KEEPERS
+from office.kit.slice import SESSION
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -40,7 +41,6 @@ if TYPE_CHECKING:
     from office.session.access import SessionContext
 
 NOTICE = "paper.misjudged"
-PAGE = "/office/sessions/{session}"
 
 
 def misjudged_votes(meeting: Meeting) -> list[Vote]:
@@ -63,7 +63,7 @@ def checklist(request: PageRequest, context: SessionContext) -> Iterator[Checkli
             title=t(NOTICE, session=meeting.session.name),
             detail=" ".join([t("paper.misjudged_detail"), *people]),
             act=t("paper.misjudged_act"),
-            path=f"{PAGE.format(session=context.number)}/what-if",
+            path=f"{SESSION.format(session=context.number)}/what-if",
             done=False,
             optional=True,
         )
@@ -77,7 +77,7 @@ def notify_keepers(job: Job) -> None:
         meetings = {
             link: replay_rows(number, EMPTY_CHECKPOINT, journal.read(connection, number))[0]
             for number in _sessions_with_repealed_rule(connection)
-            if (link := PAGE.format(session=number)) not in notified
+            if (link := SESSION.format(session=number)) not in notified
         }
     with write(job.office) as connection:
         for link, checkpoint in meetings.items():
