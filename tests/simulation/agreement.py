@@ -6,13 +6,15 @@ A place that is silent about a fact, or closed to the reader, is no fault.
 import csv
 import re
 from collections import Counter
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from email.message import EmailMessage
+from urllib.parse import quote, urlsplit
 
 from sqlalchemy import func, select
 
 from hub.meeting.kinds import Stage, VoteStage
 from hub.meeting.rules.day_count import HALL_ZONE
+from office.convening.tables import issues
 from office.kit.database.records import get_or_404
 from office.kit.database.tables import changed_rows
 from office.tasks.tables import Task, tasks
@@ -29,11 +31,13 @@ LATEST_TASKS = (
     .limit(4)
 )
 MEETING_FACT, TASK_FACT = "a meeting's time and place", "a task's body and deadline"
+SESSION_FACT = "a session's time and place"
 TASK_IN_MAIL = re.compile(r"^Nhiệm vụ (\S+): .*\nTheo: .*\nHạn: (\S+)", re.MULTILINE)
 COUNT_IN_MINUTES = re.compile(
     r"Kết quả: (\d+) đại biểu tán thành.*?(\d+) đại biểu không tán thành"
     r".*?(\d+) đại biểu không biểu quyết"
 )
+FACTS_IN_NOTICE = re.compile(r", khai mạc (?P<opening>[^.]*)\. .*?Địa điểm: (?P<venue>.*)")
 LATEST_MINUTES = 2
 
 
@@ -41,6 +45,8 @@ def check_agreement(council: Council) -> None:
     readers = council.people.regulars("clerk", "chair")
     check_tasks(council, readers)
     check_meetings(council, readers)
+    check_sessions(council, readers)
+    check_published_sessions(council)
     check_results(council)
     check_minutes(council, readers[0])
 
@@ -112,6 +118,70 @@ def check_meetings(council: Council, readers: list[Person]) -> None:
 
 def calendar_start(start: datetime) -> str:
     return f"DTSTART:{start.astimezone(UTC):%Y%m%dT%H%M}"
+
+
+def timed_sittings(council: Council, number: int) -> dict[str, datetime]:
+    """Return the planned start of each of a session's sittings that has an hour."""
+    return {
+        sitting.id: datetime.fromisoformat(sitting.starts).replace(tzinfo=HALL_ZONE)
+        for sitting in council.server.meeting(number).sittings.values()
+        if "T" in sitting.starts
+    }
+
+
+def check_sessions(council: Council, readers: list[Person]) -> None:
+    """Sessions that are not over have their time and place on page, notice and calendar."""
+    schedule, feed = council.server.schedule, "/office/calendar/feed/ics"
+    calendars = [read_calendar(council, reader, feed) for reader in readers]
+    with council.server.office.connect() as connection:
+        uids = dict(connection.execute(select(issues.c.session, issues.c.uid)).all())
+    for number, outline in schedule.outlines.items():
+        if outline.host or outline.session.stage is Stage.CLOSED or number in schedule.deleted:
+            continue
+        session, starts = council.server.meeting(number).session, timed_sittings(council, number)
+        if session.starts and opens(page := council.open(readers[0], f"/office/sessions/{number}")):
+            day = f"{date.fromisoformat(session.starts[:10]):%d/%m/%Y}"
+            expect(council, SESSION_FACT, page.path, page.words(), session.venue, day)
+        check_notice(council, readers[0], number)
+        for sitting, start in starts.items():
+            uid = f"{uids.get(number, f'session-{number}')}-{quote(sitting, safe='')}"
+            for event in filter(None, (events.get(uid) for events in calendars)):
+                expect(council, SESSION_FACT, feed, event, session.venue, calendar_start(start))
+
+
+def check_notice(council: Council, clerk: Person, number: int) -> None:
+    """A convening notice in the usual wording has the session's venue and opening day."""
+    meeting = council.server.meeting(number)
+    planned = [sitting.starts for sitting in meeting.sittings.values() if sitting.starts]
+    paper = council.open(clerk, f"/office/sessions/{number}/convening/file")
+    if not planned or paper.status != 200 or paper.text:
+        return
+    if told := FACTS_IN_NOTICE.search(" ".join(words_of(paper.response.content).split())):
+        day = date.fromisoformat(min(planned)[:10])
+        when = f"ngày {day:%d} tháng", f"{day.month} năm {day.year}"
+        expect(council, SESSION_FACT, paper.path, told["opening"], *when)
+        expect(council, SESSION_FACT, paper.path, told["venue"], meeting.session.venue)
+
+
+def check_published_sessions(council: Council) -> None:
+    """The portal's pages and calendar have the time and place that its open data has."""
+    citizen, feed = council.people.present[CITIZEN], "/feeds/sittings.ics"
+    published = council.open(citizen, "/data/sessions.json")
+    if published.status != 200:
+        return
+    events = {
+        urlsplit(uid)._replace(scheme="", netloc="").geturl(): event
+        for uid, event in read_calendar(council, citizen, feed).items()
+    }
+    for session in published.response.json():
+        path, venue = urlsplit(session["url"]).path, session["venue"] or ""
+        if opens(page := council.open(citizen, path)):
+            expect(council, SESSION_FACT, page.path, page.words(), venue)
+        for sitting in session["sittings"]:
+            event = events.get(f"{path}#sitting-{sitting['id']}")
+            if event and "T" in (sitting["starts"] or ""):
+                start = datetime.fromisoformat(sitting["starts"]).replace(tzinfo=HALL_ZONE)
+                expect(council, SESSION_FACT, feed, event, venue, calendar_start(start))
 
 
 def check_mail(council: Council, mail: EmailMessage) -> None:

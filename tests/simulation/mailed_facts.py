@@ -1,4 +1,4 @@
-"""Moves a meeting and mails a task's link, so that both facts are also told in a mail."""
+"""Moves a meeting, mails a task's link and publishes a session: each fact is told elsewhere."""
 
 from sqlalchemy import select
 
@@ -12,6 +12,18 @@ from tests.simulation.steps import Step
 from tests.simulation.terms import visitor_for
 from tests.simulation.year import Year
 
+PUBLISHING = "/office/sessions/1/publishing"
+
+
+def publish_session(council: Council) -> None:
+    clerk = council.people.regulars("clerk")[0]
+    visitor = visitor_for(council, clerk)
+    assert submit(visitor, PUBLISHING)
+    council.server.settle()
+    preview = f"{PUBLISHING}/preview"
+    (seen,) = council.open(clerk, preview).tree.xpath("//input[@name='seen']/@value")
+    assert submit(visitor, preview, seen=seen), visitor.refusal()
+
 
 def play(council: Council) -> None:
     clerk = council.people.regulars("clerk")[0]
@@ -23,5 +35,6 @@ def play(council: Council) -> None:
         task, body = connection.execute(undone.order_by(tasks.c.due.desc())).first()
     links = f"/office/tasks/{task}/link"
     send(council, clerk, links, links, act="mail", body=body, address="so@example.test")
+    publish_session(council)
     Year(council, 0).take(Step(number=1, kind="night", now=council.clock.now))
     audit(council, verifies=False)

@@ -28,11 +28,18 @@ if __name__ == "__main__":
 WRONG_FACTS = """
 import sys
 from msgspec.structs import replace
+from office.calendars import feed_views
+from office.convening import placeholders
 from office.invitations import mail, paper
 from office.record.drafting import votes
 from office.tasks.doing import mail as task_mail
 from office.tasks.reminders import feed
+from portal.feeds import calendars
+from portal.opendata import session_records
 from tests.simulation.__main__ import main
+
+def moved(_appointment=calendars.Appointment, **fields):
+    return _appointment(**fields | {"place": "elsewhere"})
 
 def event(*arguments, _event=feed._event):
     return replace(_event(*arguments), starts="2030-01-01", ends="2030-01-01")
@@ -43,6 +50,9 @@ def counts(wording, vote, tally, frozen, _counts=votes._counts):
 if __name__ == "__main__":
     feed._event, votes._counts = event, counts
     mail.format_place = paper.format_place = lambda *_: "elsewhere"
+    session_records.box_of = lambda _: {"against": 999}
+    feed_views.Appointment = calendars.Appointment = moved
+    placeholders._moment = lambda *_: "ngày 01 tháng 01 năm 2030"
     task_mail.format_value = lambda _: "01/01/2030"
     sys.exit(main())
 """
@@ -106,7 +116,12 @@ def test_a_calendar_paper_or_mail_that_tells_another_fact_is_found(tmp_path, bun
         "a task's body and deadline in a mail",
         "a meeting's time and place in /office/meetings/0/invitation?docx",
         "a meeting's time and place in a mail",
+        "a meeting's time and place in /office/calendar/feed/ics",
+        "a session's time and place in /office/calendar/feed/ics",
+        "a session's time and place in /office/sessions/0/convening/file",
+        "a session's time and place in /feeds/sittings.ics",
         "a vote's count in the minutes",
+        "a vote's count in /data/votes.csv",
     }
 
 
