@@ -12,7 +12,9 @@ from sqlalchemy import Engine, text
 MARK = re.compile("zz(?:ten|loi)[a-z]{4}")
 STAFF_ONLY = re.compile(r"/office/|/my/")
 # A denunciation stays in its register, for those with a permit, and in papers that were issued.
-REGISTER = re.compile(r"/office/(letters|reception|outgoing|signing|erasure/\d+/(data|grant))")
+REGISTER = re.compile(
+    r"/office/(letters|papers/letter-step|reception|outgoing|signing|erasure/\d+/(data|grant))"
+)
 OWN_COPY = "Bản sao dữ liệu của ông/bà"  # the heading of the one portal page with a sender's name
 # A sender's name is stored for at least this long, in microseconds. Later nothing can find it.
 KNOWN_FOR = 89 * 24 * 3600 * 10**6
