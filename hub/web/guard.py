@@ -48,6 +48,7 @@ from hub.web.users import (
     opens_page,
     page_exists,
     remember_next_path,
+    roles_expected,
 )
 
 # A desk never switches to another session by itself.
@@ -199,7 +200,10 @@ class GuardMiddleware:
         if user.session is None:
             return user, self._redirect_to_sign_in(rule, user, connection)
         audit_denial(self._site, user)
-        has_no_rights = rights.grants_posts(user.session) and not user.may(ACCOUNT_HOLDERS)
+        has_no_page = self._has_no_page(user, user.session.person)
+        has_no_rights = has_no_page or (
+            rights.grants_posts(user.session) and not user.may(ACCOUNT_HOLDERS)
+        )
         error = UserError("doors.no_rights" if has_no_rights else "doors.not_allowed")
         if user.session.door is Door.SEAT or not (user.roles or user.posts()):
             error = self._site.leaver_refusal(user.session.person) or error
@@ -209,7 +213,13 @@ class GuardMiddleware:
             error = UserError("doors.suspended")
         if self._is_administrator_outside(user):
             error = UserError("doors.admin_network", address=user.address)
-        return user, render_page(self._site, user, "refused.html", 403, refusal=error)
+        values = {"refusal": error, "has_no_page": has_no_page}
+        return user, render_page(self._site, user, "refused.html", 403, **values)
+
+    def _has_no_page(self, user: User, person: str) -> bool:
+        """Return whether somebody has no role and no post, however they sign in."""
+        has_role = user.roles or any(user.roles_by_session().values())
+        return not (has_role or roles_expected(self._site, person) or self._site.posts_of(person))
 
     def _must_change_password(self, rule: AccessRule, user: User) -> bool:
         """Judge the password's age as at sign-in, so that it never interrupts work."""

@@ -15,6 +15,7 @@ from hub.meeting.sitting.suspensions import WITHHELD
 from hub.settings import Settings
 from office.kit.database.live import read_live
 from office.kit.rights.ability import Action, Obstacle, get_obstacle
+from office.kit.rights.actors import actor
 
 
 class SignIn(Enum):
@@ -42,21 +43,35 @@ def sign_in_of(settings: Settings, person: str) -> SignIn:
 def can_follow_links(connection: Connection, settings: Settings, person: str, now: int) -> bool:
     """Return whether somebody can open any page of work today, so that links are worth mailing.
 
-    A former or suspended delegate may still have another role: a clerk's or an outgoing leader's.
+    That takes a post or a role. A former or suspended delegate may still have another role: a
+    clerk's or an outgoing leader's.
     """
     obstacle = get_obstacle(connection, Action.WORK, person, localtime(now).date())
-    if obstacle in (None, Obstacle.CLOSED):
-        return obstacle is None
+    if obstacle is Obstacle.CLOSED:
+        return False
+    if obstacle is None and actor(connection, person, now).posts:
+        return True
+    try:
+        return _has_role(settings, person, now, obstacle)
+    except SQLAlchemyError:
+        if obstacle:
+            raise
+        return True  # as in `sign_in_of`, the mail goes all the same
+
+
+def _has_role(settings: Settings, person: str, now: int, obstacle: Obstacle | None) -> bool:
+    """Return whether somebody has a role, in their account or a meeting, despite the obstacle."""
     with read_live(settings) as live:
         if live.scalar(select(account.c.standing).filter_by(person=person)):
             return True
         schedule = Schedule(SessionIndex(live.engine).outlines(), localtime(now))
     roles = set(schedule.council_roles(person))
     for number, timing in schedule.timing.items():
-        if timing < Timing.CLOSED:
+        if obstacle is None or timing < Timing.CLOSED:
             roles |= schedule.roles_in(person, number)
-    lost_roles = WITHHELD if obstacle is Obstacle.SUSPENDED else {Role.DELEGATE}
-    return bool(roles - lost_roles)
+    if obstacle:
+        roles -= WITHHELD if obstacle is Obstacle.SUSPENDED else {Role.DELEGATE}
+    return bool(roles)
 
 
 def able_to_sign_in(

@@ -11,6 +11,7 @@ from sqlalchemy import select
 
 from hub.auth import accounts
 from hub.auth.service import Door
+from hub.catalogue import text
 from hub.errors import UserError
 from hub.meeting.people import Role
 from office.assignments.contacts import with_deputies
@@ -137,6 +138,24 @@ def test_a_former_delegate_who_is_a_clerk_still_gets_links_and_work(council):
     accounts.set_standing(council.house.doors, TOAI, clerk, THE_HUB, council.house.now)
     assert council.is_mailed(TOAI)
     assert TOAI in offered(admin, "/office/letters/looks")
+
+
+def test_somebody_with_neither_a_post_nor_a_role_left_gets_no_link(council):
+    house = council.house
+    assert council.is_mailed(TOAI)
+    with council.change() as tx:
+        for id in tx.connection.scalars(select(post.c.id).filter_by(person=TOAI)).all():
+            tx.update(post, id, last_day=council.today - WEEK)
+    assert council.obstacles(TOAI) == [None] * 3
+    for door, path in ((Door.DESK, "/office"), (Door.SEAT, "/my")):
+        refused = house.signed_in(TOAI, door).open(path)
+        assert refused.status_code == 403
+        assert text("vi", "doors.no_rights") in refused.text
+        assert 'href="/"' not in refused.text
+    assert 'href="/"' in house.clerk.open("/office/people").text
+    assert not council.is_mailed(TOAI)
+    accounts.set_standing(house.doors, TOAI, frozenset({Role.CLERK}), THE_HUB, house.now)
+    assert council.is_mailed(TOAI)
 
 
 def test_a_suspension_lists_the_work_and_today_shows_it_until_somebody_has_it(council):

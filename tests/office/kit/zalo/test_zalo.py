@@ -17,18 +17,20 @@ from office.admin.zalo_views import PATH
 from office.feedback import store
 from office.feedback.answer_links import LINKS
 from office.feedback.mail import OUTBOX
+from office.kit.changes import change
 from office.kit.council.profile import Profile
+from office.kit.derived_columns import derived_values
 from office.kit.jobs.tables import jobs
 from office.kit.notices import notify
 from office.kit.notices.inbox import mark_read
-from office.kit.rights.tables import closed_account, suspension
+from office.kit.rights.tables import closed_account, post, suspension, unit
 from office.kit.zalo import client, parameters, tokens
 from office.kit.zalo.outbox import queue_message
 from office.kit.zalo.tables import account, consents, messages
 from office.members.mail import Mailing, reminder_of
 from office.members.rules import Delegate
 from office.opinions.mail import LETTERS
-from tests.hub.auth.hall import ADMIN, CLERK, SON
+from tests.hub.auth.hall import ADMIN, CLERK, SON, THE_HUB
 from tests.office.feedback.conftest import street
 from tests.office.kit.notices.test_mail import ADDRESS, smtp
 from tests.pace import PATIENCE
@@ -64,6 +66,17 @@ def crash_at_next_statement(office):
         return handle()
 
     return fault
+
+
+def join_group(backoffice, person):
+    """Give somebody a post, because links are sent only to those who have a page."""
+    with change(backoffice.office, THE_HUB, backoffice.now) as tx:
+        row = {"kind": "group", "name": "Tổ 1", "first_day": None, "last_day": None}
+        group = tx.insert(unit, **row | derived_values(unit, row))
+        first_day = date(2020, 1, 1)
+        tx.insert(
+            post, unit=group, person=person, rank="member", title="Tổ viên", first_day=first_day
+        )
 
 
 def execute(house, statement):
@@ -115,6 +128,7 @@ def test_a_clerk_agrees_gets_only_a_link_and_stops_from_it(backoffice, zalo):
 @slow
 @one_database
 def test_a_template_gets_what_it_lists_and_a_name_only_by_consent(backoffice, zalo):
+    join_group(backoffice, SON)
     backoffice.clerk.open(OWN)
     assert text("vi", "zalo.terms_name") in backoffice.clerk.text()
     backoffice.clerk.fill_in(OWN, phone="0912345678")
@@ -199,6 +213,7 @@ def test_read_notices_closed_accounts_and_old_numbers_are_left_out(backoffice, z
 @slow
 @one_database
 def test_a_suspended_delegate_is_sent_no_link(backoffice, zalo):
+    join_group(backoffice, SON)
     zalo.agree(f"person:{SON}")
     days = {"first_day": date(2020, 1, 1), "paper": "12", "end_paper": ""}
     execute(backoffice, suspension.insert().values(person=SON, **days))
@@ -211,6 +226,7 @@ def test_a_suspended_delegate_is_sent_no_link(backoffice, zalo):
 
 @slow
 def test_a_delegate_without_mail_gets_each_letter_once(backoffice, zalo):
+    join_group(backoffice, SON)
     delegate = backoffice.signed_in(SON, Door.SEAT)
     delegate.open("/my/zalo")
     delegate.follow(delegate.fill_in("/my/zalo", phone="0912345678"))
