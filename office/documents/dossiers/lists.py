@@ -59,6 +59,8 @@ def index(request: PageRequest) -> Response:
     listed = {folder.id for folder in views[""]} if counts[""] else set()
     rest = [folder for folder in folders if folder.number and folder.id not in listed]
     rows = {"folders": shown, "rest": rest, "reach": reach, "rows": len(papers_in(shown))}
+    on_agenda = papers_in(folder for folder in folders if folder.number)
+    rows["has_issued"] = any(paper.issued for paper in on_agenda)
     step = next_step_context(
         context.roles, papers_in(folder for folder in shown if not folder.stray)
     )

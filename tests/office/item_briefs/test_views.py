@@ -156,6 +156,14 @@ def test_the_librarys_warnings_stand_beside_the_clauses(papers, delegate):
     assert "Sở Kế hoạch và Đầu tư" in texts(parts(delegate)["warnings"])[0]
 
 
+def test_the_booklet_is_offered_once_a_paper_is_issued(papers, clerk):
+    booklet = f'href="{LIST}/briefs/pdf"'
+    add(papers, FIRST, issued=False)
+    assert booklet not in clerk.open(LIST).text
+    add(papers, FIRST, kind=Kind.REPORT)
+    assert booklet in clerk.open(LIST).text
+
+
 def test_a_hidden_line_is_gone_from_page_and_booklet_until_it_is_shown(papers, delegate, clerk):
     def booklet():
         content = delegate.browser.get("/my/briefs/1/pdf").content
