@@ -92,6 +92,8 @@ def _settle(debian: Path) -> None:
 
 def _bring_sources(debian: Path) -> None:
     """Put a repository with the sources as they are now where somebody can clone them."""
+    # `git stash create` fails if files only have new times, as in a copied checkout.
+    subprocess.run(["git", "update-index", "-q", "--refresh"], cwd=ROOT, check=True, timeout=60)
     stashed = subprocess.run(
         ["git", "stash", "create"], cwd=ROOT, capture_output=True, text=True, check=True, timeout=60
     ).stdout.strip()
