@@ -17,7 +17,7 @@ IN_BODY = "(SELECT kind IN ('standing', 'committee', 'group') FROM unit WHERE id
 HELD = {
     "a deputyship": f"SELECT deputy.id, deputy.person, max(deputy.first_day, :today),"
     f" {IN_BODY.format('post.unit')} FROM deputy JOIN post ON post.id = deputy.post"
-    " WHERE deputy.last_day >= :today",
+    " WHERE deputy.last_day >= :today AND coalesce(post.last_day, :today) >= :today",
     "a task": f"SELECT id, person, :today, {IN_BODY.format('task.unit')} FROM task"
     " WHERE person != '' AND status IN ('not_done', 'partly_done', 'unsatisfactory')",
     "a reception day": "SELECT id, person, day, 1 FROM reception_day"
