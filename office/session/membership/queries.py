@@ -24,7 +24,7 @@ from office.roster.queries import (
     positions_on,
     roster_on,
 )
-from office.roster.rules import Delegate, Term, is_same_term
+from office.roster.rules import Delegate, Term, is_same_term, parse_term
 from office.session.matching.rules import ExistingPerson, existing_people
 from office.session.membership.plans import as_person, groups_of
 
@@ -62,11 +62,19 @@ def known_people(
         for last_term, delegates in (*by_term.items(), (term, list(serving.values())))
     ]
     known = existing_people(names, (*lists[:-1], *sessions, lists[-1]), label)
+    # While the roster has nobody for the term, a session that names this term says who serves.
+    listed = {
+        person
+        for meeting in sessions
+        if any(parse_term(meeting.session.term)) and is_same_term(meeting.session.term, label)
+        for person in meeting.people
+    }
     # Neither a roster without a term's name nor a session's old list makes a leaver current.
     leavers = {
         person
         for person, (last_term, _) in all_terms.items()
-        if person not in serving and (serving or is_same_term(last_term.label, label))
+        if person not in serving
+        and (serving or is_same_term(last_term.label, label) or person not in listed)
     }
     return [
         replace(candidate, former=True) if candidate.person.id in leavers else candidate
