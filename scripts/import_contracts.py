@@ -14,7 +14,7 @@ class PrivateViewsContract(Contract):
     containers = fields.ListField(subfield=fields.StringField())
     frameworks = fields.ListField(subfield=fields.StringField())
 
-    def check(self, graph: ImportGraph, verbose: bool) -> ContractCheck:
+    def check(self, graph: ImportGraph, verbose: bool, **kwargs: object) -> ContractCheck:
         containers: list[str] = self.containers  # type: ignore[assignment]
         frameworks: list[str] = self.frameworks  # type: ignore[assignment]
         modules = {module for root in containers for module in graph.find_descendants(root)}

@@ -97,13 +97,13 @@ class LimitedHTTPProtocol(HttpToolsProtocol):
         self._unregister()
         super().connection_lost(exc)
 
-    def data_received(self, data: bytes) -> None:
+    def data_received(self, data: bytes | memoryview) -> None:
         """Apply the limits. No timeout runs while a complete request is being answered."""
         if self._refused:
             return
         self._unparsed_bytes += len(data)
         self._unset_keepalive_if_required()
-        self._parse(data)
+        self._parse(bytes(data))
         if self._address is None or self.transport.is_closing():
             return
         if self._unparsed_bytes > MAX_HEAD_BYTES:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from pylibsrtp import Error
-from pylibsrtp._binding import ffi, lib  # type: ignore[import-not-found]
+from pylibsrtp._binding import ffi, lib
 
 BUFFER = 2048
 

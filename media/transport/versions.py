@@ -2,7 +2,7 @@
 
 from importlib.metadata import version
 
-PINNED = {"aiortc": "1.16.", "pylibsrtp": "1.0."}
+PINNED = {"aiortc": "1.18.", "pylibsrtp": "1.2."}
 
 
 class SelfTestFailed(Exception):

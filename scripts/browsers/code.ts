@@ -1,10 +1,10 @@
 // What scripts use that an old browser lacks. The bundler rewrites newer syntax, but neither patterns nor calls.
 import { parseRegExpLiteral, visitRegExpAST } from "@eslint-community/regexpp";
-import type { Identifier, Node, SourceFile } from "typescript/unstable/ast";
+import type { Identifier, Node, SourceFile } from "typescript/ast";
 import {
   isCallExpression, isIdentifier, isNoSubstitutionTemplateLiteral, isPropertyAccessExpression, isRegularExpressionLiteral, isStringLiteral, isTemplateLiteralLikeNode, isTypeNode,
-} from "typescript/unstable/ast/is";
-import { API, type Project, type Symbol as Named } from "typescript/unstable/sync";
+} from "typescript/ast/is";
+import { API, type Project, type Symbol as Named } from "typescript/sync";
 import { type Use, entry, lacking } from "./support.ts";
 
 const PATTERNS = "javascript.regular_expressions";
@@ -68,9 +68,9 @@ function ofFile(project: Project, source: SourceFile): Use[] {
 export function ofCode(config: string): Use[] {
   const compiler = new API();
   try {
-    const [project] = compiler.updateSnapshot({ openProjects: [config] }).getProjects();
+    const [project] = compiler.createSnapshot({ openProjects: [config] }).getProjects();
     if (project === undefined) throw new Error(`${config} is no project`);
-    return project.rootFiles.flatMap((file) => project.program.getSourceFile(file) ?? []).flatMap((source) => ofFile(project, source));
+    return project.parsedCommandLine.fileNames.flatMap((file) => project.program.getSourceFile(file) ?? []).flatMap((source) => ofFile(project, source));
   } finally {
     compiler.close();
   }

@@ -44,7 +44,7 @@ def _place(pages: list[Any], widget: Any, signed: bool) -> Place | None:
     """Return where a widget stands, or None if it is on no page."""
     left, bottom, right, top = map(float, widget["/Rect"])
     for number, page in enumerate(pages):
-        notes = page["/Annots"] if "/Annots" in page else ()  # noqa: SIM401, `get` follows no link
+        notes = page["/Annots"] if "/Annots" in page else ()  # `get` follows no link
         if any(note.get_object() is widget for note in notes):
             return Place(number, left, top, right - left, top - bottom, signed)
     return None

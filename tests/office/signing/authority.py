@@ -1,6 +1,7 @@
 """An authority with OCSP and time stamps, played by certomancer, and a remote signing service."""
 
 import json
+import warnings
 from base64 import b64decode, b64encode
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -63,7 +64,10 @@ class Authority:
         return self._pki.get_cert(CertLabel(name)).dump()
 
     def file(self, name: str) -> bytes:
-        return self._pki.package_pkcs12(CertLabel(name), password=PASSWORD.encode())
+        with warnings.catch_warnings():
+            # certomancer names the class of DSA keys, whatever the key is.
+            warnings.filterwarnings("ignore", "DSA is deprecated")
+            return self._pki.package_pkcs12(CertLabel(name), password=PASSWORD.encode())
 
     def key(self, name: str) -> FileKey:
         return FileKey(self.file(name), PASSWORD)
