@@ -1,8 +1,16 @@
 """A newcomer who has a leaver's name, in the next term's list and typed by hand."""
 
+from datetime import date
+
 import pytest
 from lxml import html
+from msgspec.structs import replace
 
+from hub.meeting.people import Person
+from hub.meeting.state.meeting import Meeting
+from office.session.matching.rules import match_people
+from office.session.membership.queries import known_people
+from tests.hub.meeting.sentences import plan
 from tests.office.roster.lists import ROSTER, import_list, preview, serving, submit
 
 pytestmark = pytest.mark.slow
@@ -70,3 +78,17 @@ def test_a_typed_namesake_is_shown_with_the_stored_date_of_birth(backoffice):
         assert options == proposed
     clerk.follow(clerk.fill_in(f"{ROSTER}/new"))
     assert "DB002" not in serving(backoffice.office, "2026-01-01")
+
+
+@pytest.mark.parametrize(
+    ("term", "is_asked"), [("", True), ("cuối năm", True), ("I", True), ("II", False)]
+)
+def test_only_a_session_that_names_the_new_term_says_who_serves_in_it(backoffice, term, is_asked):
+    two_terms(backoffice.clerk, listed("1970", ""))
+    known = Person(id="DB002", name="Trần Thị Bình", mandate=True)
+    session = Meeting(session=replace(plan().session, term=term), people={known.id: known})
+    row = replace(known, id="T1", born="1994-02-01")
+    new_list = plan(session=replace(plan().session, term="II"), people=(row,))
+    with backoffice.office.connect() as connection:
+        people = known_people(connection, {}, new_list, date(2026, 1, 1), [session])
+    assert bool(match_people(new_list, people, {}).open) is is_asked
