@@ -107,10 +107,10 @@ def _counts(
 
 def every(request: PageRequest) -> Response:
     """Show one view of the list, with all readable tasks or only those that the user decides."""
-    day = request.today
+    actor, day = actor_of(request), request.today
     conditions, mine = views(day), request.query.get("mine") == "yes"
     view = request.query.get("view", "") if request.query.get("view") in conditions else "due"
-    whose = decidable(actor_of(request), day) if mine else readable(actor_of(request))
+    whose = decidable(actor, day) if mine else readable(actor)
     listed = (
         select(tasks)
         .where(conditions[view], whose, in_workspace(tasks))
@@ -122,7 +122,8 @@ def every(request: PageRequest) -> Response:
         rows = fetch_all(connection, Task, listed.limit(PAGE).offset(paginator.offset))
         escalations = load_escalations(connection, rows, day)
     values = {"escalations": escalations, "counts": counts, "view": view, "mine": mine}
-    return render(request, "escalation/every.html", paginator=paginator, **values)
+    givable = {task.id for task in rows if may(actor, GIVE, task)}
+    return render(request, "escalation/every.html", paginator=paginator, givable=givable, **values)
 
 
 def today(request: PageRequest) -> Iterator[Todo]:

@@ -268,8 +268,11 @@ def test_a_deputys_post_offers_nothing_on_the_councils_task(house) -> None:
     path = f"/office/tasks/{shop.give(days=1)}"
     house.later(5 * 24 * 3600)
     for person, offered in ((CLERK, True), ("QH02", False)):
-        page = house.signed_in(person, Door.DESK).open(path)
-        assert (page.status_code, f"{path}/escalate/steps/" in page.text) == (200, offered)
+        visitor = house.signed_in(person, Door.DESK)
+        for shown in ("/office/tasks/escalation", path):
+            page = visitor.open(shown)
+            assert path in page.text
+            assert (page.status_code, f"{path}/escalate/steps/" in page.text) == (200, offered)
 
 
 @pytest.mark.slow
