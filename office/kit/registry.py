@@ -126,6 +126,8 @@ def load_dependents(request: PageRequest, subjects: Collection[str]) -> tuple[li
 
     Also return what the submitted form has chosen to do with them, or "" if it has not.
     """
+    # An entered paper has an empty subject, and so has every task that was given by hand.
+    subjects = [subject for subject in subjects if subject]
     found = [
         dependent
         for office_slice in slices()

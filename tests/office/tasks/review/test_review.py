@@ -18,6 +18,7 @@ from office.tasks.reminders.reminders import REMINDERS
 from office.tasks.review.rules import closest
 from office.tasks.tables import tasks
 from tests.hub.auth.hall import SON
+from tests.office.registers.desk import issue
 from tests.office.supervision.test_pages import CONCLUSION, NOTICE, numbering, record, said, send
 from tests.office.tasks.review import sources
 from tests.office.tasks.review.sources import decide, give_all, marks, sweep
@@ -208,6 +209,12 @@ def test_a_corrected_number_is_to_be_published_again(shop):
     assert "Công khai lại Nghị quyết 85/NQ-HĐND" in said(clerk, "/office")
     publish_resolutions(shop)
     assert "Công khai lại" not in said(clerk, "/office")
+
+
+def test_a_task_without_a_source_does_not_depend_on_an_entered_paper(shop):
+    shop.give()
+    issue(shop.house.clerk, "Thư mời")
+    assert "NV-0001" not in said(shop.house.clerk, ANNUL)
 
 
 @pytest.mark.slow
