@@ -22,6 +22,7 @@ from office.kit.jobs.worker import Worker
 from tests.hub.auth.hall import ADMIN
 from tests.nghitruong.cli.test_encrypted_backup import attach, damaged
 from tests.office.admin.backups.test_move import house as house
+from tests.office.admin.health.test_health import result
 
 pytestmark = pytest.mark.slow
 
@@ -78,9 +79,12 @@ def test_a_trial_reports_damage_that_a_restore_would_get_over(house, encrypted, 
         file = store.path(sha256(b"a letter").hexdigest())
     else:
         (file,) = encrypted.glob(part)
+    house.go_to_today()  # the backup is dated by the machine
     with damaged(file, Random(1)):
         assert outcome(house, TRY_RESTORE)["key"] == "backups.trial_damaged"
+        assert result(house, "backup") == "problem backup_trial_failed"
     assert outcome(house, TRY_RESTORE)["key"] == "backups.tried_with_sheet"
+    assert result(house, "backup") != "problem backup_trial_failed"
 
 
 def test_an_upgraded_installation_is_offered_it(house, tmp_path, monkeypatch):
