@@ -139,6 +139,9 @@ def preview(request: PageRequest, error: UserError | None = None) -> Response:
                 (f"outcomes.{row.kind}", row.title)
                 for row in dependent_editions(connection, public, new)
             )
+            # An annulment changes what the public reads, but not the edition's digest.
+            shown = replace(public, version=new.version, published=new.published)
+            values["is_public"] = shown == new
             values["left_out"] = [*_left_out(public, new, request.user.language), *along]
     making = describe(request, job) if job and job.state != "done" and not ready else None
     values |= {"ready": ready[0] if ready else None, "making": making, "refusal": error}

@@ -15,7 +15,7 @@ from office.publishing.sessions.annulments import WATCH
 from tests.hub.meeting.sentences import CHAIR
 from tests.office.documents.dossiers.sittings import work_off
 from tests.office.documents.papers import papers_in
-from tests.office.publishing.council import PAGE, Council, portal_on, soon
+from tests.office.publishing.council import PAGE, PREVIEW, Council, portal_on, soon
 from tests.office.publishing.crawling import crawl, guesses
 from tests.office.publishing.published import ASKED, PROMISED, Planted
 from tests.office.record.archive.sessions import RESOLUTION, SAID, stored
@@ -94,7 +94,10 @@ def test_an_annulled_result_goes_by_itself_and_the_office_is_told(office) -> Non
         council, path = Council(office, papers, record), f"/sessions/1/votes/{vote}"
         council.publishes(council.previews())
         assert all(path in council.reads(it).text for it in files)
+        council.previews()
+        assert "same as the public version" in council.clerk.page
         annuls(council, vote)
+        assert "same as the public version" not in council.clerk.open(PREVIEW).text
         assert not any(path in council.reads(it).text for it in files)
         assert "1 lần biểu quyết bị hủy" in council.reads("/sessions/1").text
         assert "vote has been annulled" in council.clerk.open("/office").text
