@@ -12,7 +12,6 @@ from hub.meeting.sitting.membership import ChangePerson
 from office.publishing.sessions.public import delegate_key, delegates
 from office.publishing.sessions.serializers import SessionSerializer
 from tests.hub.meeting.sentences import CHAIR, CLERK
-from tests.office.documents.papers import Papers
 from tests.office.publishing.published import ASKED, PLANTED, PROMISED, Planted, published, sat
 from tests.office.record.accounts import account_of
 
@@ -57,11 +56,12 @@ def test_attendance_adds_up_over_sessions() -> None:
 
 
 @pytest.mark.slow
-def test_the_clerk_is_told_of_a_withdrawn_document_that_is_public(backoffice) -> None:
-    (document,), link = published(backoffice).documents, 'href="/office/sessions/1/publishing"'
-    assert link not in backoffice.clerk.open("/office").text
-    Papers(backoffice.office, backoffice.doors.settings).withdraw(document.id)
-    assert link in backoffice.clerk.open("/office").text
+def test_the_clerk_is_told_of_a_withdrawn_document_that_is_public(council) -> None:
+    link = 'href="/office/sessions/1/publishing"'
+    council.publishes(council.previews(document=["1"]))
+    assert link not in council.clerk.open("/office").text
+    council.papers.withdraw(1)
+    assert link in council.clerk.open("/office").text
 
 
 def test_a_correction_that_names_no_constituency_keeps_it() -> None:
