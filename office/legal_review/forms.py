@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text
-from office.kit.forms import ChoiceField, Form, LongTextField
+from office.kit.forms import ChoiceField, Form, Invalid, LongTextField
 from office.kit.rights import actor_of, may
 from office.legal_review.queries import STANDING_COMMITTEE, WRITE
 from office.legal_review.rules import Verdict
@@ -16,6 +16,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Connection
 
     from hub.web.requests import PageRequest
+    from office.kit.forms import Field
     from office.legal_review.tables import StoredFinding
 
 _HINT = "legal_review.if_unlawful"
@@ -31,6 +32,17 @@ class FindingForm(Form):
     passage = LongTextField("legal_review.passage", optional_hint=_HINT)
     grounds = LongTextField("legal_review.grounds", optional_hint=_HINT)
     request = LongTextField("legal_review.request", optional_hint=_HINT)
+
+    stored: StoredFinding | None = None
+
+    def _refuse_former_reasons(self, field: Field) -> None:
+        """Refuse a text that was written for an unlawful verdict, if the verdict is now lawful."""
+        was_unlawful = self.stored is not None and self.stored.verdict == Verdict.UNLAWFUL
+        is_unchanged = field.data and field.data == getattr(self.stored, field.name, None)
+        if was_unlawful and self.verdict.data == Verdict.LAWFUL and is_unchanged:
+            raise Invalid(field, "legal_review.former_reason")
+
+    validate_passage = validate_grounds = validate_request = _refuse_former_reasons
 
 
 def reviewers(connection: Connection, request: PageRequest) -> dict[str, str]:
@@ -53,6 +65,7 @@ def finding_form(
     form = FindingForm(
         request.user.language, request.form or None, stored.as_dict() if stored else None
     )
+    form.stored = stored
     form.reviewer.choices = choices
     if len(choices) == 1 and not form.reviewer.data:
         form.reviewer.data = next(iter(choices))

@@ -151,6 +151,11 @@ def test_the_paper_says_lawful_only_while_the_reviewer_does(backoffice):
     assert "Chưa phát hiện nội dung trái" in read(clerk, paper)
     assert fill(clerk, f"{FINDING}/edit", **UNLAWFUL).status_code == 303
     assert "Chưa phát hiện nội dung trái" not in read(clerk, paper)
+    assert fill(clerk, f"{FINDING}/edit", verdict="lawful").status_code == 400
+    assert clerk.text().count("Hãy viết lại hoặc xóa đi") == 3
+    rewritten = {"passage": "", "grounds": "Đúng thẩm quyền.", "request": ""}
+    assert fill(clerk, f"{FINDING}/edit", verdict="lawful", **rewritten).status_code == 303
+    assert "Chưa phát hiện nội dung trái" in read(clerk, paper)
 
 
 def test_no_warnings_is_not_said_from_an_outdated_check(backoffice, monkeypatch):
