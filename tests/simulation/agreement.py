@@ -82,7 +82,7 @@ def check_tasks(council: Council, readers: list[Person]) -> None:
         if opens(page := council.open(clerk, f"/office/tasks/{task.id}")):
             expect(council, fact, page.path, page.words(), task.body, day)
         listed = council.open(clerk, f"/office/tasks?q={task.code}")
-        if row := listed.words(f"//main//tbody/tr[contains(., '{task.code}')]"):
+        if row := listed.words(f"//main//tbody/tr[starts-with(normalize-space(), '{task.code}')]"):
             expect(council, fact, "/office/tasks", row, task.body, day)
         for event in filter(None, (events.get(f"task-{task.id}") for events in calendars)):
             start = f"DTSTART;VALUE=DATE:{task.due:%Y%m%d}"
