@@ -213,7 +213,7 @@ def test_the_paper_copies_are_one_file(office, postbox):
 @pytest.mark.slow
 @pytest.mark.timeout(60)
 def test_an_item_is_ready_only_while_its_newest_text_is_with_everybody(office):
-    clerk, calm = opened(office), "Không mục nào còn chờ tài liệu"
+    clerk, calm = opened(office), "dự thảo nghị quyết không thiếu tài liệu"
     with papers_in(office.hub.data) as papers:
         for item in "1234":
             papers.add(["Điều 1."], item=item, kind=Kind.DRAFT_RESOLUTION)

@@ -236,7 +236,7 @@ def test_a_closed_leavers_card_is_told_the_day(backoffice):
 def test_no_work_is_found_only_while_a_leaver_holds_none(backoffice):
     def has_none():
         council.shown()
-        return "Không thấy việc nào cần bàn giao" in panel(council.clerk, f"holder-{HA}")
+        return "không có việc cần bàn giao" in panel(council.clerk, f"holder-{HA}")
 
     council = Council(backoffice, AHEAD)
     assert not has_none()

@@ -70,7 +70,7 @@ def test_a_correction_an_objection_and_a_copy(public, citizen, house, open_page)
     desk.goto(f"{house.origin}/office/erasure/3")
     press(desk, "Mở dữ liệu", "Đừng gọi điện", "objection")
     desk.get_by_label("Nhắn tin").check()
-    press(desk, "Thực hiện yêu cầu", "Sẽ không gửi tin nhắn nữa")
+    press(desk, "Thực hiện yêu cầu", "sẽ không gửi tin tới đó nữa")
     desk.goto(f"{house.origin}/office/erasure/4")
     press(desk, "Mở dữ liệu", "Kiều Thị Xuyên")
     with desk.expect_download():

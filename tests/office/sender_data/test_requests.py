@@ -175,7 +175,7 @@ def test_an_objection_takes_a_report_off_the_portal_and_ends_its_messages(citize
     assert house.rows(cases, "public") == [(False,)]
     assert house.rows(reporters, "consents") == [(False,)]
     assert house.rows(report_looks, "feedback") != []
-    assert "Sẽ không gửi tin nhắn nữa" in post(citizen).text
+    assert "sẽ không gửi tin tới đó nữa" in post(citizen).text
     ask(citizen, "copy")
     house.clerk.follow(grant(house.clerk, "/office/erasure/2"))
     copy = post(citizen, copy="page").text
