@@ -275,4 +275,4 @@ def test_stopped_messages_do_not_claim_the_letter_that_a_report_became(citizen, 
         [(id,)] = house.rows(letters, "writer")
         writer = Identities(connection, house.doors.settings).contact(id)
     assert writer.phone == SENDER["phone"]
-    assert "đã vào sổ đơn thư có thể vẫn còn" in post(citizen).text
+    assert "đã vào sổ đơn thư hoặc được đính chính sau đó có thể vẫn còn" in post(citizen).text
