@@ -58,6 +58,9 @@ def _entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarE
     ):
         names = [person["name"] for person in visit.going]
         mine = query.actor.person in store.people_on(visit)
+        takes_notes = mine and store.is_in_council(
+            query.actor.roles, lambda: query.site.posts_of(query.actor.person)
+        )
         yield CalendarEntry(
             key=f"visit-{visit.id}",
             title=joined(store.title_of(query.language, visit), visit.title),
@@ -69,7 +72,7 @@ def _entries(connection: Connection, query: CalendarQuery) -> Iterator[CalendarE
             cancelled=visit.state == State.CANCELLED,
             sequence=visit.version if mine else 0,
             path=f"{store.PATH}/{visit.id}",
-            own_path=f"{store.OWN}/{visit.id}",
+            own_path=f"{store.OWN}/{visit.id}" if takes_notes else "",
             mine=mine,
             readable=bool(visit.readable),
             shareable=bool(visit.managed),

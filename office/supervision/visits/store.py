@@ -24,8 +24,11 @@ from office.supervision.visits.rules import State, require_step
 from office.supervision.visits.tables import FieldVisit, devices, entries, visits
 
 if TYPE_CHECKING:
+    from collections.abc import Callable, Sequence
+
     from sqlalchemy import Connection, Select
 
+    from hub.auth.posts import Post
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
 
@@ -74,6 +77,11 @@ def people_on(visit: FieldVisit) -> list[str]:
     return [member["person"] for member in visit.going if member["person"]]
 
 
+def is_in_council(roles: frozenset[Role], posts: Callable[[], Sequence[Post]]) -> bool:
+    """Return whether somebody still has a role or a post. Posts are loaded only if needed."""
+    return bool(roles & WRITERS or posts())
+
+
 def writes(connection: Connection, request: PageRequest, visit: Visit) -> bool:
     """Return whether the user may write notes on a visit.
 
@@ -81,8 +89,7 @@ def writes(connection: Connection, request: PageRequest, visit: Visit) -> bool:
     somebody who has left the council.
     """
     person = request.session.person
-    is_in_council = request.user.roles & WRITERS or request.user.own_posts()
-    if not is_in_council:
+    if not is_in_council(request.user.roles, request.user.own_posts):
         return False
     if person in people_on(visit):
         return True

@@ -56,7 +56,8 @@ def today(request: PageRequest) -> Iterator[Todo]:
         ]
         visit_views = build_visit_views(connection, request, own) if own else []
     for stored, visit_view in zip(own, visit_views, strict=True):
-        yield from _member_todos(request, visit_view)
+        if store.is_in_council(request.user.roles, request.user.own_posts):
+            yield from _member_todos(request, visit_view)
         yield from _owner_todos(request, visit_view) if stored.owner == person else ()
 
 

@@ -1,19 +1,24 @@
 """A visit from its plan to its signed record, through the pages."""
 
 import io
+from datetime import date
 from zipfile import ZipFile
 
 import pytest
 
 from hub.auth.service import DAY, Door
 from nghitruong.demo.office.supervision_visits import add_demo_visits
+from office.kit.calendar_entries import CalendarQuery
 from office.kit.changes import change
 from office.kit.files.attachments import attach
 from office.kit.files.content import save_file
 from office.kit.fingerprints import new_form_id
 from office.kit.notices.tables import notice
+from office.kit.rights import Actor
+from office.kit.rights.tables import post
 from office.supervision.tables import members
 from office.supervision.visits import notes
+from office.supervision.visits.calendar_entries import calendar_entries
 from office.supervision.visits.tables import entries, visits
 from tests.hub.auth.hall import ADMIN, HA, SON, THE_HUB
 from tests.office.kit.files.sending import PDF
@@ -226,3 +231,18 @@ def test_the_record_can_be_closed_though_the_programme_was_never_sent(house):
     assert "Chốt biên bản" in house.clerk.text()
     house.clerk.fill_in(ACT, act="closed")
     assert house.rows(visits, "state") == [("closed",)]
+
+
+def test_the_calendar_leads_nobody_who_has_left_to_the_page_for_notes(house):
+    plan(house.clerk, [SON])
+    [(day,)] = house.rows(visits, "day")
+
+    def own_paths():
+        query = CalendarQuery(site=house.site, first=day, last=day, language="vi", actor=Actor(SON))
+        with house.office.connect() as connection:
+            return [entry.own_path for entry in calendar_entries(connection, query)]
+
+    assert own_paths() == [OWN]
+    with change(house.office, THE_HUB, house.now) as tx:
+        tx.connection.execute(post.update().values(last_day=date(2020, 1, 2)))
+    assert own_paths() == [""]
