@@ -77,6 +77,7 @@ def _report(request: PortalRequest, connection: Connection, sender: str) -> Repo
     commune = _commune(request, connection, at)
     if not (at or address or commune):
         raise UserError("open311.place_missing")
+    consent = _line(request, "attribute[consent]").casefold()
     return Report(
         key=_key(request, sender),
         kind=kind,
@@ -87,7 +88,7 @@ def _report(request: PortalRequest, connection: Connection, sender: str) -> Repo
         said=text,
         landmark="\n".join(filter(None, (address, _line(request, "media_url")))),
         contact=_contact(request),
-        consents={"yes": True, "no": False}.get(_line(request, "attribute[consent]")),
+        consents=consent == "yes" if consent else None,
         language=request.language,
     )
 

@@ -139,3 +139,13 @@ def test_a_swapped_position_is_put_right_and_one_abroad_is_dropped(public, stree
     assert answers == [400, 201, 201, 201]
     kept = set(street.house.rows(cases, "lat", "lon"))
     assert kept == {(None, None), (16.41, 107.3), (8.64, 111.92)}
+
+
+@pytest.mark.parametrize(
+    ("sent", "stored"), [("Yes", True), ("no", False), ("No", False), ("false", False), ("", None)]
+)
+def test_only_a_yes_is_consent(public, street, sent, stored) -> None:
+    answer = public.guest().browser.post(
+        f"{V2}/requests.json", data=HOLE | {"attribute[consent]": sent}
+    )
+    assert (answer.status_code, street.house.rows(reporters, "consents")) == (201, [(stored,)])
