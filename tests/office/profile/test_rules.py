@@ -44,3 +44,8 @@ def test_a_level_replaces_existing_texts_and_keeps_their_placeholders():
             assert level_texts(level, language).keys() == level_texts(level, "vi").keys()
             for key, text in level_texts(level, language).items():
                 assert placeholders(text) == placeholders(catalogue(language)[key])
+
+
+def test_a_module_takes_those_that_need_it_off_with_it():
+    assert rules.with_dependents("letters")[:2] == ["letters", "feedback"]
+    assert rules.with_dependents("opinions") == ["opinions"]

@@ -6,7 +6,7 @@ import pytest
 
 from office.kit.navigation import area_finder
 from office.kit.today import Todo
-from office.today.rules import by_heading, plan_day, when
+from office.today.rules import by_heading, join_backlog, plan_day, when
 
 NOW = datetime(2026, 11, 30, 9, 20)  # a Monday
 TODAY = NOW.date()
@@ -78,3 +78,15 @@ def test_each_to_do_stands_once_and_only_five_are_unfolded() -> None:
 )
 def test_a_time_is_said_as_seen_from_now(one: Todo, said: tuple[str, str, bool]) -> None:
     assert when("vi", NOW, one) == said
+
+
+def test_old_overdue_work_is_one_line_with_the_earliest_deadline() -> None:
+    new, oldest = todo(due=TODAY), date(2025, 3, 1)
+    old = (
+        todo(backlog=True, due=date(2026, 1, 5)),
+        todo(backlog=True),
+        todo(backlog=True, due=oldest),
+    )
+    assert join_backlog([new], "vi") == [new]
+    first, line = join_backlog([*old, new], "vi")
+    assert (first, line.parts, line.due) == (new, old, oldest)
