@@ -204,4 +204,4 @@ def test_the_consent_does_not_promise_to_keep_a_name_out_of_the_words(street, ho
     action = next(it for it in forms_of(centre.page) if screen in it)
     centre.fill_in(action, body=street.health.body, public="yes")
     assert (street.case(1).public, "tám lé" in street.case(1).text) == (True, True)
-    assert "tên, số nhà trong nội dung có thể được đăng" in clerk.open(COUNTER).text
+    assert "tên, số nhà trong đó có thể được đăng" in clerk.open(COUNTER).text
