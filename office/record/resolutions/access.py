@@ -74,7 +74,8 @@ class ResolutionsContext(Struct, frozen=True):
 
     def reload_for_change(self, request: PageRequest, connection: Connection) -> VotedResolution:
         """Load the page's resolution again inside a change, and refuse if it cannot be edited."""
-        resolution = _find_requested(request, resolutions_of(connection, self.account))
+        voted = resolutions_of(connection, self.account, request.today)
+        resolution = _find_requested(request, voted)
         if resolution.closed and not self.held.roles & CLOSED_RECORD_READERS:
             raise UserError("resolutions.none_here")
         if resolution.row is None or resolution.behind or not resolution.decided.passed:
@@ -103,7 +104,7 @@ def visit(request: PageRequest) -> ResolutionsContext:
     with request.site.office.connect() as connection:
         submitting = _being_submitted(connection, context.number)  # before the rows that it locks
         listed, rows = (
-            resolutions_of(connection, account),
+            resolutions_of(connection, account, request.today),
             resolutions_by_item(connection, context.number),
         )
         if not may_read_closed:

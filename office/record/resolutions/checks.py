@@ -1,4 +1,4 @@
-"""What the secretary must confirm about a resolution's text, title, recipients and dates.
+"""What the secretary must confirm about a resolution's text, details, signer and dates.
 
 A point is one thing to confirm, with the keys of the paragraphs (pieces) that it concerns. A
 normative resolution lays down general rules, and must give `NOTICE` before it takes effect.
@@ -14,11 +14,13 @@ from office.kit.fingerprints import fingerprint_of
 from office.kit.word_text.gaps import gaps_in
 from office.record.resolutions.text.effective_dates import effective_dates, main_date
 from office.record.resolutions.text.final_text import Matter, Point
+from office.record.resolutions.text.pieces import misnumbered
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
+    from collections.abc import Container, Iterator, Sequence
     from datetime import date
 
+    from office.official.document import Signer
     from office.record.resolutions.text.details import Details
     from office.record.resolutions.text.pieces import Piece
     from office.record.resolutions.voted_draft import VotedDraft
@@ -77,6 +79,21 @@ def gap_checks(pieces: Sequence[Piece]) -> Iterator[Point]:
     for piece in pieces:
         if gaps := gaps_in(piece.text):
             yield _point("gap", "; ".join(gaps), piece.key, piece.key)
+
+
+def numbering_checks(pieces: Sequence[Piece]) -> Iterator[Point]:
+    """Yield a point for each article, clause or point that skips or repeats a number.
+
+    Annexes are left out, because they number their parts in many ways.
+    """
+    for key, before, number in misnumbered([piece for piece in pieces if not piece.annex]):
+        yield _point("numbering", f"{before} → {number}", key, key)
+
+
+def signer_checks(signer: Signer, unable: Container[str]) -> Iterator[Point]:
+    """Yield a point if the signer is among those who can no longer act."""
+    if signer.person in unable:
+        yield _point("signer", signer.name, signer.person)
 
 
 def detail_checks(drafted: Details, paper: Details) -> Iterator[Point]:

@@ -19,6 +19,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from office.kit.council.profile import current_profile
+from office.kit.rights.ability import Action, list_obstacles
 from office.official.document import Official, Signer, Style
 from office.official.files import place_of
 from office.official.prose import words_of
@@ -34,7 +35,9 @@ from office.record.resolutions.checks import (
     date_checks,
     detail_checks,
     gap_checks,
+    numbering_checks,
     replacement_checks,
+    signer_checks,
 )
 from office.record.resolutions.decided import draft_decisions, seems_normative
 from office.record.resolutions.store import (
@@ -54,6 +57,7 @@ from office.record.resolutions.text.pieces import Piece
 from office.record.resolutions.voted_draft import VotedDraft, is_supplied, lacks_voted, voted_draft
 
 if TYPE_CHECKING:
+    from collections.abc import Container, Iterator
     from datetime import date
 
     from sqlalchemy import Connection
@@ -76,7 +80,7 @@ _NOT_STORED = ResolutionWithText(
 class VotedResolution:
     """A draft resolution that a session has voted on, with the office's work on it.
 
-    `row` is None until the job has seen the vote.
+    `row` is None until the job has seen the vote. `unable` are the people who cannot act.
     """
 
     def __init__(
@@ -85,8 +89,10 @@ class VotedResolution:
         decided: DraftDecision,
         row: ResolutionWithText | None,
         usual: dict[bool, list[str]],
+        unable: Container[str],
     ) -> None:
-        self.account, self.decided, self.row, self._usual = account, decided, row, usual
+        self.account, self.decided, self.row = account, decided, row
+        self._usual, self._unable = usual, unable
         self.item, self.path = decided.item, path_of(account.session, decided.item)
         self._stored = row or _NOT_STORED
         self.title = self._stored.title or decided.title
@@ -172,7 +178,7 @@ class VotedResolution:
         signed = self.locked and self._stored.state != State.SIGNING  # it keeps its given reason
         result = (
             *(replacement_checks(self.voted, self.draft) if self.supplied else ()),
-            *(() if self.locked else gap_checks(self.pieces)),
+            *(() if self.locked else self._submission_checks()),
             *detail_checks(drafted, Details(self.title, self.recipients)),
             *date_checks(
                 self.pieces,
@@ -188,6 +194,12 @@ class VotedResolution:
             point if point.why == FORBIDDEN else replace(point, settled=confirmed.get(id))
             for id, point in points.items()
         ]
+
+    def _submission_checks(self) -> Iterator[Point]:
+        """Yield the points that are asked only before the text is locked."""
+        yield from gap_checks(self.pieces)
+        yield from numbering_checks(self.pieces)
+        yield from signer_checks(self.signer, self._unable)
 
     @property
     def by_commune(self) -> bool:
@@ -376,18 +388,24 @@ class VotedResolution:
 
 
 def find_voted_resolution(
-    connection: Connection, account: Account, item: str
+    connection: Connection, account: Account, item: str, today: date | None = None
 ) -> VotedResolution | None:
     """Return the resolution of one item, or None if the session has not voted on one."""
-    voted = resolutions_of(connection, account)
+    voted = resolutions_of(connection, account, today)
     return next((resolution for resolution in voted if resolution.item == item), None)
 
 
-def resolutions_of(connection: Connection, account: Account) -> list[VotedResolution]:
-    """Return each draft resolution that a session has voted on."""
+def resolutions_of(
+    connection: Connection, account: Account, today: date | None = None
+) -> list[VotedResolution]:
+    """Return each draft resolution that a session has voted on.
+
+    With `today`, their points also ask about a signer who cannot act on that day.
+    """
+    unable = list_obstacles(connection, Action.WORK, today) if today else {}
     rows = resolutions_by_item(connection, account.session)
     usual = {row.normative: row.recipients for row in connection.execute(select(usual_recipients))}
     return [
-        VotedResolution(account, draft_decision, rows.get(draft_decision.item), usual)
+        VotedResolution(account, draft_decision, rows.get(draft_decision.item), usual, unable)
         for draft_decision in draft_decisions(account)
     ]

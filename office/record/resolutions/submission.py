@@ -14,6 +14,7 @@ from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
+from hub.clock import localtime
 from office.documents import operations
 from office.documents.filing import file_issued, issue_when_ready
 from office.documents.rules import Kind
@@ -69,11 +70,11 @@ class FileArgs(Struct, frozen=True):
 
 def submit_items(job: Job, account: Account, items: Sequence[str], acting_user: ActingUser) -> int:
     """Submit those of these items that are ready, and return how many are locked by now."""
-    locked = 0
+    locked, today = 0, localtime(job.now).date()
     for done, item in enumerate(items):
         job.progress(done, len(items))
         with job.office.connect() as connection:
-            resolution = find_voted_resolution(connection, account, item)
+            resolution = find_voted_resolution(connection, account, item, today)
         if resolution is None:
             continue
         if resolution.locked or (

@@ -8,7 +8,8 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from itertools import groupby
+from itertools import groupby, pairwise
+from string import ascii_lowercase
 from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import Struct
@@ -163,6 +164,28 @@ def renumber_pieces(before: Sequence[Piece], after: Sequence[Piece]) -> list[Pie
     return [
         _numbered(piece, numbers[piece.key]) if piece.key in numbers else piece for piece in after
     ]
+
+
+def misnumbered(pieces: Sequence[Piece]) -> Iterator[tuple[str, str, str]]:
+    """Yield the key of each unit that is out of order, the number before it and its own.
+
+    Clauses and points may begin again, as they do under a heading within an article.
+    """
+    for (_, level), row in _sibling_numbers(pieces).items():
+        for (_, before), (key, number) in pairwise(row.items()):
+            begins_again = level > 1 and number in ("1", "a")
+            if not (begins_again or _follows(before, number)):
+                yield key, before, number
+
+
+def _follows(before: str, number: str) -> bool:
+    """Return whether a number may come after another: 3 or an inserted 2a after 2, đ after d."""
+    stem, earlier = (re.findall(r"\d+|.", value)[0] for value in (number, before))
+    if stem == earlier:
+        return number != before and number != stem
+    if stem.isdecimal():
+        return int(stem) == int(earlier) + 1
+    return earlier + stem in LETTERS or earlier + stem in ascii_lowercase
 
 
 def _sibling_numbers(pieces: Sequence[Piece]) -> dict[tuple[str, int], dict[str, str]]:

@@ -3,14 +3,18 @@
 import pytest
 from msgspec.structs import replace
 
+from hub.auth import accounts
 from hub.meeting.people import Role
 from office.documents.access import select_versions
 from office.documents.pipeline import erase
 from office.documents.rules import Kind
 from office.documents.tables import documents
 from office.kit.files.content import read_stored_file
+from office.kit.rights.closed_accounts import refresh_closed_accounts
 from office.paperwork.signers import capacity_by_post, certifier
 from office.record.resolutions.tables import resolutions
+from tests.hub.auth.hall import THE_HUB
+from tests.hub.meeting.sentences import CHAIR
 from tests.hub.record.records import Recorded
 from tests.office.record.accounts import account_of
 from tests.office.record.resolutions import council
@@ -55,6 +59,23 @@ def test_the_chair_certifies_even_if_a_vice_chair_presides():
     assert signs((vice, chair)) == ("chair", "CHỦ TỊCH")
     assert signs((vice,)) == ("vice", "PHÓ CHỦ TỊCH")
     assert signs((vice, chair), "vice", "deputy") == ("vice", "KT. CHỦ TỊCH\nPHÓ CHỦ TỊCH")
+
+
+@pytest.mark.slow
+def test_a_resolution_is_not_ready_with_a_skipped_number_or_a_signer_who_left(
+    office, papers, secretary
+):
+    assert stages(secretary)["roads"] == "Ready to submit"
+    accounts.set_closed(office.hub.doors, CHAIR, True, THE_HUB, office.hub.clock.now())
+    refresh_closed_accounts(papers.office, papers.settings)
+    assert stages(secretary)["roads"] == "Points to settle: 1"
+    assert "has a closed account" in settled(secretary, page_of("roads"))
+    assert not act(secretary, "roads", "confirm", reason="Ký tay")
+    assert stages(secretary)["roads"] == "Ready to submit"
+
+    council.give_text(secretary, "staff", f"{council.SHORT}\nĐiều 3. Giao UBND thực hiện.")
+    assert "skips or repeats here: 1 → 3" in settled(secretary, page_of("staff"))
+    assert stages(secretary)["staff"] == "Points to settle: 2"
 
 
 @pytest.mark.slow

@@ -12,11 +12,11 @@ from office.documents.rendering.pdf import open_pdf
 from office.documents.rendering.text_layer import lines_on
 from office.official.document import Annex, Official, Paragraph, Signer
 from office.official.files import official_docx, official_pdf, read_draft
-from office.record.resolutions.checks import date_checks
+from office.record.resolutions.checks import date_checks, numbering_checks
 from office.record.resolutions.text.details import Details, details_in
 from office.record.resolutions.text.enacting_clause import add_enacting_text
 from office.record.resolutions.text.extraction import annexes_in, extract_draft, read_pages
-from office.record.resolutions.text.pieces import parse_blocks
+from office.record.resolutions.text.pieces import Piece, parse_blocks
 from tests.office.record.resolutions.council import SESSION
 from tests.office.record.resolutions.test_text import pieces_of
 
@@ -222,3 +222,19 @@ def test_no_second_day_of_effect_is_added():
         soon = wording.replace("20/7/2025", "1/1/2027")
         assert asked(soon) == [("effect_soon", "01/01/2027")]
         assert asked(f"{soon}. Nghị quyết này có hiệu lực từ ngày 8/1/2027") == []
+
+
+@pytest.mark.parametrize(
+    ("marks", "asked"),
+    [
+        ("Điều 1.|1.|2.|2a.|3.|Điều 2.|1.|c)|d)|đ)|e)|g)", []),
+        ("Điều 1.|d)|e)|f)|a)|b)|Chương II|Điều 2.|1.|2.|1.", []),
+        ("Điều 1.|Điều 2.|Điều 4.", ["2 → 4"]),
+        ("Điều 1.|Điều 2.|Điều 2.|Điều 3.", ["2 → 2"]),
+        ("Điều 1.|1.|3.|a)|c)", ["1 → 3", "a → c"]),
+    ],
+)
+def test_a_number_that_is_skipped_or_repeated_is_asked_about(marks, asked):
+    blocks = parse_blocks("\n".join(f"{mark} Nội dung." for mark in marks.split("|")))
+    pieces = [Piece(f"p{at}", block) for at, block in enumerate(blocks)]
+    assert [point.matter.text for point in numbering_checks(pieces)] == asked
