@@ -5,6 +5,7 @@ of an act.
 """
 
 from collections.abc import Iterator, Sequence
+from itertools import islice
 
 from msgspec import Struct
 
@@ -23,7 +24,7 @@ from office.record.resolutions.text.pieces import BASIS, tidy
 MAX_CHARACTERS = 400_000
 MAX_REFERENCES = 500
 MAX_RELATED = 5
-_NO_WARNING = ("in_force", "amended", "unchecked", "uncertain", "unknown", "ambiguous")
+_NO_WARNING = ("in_force", "amended", "unchecked", "uncertain", "unknown", "ambiguous", "unread")
 
 
 class CitedPlace(Struct, kw_only=True):
@@ -31,7 +32,8 @@ class CitedPlace(Struct, kw_only=True):
 
     name: str  # as the text writes it
     place: Place
-    status: str  # the register's, or "unknown", or "ambiguous" if several acts fit
+    # The register's, or "unknown", "ambiguous" if several acts fit, or "unread" for half a number.
+    status: str
     act: Act | None = None
     absent: Force | None = None  # what is known of an act that the library lacks
     annex: int | None = None  # None unless the number alone could mean two articles
@@ -92,6 +94,11 @@ def check_text(
     mentions = Mentions([*filter(None, map(tidy, text[:MAX_CHARACTERS].splitlines()))])
     references = list(mentions.references())
     citations = _check_references(library, references[:MAX_REFERENCES], issuer)
+    incomplete = dict(islice(mentions.incomplete_citations(), MAX_REFERENCES))
+    citations += (
+        CitedPlace(name=name, place=Place(), status="unread", quotes=[quote])
+        for name, quote in incomplete.items()
+    )
     cited = {citation.act.key for citation in citations if citation.act}
     comparisons = list(_compare(library, mentions, issuer)) if compare else []
     # An amending draft's own title often has nothing but a number.

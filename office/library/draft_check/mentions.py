@@ -11,6 +11,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from office.documents.compare.clauses import Place
+from office.kit.act_numbers import read_number
 from office.library.draft_check.amendments import (
     REGULATION,
     Amendment,
@@ -19,7 +20,7 @@ from office.library.draft_check.amendments import (
 )
 from office.library.draft_check.bodies import AbolishedBody, BodyFinder
 from office.library.draft_check.consolidation import ActText
-from office.library.reading.citations import Citation, find_citations
+from office.library.reading.citations import KINDS, Citation, find_citations
 from office.library.reading.places import PLACES, places_in
 from office.library.sections import Section, split_sections
 from office.record.resolutions.text.pieces import BASIS, mark_in
@@ -39,6 +40,13 @@ _ISSUER = re.compile(
 )
 _TITLE = re.compile(
     rf"{_ISSUED}(?:của [^.;:,]{{1,80}} )?(?:về|quy định|ban hành|hướng dẫn) [^.;:,]*$",
+    re.IGNORECASE,
+)
+# "quyết định 3 nội dung" names no act, so a bare number needs an issuer, a date or a stop.
+_NAMED_BY_NUMBER = re.compile(
+    rf"\b(?:{'|'.join(KINDS)})(?: liên tịch)? (?P<called>số ?:? ?)?"
+    r"(?P<number>\d{1,5}[a-zđ]?(?P<year> ?[/-] ?\d{4})?)\b"
+    r"(?(called)|(?(year)|(?= của | ngày |[,.;)](?!\d)|$)))",
     re.IGNORECASE,
 )
 _QUOTATION = re.compile(r'(?P<new>(?:bằng|thành|sung|sau|:) ?(?:các |cụm |từ )*)?[“"][^“”"]*[”"]?')
@@ -123,6 +131,21 @@ class Mentions:
                 place = Place(*change.place[: change.place.level - change.adds])
                 quote = self._instruction_of(change)
                 yield Reference(self.in_full(change.citation), place, change.attached, quote)
+
+    def incomplete_citations(self) -> Iterator[tuple[str, Quote]]:
+        """Yield each act that is named by a part of its number, such as "Nghị quyết 09/2021".
+
+        The short name of an act that the text also cites in full is left out.
+        """
+        cited = (read_number(citation.number) for found in self._citations for citation in found)
+        numbers = set(filter(None, cited))
+        for position in range(self._body_start, len(self.paragraphs)):
+            text, citations = self.paragraphs[position], self._citations[position]
+            for match in _NAMED_BY_NUMBER.finditer(text):
+                start, short = match.start("number"), read_number(match["number"])
+                is_read = any(citation.start <= start < citation.end for citation in citations)
+                if not is_read and not (short and any(map(short.fits, numbers))):
+                    yield match[0], Quote(text, *match.span())
 
     def missing_own_places(self) -> Iterator[tuple[Place, Quote]]:
         """Yield each place that the text cites in itself but does not have.

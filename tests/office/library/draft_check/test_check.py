@@ -2,6 +2,7 @@
 
 from datetime import date
 
+import pytest
 from sqlalchemy import true
 
 from db.engine import write
@@ -9,6 +10,7 @@ from office.kit.derived_columns import derived_values
 from office.kit.rights.tables import unit
 from office.library.draft_check.check import MAX_CHARACTERS, check_text
 from office.library.draft_check.lookup import Library
+from office.library.draft_check.mentions import Mentions
 from office.library.draft_check.report import Reporter
 from office.library.tables import passages
 from office.places.tables import communes
@@ -62,6 +64,21 @@ def test_a_repeal_for_one_commune_leaves_the_wording_in_place(office_db):
     [entry] = entries(office_db, "citations", f"Căn cứ khoản 1 Điều 2 {AID};")
     assert entry.note == "Partly expired by 03/2020/NQ-HĐND, only in xã Vinh Phong"
     assert "500.000" in str(report(office_db, RAISE.format(1)))
+
+
+@pytest.mark.parametrize(
+    ("text", "incomplete"),
+    [
+        ("Căn cứ Nghị quyết 09/2021 của HĐND tỉnh;", ["Nghị quyết 09/2021"]),
+        ("Theo Quyết định số 15 ngày 02/3/2024.", ["Quyết định số 15"]),
+        ("Điều 1. Áp dụng Nghị định 30 của Chính phủ, Thông tư 5.", ["Nghị định 30", "Thông tư 5"]),
+        ("Căn cứ Nghị định số 30/2020/NĐ-CP;\nĐiều 1. Áp dụng Nghị định 30.", []),
+        ("Điều 1. HĐND quyết định 3 nội dung và quyết định 1.500 biên chế.", []),
+        ("Nghị quyết số: 12\nĐiều 1. Đặt tên đường.", []),
+    ],
+)
+def test_an_act_that_is_named_by_a_part_of_its_number_is_noticed(text, incomplete):
+    assert [name for name, _ in Mentions(text.splitlines()).incomplete_citations()] == incomplete
 
 
 def test_unknown_unchecked_and_hidden_acts_are_never_valid(office_db):

@@ -83,3 +83,5 @@ def test_no_warnings_is_said_only_of_a_text_that_was_checked_in_full(office):
             assert summary(version) == said
         citing = council.draft(papers, "", f"Căn cứ {AID};\n{clean}")
         assert summary(citing) == "1 citation not verified"
+        half = council.draft(papers, "", f"Căn cứ Nghị quyết 09/2021 của HĐND tỉnh;\n{clean}")
+        assert summary(half) == "1 citation not verified"
