@@ -63,6 +63,8 @@ class AuditAction(StrEnum):
     REHEARSED = "rehearsed"
     BACKED_UP = "backed_up"
     BACKUP_FAILED = "backup_failed"
+    RESTORE_TRIED = "restore_tried"
+    RESTORE_TRIAL_FAILED = "restore_trial_failed"
     KEY_ADDED = "key_added"
     RECORD_RESTORED = "record_restored"
     EVENTS_LOST = "events_lost"

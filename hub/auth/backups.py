@@ -18,6 +18,7 @@ if TYPE_CHECKING:
     from sqlalchemy import Engine
 
 ACTIONS = {True: AuditAction.BACKED_UP, False: AuditAction.BACKUP_FAILED}
+TRIAL_ACTIONS = {True: AuditAction.RESTORE_TRIED, False: AuditAction.RESTORE_TRIAL_FAILED}
 
 
 class Backups(Struct, frozen=True, kw_only=True, omit_defaults=True):
@@ -25,6 +26,7 @@ class Backups(Struct, frozen=True, kw_only=True, omit_defaults=True):
 
     at: int | None = None
     failed: bool = False
+    trial_failed: bool = False  # the last trial of a restore since that backup
 
 
 class Writer(StrEnum):
@@ -59,6 +61,12 @@ def record_backup(
         record_audit(connection, ACTIONS[proven], ActingUser(actor, ""), folder, now, **detail)
 
 
+def record_trial(engine: Engine, folder: str, now: int, *, passed: bool, actor: str) -> None:
+    """Record whether the newest backup in a folder could be restored when it was tried."""
+    with write(engine) as connection:
+        record_audit(connection, TRIAL_ACTIONS[passed], ActingUser(actor, ""), folder, now)
+
+
 def backed_up_folders(engine: Engine) -> list[Path]:
     """Return every folder that a hub, timer or command has backed up to."""
     query = select(audit.c.subject).filter_by(act=AuditAction.BACKED_UP).distinct()
@@ -69,12 +77,17 @@ def backed_up_folders(engine: Engine) -> list[Path]:
 def last_backup(engine: Engine, folder: str = "") -> Backups:
     """Return the status of the backups to one folder, or to any."""
     # Order by number: the clock may have been wrong for any entry.
-    newest = select(func.max(audit.c.number)).where(audit.c.act.in_(ACTIONS.values()))
+    actions = [*ACTIONS.values(), *TRIAL_ACTIONS.values()]
+    newest = select(func.max(audit.c.number)).where(audit.c.act.in_(actions))
     if folder:
         newest = newest.where(audit.c.subject == folder)
     query = select(audit.c.act, audit.c.at).where(audit.c.number.in_(newest.group_by(audit.c.act)))
     with engine.connect() as connection:
         last = {row.act: row.at for row in connection.execute(query.order_by(audit.c.number))}
+    backups = [action for action in last if action in ACTIONS.values()]
+    verdicts = [action for action in last if action != AuditAction.BACKUP_FAILED]
     return Backups(
-        at=last.get(AuditAction.BACKED_UP), failed=[*last][-1:] == [AuditAction.BACKUP_FAILED]
+        at=last.get(AuditAction.BACKED_UP),
+        failed=backups[-1:] == [AuditAction.BACKUP_FAILED],
+        trial_failed=verdicts[-1:] == [AuditAction.RESTORE_TRIAL_FAILED],
     )

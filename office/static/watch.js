@@ -159,13 +159,14 @@ function wallTrouble(wall) {
 
 /** When the record was last copied to another disk, and whether that is too long ago. */
 function tellBackup({ backups, now }) {
-  const { at, failed = false } = backups ?? {};
+  const { at, failed, trial_failed } = backups ?? {};
+  const fault = failed ? words.backup_failed : trial_failed ? words.backup_trial_failed : "";
   const old = at !== undefined && now - at > DAY_US;
   const when = at === undefined ? "" : `${time(at).slice(0, 5)} ${day(at)}`;
   const known = at === undefined ? words.backup_none : say(old ? "backup_old" : "backup_good", { time: when });
-  tell("backup", backups ? (failed ? `${words.backup_failed} · ${known}` : known) : "");
+  tell("backup", backups ? (fault ? `${fault} · ${known}` : known) : "");
   byId("backup").hidden = !backups;
-  byId("backup").classList.toggle("wrong", failed || old || at === undefined);
+  byId("backup").classList.toggle("wrong", fault !== "" || old || at === undefined);
 }
 
 /** What is wrong with the machine's clock; nothing while it is right. */

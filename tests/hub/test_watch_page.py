@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 from hub.auth import pairing
-from hub.auth.backups import record_backup
+from hub.auth.backups import record_backup, record_trial
 from hub.auth.service import Door
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
@@ -192,6 +192,8 @@ async def test_the_technician_sees_when_the_record_was_backed_up(
         command = ("backup", "--data", hub.data, tmp_path / "stick")
         assert (await asyncio.to_thread(typed, *command)).returncode == 0
         await page.wait_for_selector("#backup:not(.wrong):has-text('gần nhất: ')")
+        record_trial(hub.engine, "/media/usb", hub.clock.now(), passed=False, actor="admin")
+        await page.wait_for_selector("#backup.wrong:has-text('thử khôi phục')")
         record_backup(hub.engine, "/media/usb", hub.clock.now(), proven=False)
         await page.wait_for_selector("#backup.wrong:has-text('không thành công')")
         await pictured(page, ARTEFACTS / "backup-failed.png")

@@ -50,6 +50,7 @@ _CATEGORIES = {
         AuditAction.DEVICE_LOCKED,
         AuditAction.ACCOUNT_LOCKED,
         AuditAction.BACKUP_FAILED,
+        AuditAction.RESTORE_TRIAL_FAILED,
         AuditAction.EVENTS_LOST,
         AuditAction.SESSION_LOST,
     ),
@@ -65,6 +66,7 @@ _CATEGORIES = {
         AuditAction.SESSION_DELETED,
         AuditAction.REHEARSED,
         AuditAction.BACKED_UP,
+        AuditAction.RESTORE_TRIED,
         AuditAction.KEY_ADDED,
         AuditAction.RECORD_RESTORED,
     ),
@@ -148,7 +150,7 @@ class LogEntry(Struct, frozen=True, kw_only=True):
 
     @property
     def severity(self) -> Severity:
-        if self.action == AuditAction.BACKUP_FAILED:
+        if self.action in (AuditAction.BACKUP_FAILED, AuditAction.RESTORE_TRIAL_FAILED):
             return Severity.ERROR
         if self.category is Category.ERROR:
             return Severity.WARNING

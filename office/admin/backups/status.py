@@ -27,6 +27,7 @@ class BackupStatus(Struct, frozen=True, kw_only=True):
     keys_saved: bool  # the sheet is printed, and opens the current keys on the plugged-in disk
     encrypted: bool = False  # new backups are
     unencrypted: int = 0  # backups on the plugged-in disk
+    emptied: bool = False  # the plugged-in disk has none of the backups that were made to it
 
 
 def backup_status(settings: Settings, live: Engine) -> BackupStatus:
@@ -37,13 +38,15 @@ def backup_status(settings: Settings, live: Engine) -> BackupStatus:
     on_disk = []
     with suppress(OSError):
         on_disk = backups.list_backups(chosen.folder) if chosen and plugged else []
+    last = last_backup(live, str(chosen.folder) if chosen else "")
     return BackupStatus(
         disk=chosen,
         plugged=plugged is not None,
         free=plugged.free if plugged else 0,
-        last=last_backup(live, str(chosen.folder) if chosen else ""),
+        last=last,
         printed=state.is_printed,
         keys_saved=state.is_printed and saved,
         encrypted=state.encrypts,
         unencrypted=sum(not backups.is_encrypted(backup.path) for backup in on_disk),
+        emptied=bool(plugged and last.at and not on_disk),
     )

@@ -9,8 +9,11 @@ from tempfile import TemporaryDirectory
 
 from msgspec import structs
 
+from db.engine import live_engine
 from hub.auth import recovery
 from hub.auth.audit import ActingUser
+from hub.auth.backups import record_trial
+from hub.clock import Clock
 from hub.errors import UserError
 from hub.meeting.base import HUB_ACTOR
 from hub.record import backups, installations
@@ -19,11 +22,35 @@ from office.admin.backups.operations import recovery_state
 from office.admin.backups.work import explain_errors, plugged_folder
 from office.kit.jobs import Job, Outcome
 
+# The errors that are the backup's fault, and not this machine's.
+UNRESTORABLE = ("backups.trial_damaged", "backups.trial_locked")
+
 
 def try_restore(job: Job) -> Outcome:
+    """Try a restore from the chosen disk, and log the result where the backups are logged."""
+    folder = plugged_folder(job.settings)
+    try:
+        outcome = _try_restore(job, folder)
+    except UserError as error:
+        if error.reason in UNRESTORABLE:
+            _record(job, folder, passed=False)
+        raise
+    _record(job, folder, passed=True)
+    return outcome
+
+
+def _record(job: Job, folder: Path, *, passed: bool) -> None:
+    engine = live_engine(job.settings.data_dir, job.settings.database_url)
+    try:
+        actor = job.owner or HUB_ACTOR
+        record_trial(engine, str(folder), Clock().now(), passed=passed, actor=actor)
+    finally:
+        engine.dispose()
+
+
+def _try_restore(job: Job, folder: Path) -> Outcome:
     """Run a restore's steps in a temporary folder, stopping before files are copied."""
     settings = job.settings
-    folder = plugged_folder(settings)
     own = [backup.path for backup in installations.own_backups(settings, folder)]
     sources = [source for source in restoring.find_sources(settings) if source.path in own]
     if not sources:

@@ -34,7 +34,6 @@ from hub.record.failures import ReadFailure, classify_failure
 from hub.record.integrity import NotReadable, check_version
 from hub.record.replay import VerificationError
 from hub.settings import BadSettings, load
-from office.admin.backups.jobs import TRY_RESTORE
 from office.admin.backups.status import BACKUPS_PATH, RECOVERY_PATH, backup_status
 from office.admin.connections import ConnectionStatus, declared_connections, format_error
 from office.admin.health.autoplay import check_autoplay
@@ -241,7 +240,9 @@ def check_backup(installation: Installation) -> Iterator[Finding]:
     elif last.at is None:
         is_pending = installation.is_new() or status.disk  # a disk's first backup takes a while
         yield (warning if is_pending else problem)("backup_none", BACKUPS_PATH)
-    elif _trial_failed_since(installation, last.at):
+    elif status.emptied:
+        yield problem("backup_gone", BACKUPS_PATH)
+    elif last.trial_failed:
         yield problem("backup_trial_failed", BACKUPS_PATH)
     elif installation.now - last.at > MAX_BACKUP_AGE:
         hours = (installation.now - last.at) // HOUR
@@ -254,14 +255,6 @@ def check_backup(installation: Installation) -> Iterator[Finding]:
         yield warning("backup_readable", BACKUPS_PATH)
     else:
         yield ok("backup_ok", time=format_timestamp(last.at))
-
-
-def _trial_failed_since(installation: Installation, since: int) -> bool:
-    """Return whether the last "Try a restore" since then could not read the whole backup."""
-    query = select(jobs.c.outcome).filter_by(kind=TRY_RESTORE.name)
-    query = query.where(jobs.c.updated_at >= since).order_by(jobs.c.id.desc())
-    outcomes = [row.outcome["key"] for row in installation.office_rows(jobs, query) if row.outcome]
-    return bool(outcomes) and outcomes[0] in ("backups.trial_damaged", "backups.trial_locked")
 
 
 def _province_backup(installation: Installation, last: Backups) -> Finding:

@@ -1,6 +1,7 @@
 """An administrator turns encryption on, removes what is readable, and includes the recordings."""
 
 import os
+import shutil
 from hashlib import sha256
 from random import Random
 
@@ -11,6 +12,7 @@ from hub.auth import keys, links, recovery
 from hub.auth.audit import ActingUser
 from hub.auth.key_history import register_key
 from hub.auth.service import Door
+from hub.catalogue import text
 from hub.record import backups, disks, encrypted_backups
 from hub.settings import Settings
 from office.admin.backups import extras, restoring
@@ -79,12 +81,22 @@ def test_a_trial_reports_damage_that_a_restore_would_get_over(house, encrypted, 
         file = store.path(sha256(b"a letter").hexdigest())
     else:
         (file,) = encrypted.glob(part)
-    house.go_to_today()  # the backup is dated by the machine
     with damaged(file, Random(1)):
         assert outcome(house, TRY_RESTORE)["key"] == "backups.trial_damaged"
         assert result(house, "backup") == "problem backup_trial_failed"
     assert outcome(house, TRY_RESTORE)["key"] == "backups.tried_with_sheet"
     assert result(house, "backup") != "problem backup_trial_failed"
+
+
+def test_a_disk_that_lost_its_backups_has_no_good_one(house, encrypted):
+    house.go_to_today()  # the backup is dated by the machine
+    assert result(house, "backup") != "problem backup_gone"
+    shutil.rmtree(backups.list_backups(encrypted)[0].path)
+    assert result(house, "backup") == "problem backup_gone"
+    assert (
+        text("vi", "health.backup_gone")
+        in house.signed_in(ADMIN, Door.DESK).open(BACKUPS_PATH).text
+    )
 
 
 def test_an_upgraded_installation_is_offered_it(house, tmp_path, monkeypatch):
