@@ -24,7 +24,12 @@ from office.personnel.tables import entries
 from office.roster import operations, queries
 from office.roster.rules import LEADER_TITLES, Delegate, with_positions, with_role
 from office.roster.tables import Mandate, mandates
-from office.roster.titles import clauses_of, committee_named, move_committee
+from office.roster.titles import (
+    clauses_of,
+    committee_named,
+    move_committee,
+    without_former_heads_seat,
+)
 from office.units.appointments import POST, appoint
 
 ROLES = {Office.CHAIR: "chair", Office.VICE_CHAIR: "vice_chair"}
@@ -100,7 +105,10 @@ def _heads(
         return with_positions(member, (held for held in member.positions if held.body != committee))
 
     if decision.action is not Action.ELECT:
-        return [without_post(delegate)] if is_head(delegate) else []
+        if is_head(delegate):
+            return [without_post(delegate)]
+        # A headship that was ended by hand leaves its seat on the Standing Committee behind.
+        return [with_positions(delegate, without_former_heads_seat(delegate.positions))]
     if is_head(delegate):
         return []
     elected = move_committee(delegate, committee, committee, HEAD, bodies)

@@ -161,11 +161,18 @@ def move_committee(
     """
     committee, *standing = committee_positions(target, title, bodies)
     kept = [held for held in delegate.positions if held.body not in (source, target)]
-    if _heads_committee(delegate.positions) and not (standing or _heads_committee(kept)):
-        kept = [held for held in kept if held.kind != "standing" or held.rank == "head"]
+    if _heads_committee(delegate.positions) and not standing:
+        kept = without_former_heads_seat(kept)
     if any(held.kind == "standing" for held in kept):
         standing = []
     return rules.with_positions(delegate, (*kept, committee, *standing))
+
+
+def without_former_heads_seat(positions: Collection[Position]) -> list[Position]:
+    """Drop a member's seat on the Standing Committee, unless a committee's head holds it."""
+    if _heads_committee(positions):
+        return list(positions)
+    return [held for held in positions if held.kind != "standing" or held.rank == "head"]
 
 
 def _heads_committee(positions: Collection[Position]) -> bool:

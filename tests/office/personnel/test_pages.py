@@ -21,7 +21,7 @@ from office.paperwork.drafts import paper_path
 from office.personnel.queries import matter_key
 from office.roster.operations import update_delegate
 from office.roster.queries import body_kinds
-from office.roster.rules import with_role
+from office.roster.rules import with_positions, with_role
 from tests.hub.auth.hall import ADMIN, THE_HUB
 from tests.hub.meeting.sentences import CHAIR
 from tests.office.personnel.council import (
@@ -140,3 +140,18 @@ def test_the_roster_is_not_said_to_agree_after_a_change_by_hand(backoffice):
     clerk.open(PAGE)
     assert "đã khớp" not in clerk.text()
     assert "Đã ghi vào danh sách theo kết quả ngày 30/11/2026" in clerk.text()
+
+
+@pytest.mark.slow
+def test_a_relieved_head_whose_post_was_ended_by_hand_leaves_the_standing_committee(backoffice):
+    relief = "Cho thôi giữ chức vụ Trưởng Ban Pháp chế đối với ông Nguyễn Văn A10"
+    serve(backoffice, Hall().adopts(relief))
+    head = roster_of(backoffice)["A10"]
+    seat = [held for held in head.positions if held.kind == "standing"]
+    with change(backoffice.office, THE_HUB, backoffice.now) as tx:
+        update_delegate(tx, date(2026, 11, 29), head, with_positions(head, seat))
+    assert len(roster_of(backoffice)["A10"].positions) == 1
+    backoffice.clerk.open(PAGE)
+    assert "đã khớp" not in backoffice.clerk.text()
+    press(backoffice.clerk, f"{PAGE}/roster")
+    assert roster_of(backoffice)["A10"].positions == ()
