@@ -223,6 +223,8 @@ def test_a_test_message_names_each_cause_and_the_worker_then_sends(backoffice, t
         assert text("vi", "admin.mail_sent") in admin.text()
         fails("password", smtp_password="wrong")
         assert text("vi", "admin.mail_sent") not in admin.text()
+        admin.open(f"{MAIL}?sent")  # an earlier tab is reloaded
+        assert text("vi", "admin.mail_sent") not in admin.text()
         admin.follow(admin.fill_in(MAIL, smtp_password=SECRET))  # saved, but not tested
         assert text("vi", "admin.mail_sent") not in admin.text()
         with write(backoffice.office) as connection:

@@ -293,4 +293,4 @@ def test_the_minutes_are_not_called_complete_for_a_finished_agenda(office):
     secretary = office.opens(replace(council(), items=taken), *WHOLE_DAY).visitor("S1")
     secretary.follow(write(secretary, "presidium", "", "delete"))
     assert "Biên bản đủ" not in page(secretary)
-    assert "chương trình không còn mục nào dang dở" in secretary.text()
+    assert "đã được kết thúc hoặc rút khỏi chương trình" in secretary.text()
