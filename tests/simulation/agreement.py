@@ -14,6 +14,7 @@ from sqlalchemy import func, select
 
 from hub.meeting.kinds import Stage, VoteStage
 from hub.meeting.rules.day_count import HALL_ZONE
+from office.convening.queries import issues_where
 from office.convening.tables import issues
 from office.kit.database.records import get_or_404
 from office.kit.database.tables import changed_rows
@@ -38,6 +39,7 @@ COUNT_IN_MINUTES = re.compile(
     r".*?(\d+) đại biểu không biểu quyết"
 )
 FACTS_IN_NOTICE = re.compile(r", khai mạc (?P<opening>[^.]*)\. .*?Địa điểm: (?P<venue>.*)")
+OPENING_IN_MAIL = re.compile(r"^Khai mạc: (.*)", re.MULTILINE)
 LATEST_MINUTES = 2
 
 
@@ -200,6 +202,25 @@ def check_mail(council: Council, mail: EmailMessage) -> None:
                 when = f"{start:%H:%M}", f"{start:%d/%m/%Y}"
                 expect(council, MEETING_FACT, "a mail", " ".join(words.split()), venue, *when)
                 expect(council, MEETING_FACT, "a mail", event, venue, calendar_start(start))
+            else:
+                check_convening_mail(council, words, uid, event)
+
+
+def check_convening_mail(council: Council, words: str, uid: str, event: str) -> None:
+    """A convening mail and its invitation have the opening and venue of the notice last sent."""
+    with council.server.office.connect() as connection:
+        sent = issues_where(connection, issues.c.uid == uid)
+    if not sent or f"SEQUENCE:{sent[0].sequence} " not in event:
+        return
+    summons = sent[0].summons
+    expect(council, SESSION_FACT, "a mail", " ".join(words.split()), summons.venue)
+    expect(council, SESSION_FACT, "a mail", event, summons.venue)
+    start = datetime.fromisoformat(summons.events[0].starts).replace(tzinfo=HALL_ZONE)
+    if "T" in summons.events[0].starts:
+        expect(council, SESSION_FACT, "a mail", event, calendar_start(start))
+    if opening := OPENING_IN_MAIL.search(words):
+        when = f"ngày {start:%d} tháng", f"{start.month} năm {start.year}"
+        expect(council, SESSION_FACT, "a mail", opening[1], *when)
 
 
 def check_results(council: Council) -> None:

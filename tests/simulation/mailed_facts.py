@@ -1,4 +1,4 @@
-"""Moves a meeting, mails a task's link and publishes a session: each fact is told elsewhere."""
+"""Moves a meeting, mails a task and a notice, and publishes a session: each is told elsewhere."""
 
 from sqlalchemy import select
 
@@ -12,6 +12,7 @@ from tests.simulation.steps import Step
 from tests.simulation.terms import visitor_for
 from tests.simulation.year import Year
 
+CONVENING = "/office/sessions/1/convening"
 PUBLISHING = "/office/sessions/1/publishing"
 
 
@@ -35,6 +36,7 @@ def play(council: Council) -> None:
         task, body = connection.execute(undone.order_by(tasks.c.due.desc())).first()
     links = f"/office/tasks/{task}/link"
     send(council, clerk, links, links, act="mail", body=body, address="so@example.test")
+    assert submit(visitor_for(council, clerk), CONVENING)
     publish_session(council)
     Year(council, 0).take(Step(number=1, kind="night", now=council.clock.now))
     audit(council, verifies=False)

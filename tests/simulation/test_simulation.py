@@ -120,6 +120,7 @@ def test_a_calendar_paper_or_mail_that_tells_another_fact_is_found(tmp_path, bun
         "a session's time and place in /office/calendar/feed/ics",
         "a session's time and place in /office/sessions/0/convening/file",
         "a session's time and place in /feeds/sittings.ics",
+        "a session's time and place in a mail",
         "a vote's count in the minutes",
         "a vote's count in /data/votes.csv",
     }
