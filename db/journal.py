@@ -217,7 +217,9 @@ def head(connection: Connection, meeting: int) -> Head:
 
 def digest_at(connection: Connection, meeting: int, number: int) -> bytes | None:
     """Return the digest of one event, or None if the journal does not reach it."""
-    return connection.scalar(select(event.c.digest).filter_by(meeting=meeting, number=number))
+    query = select(event.c.digest).filter_by(meeting=meeting, number=number)
+    digest: bytes | None = connection.scalar(query)
+    return digest
 
 
 def contains(connection: Connection, meeting: int, earlier: Head) -> bool:
@@ -260,7 +262,9 @@ def read(connection: Connection, meeting: int, after: int = 0) -> Iterator[Row]:
 
 def meeting_of(connection: Connection, command_id: str) -> int | None:
     """Return in which session a command was accepted, if it was in any."""
-    return connection.scalar(select(event.c.meeting).where(event.c.command_id == command_id))
+    query = select(event.c.meeting).where(event.c.command_id == command_id)
+    meeting: int | None = connection.scalar(query)
+    return meeting
 
 
 def is_deleted(connection: Connection, meeting: int) -> bool:

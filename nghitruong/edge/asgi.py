@@ -42,8 +42,9 @@ def create_asgi_app(edge: EdgeApplication, stop: Callable[[], None]) -> Starlett
         await asyncio.gather(task, return_exceptions=True)
 
     protection = [
-        Middleware(entry, settings=edge.settings)
-        for entry in (SecurityHeadersMiddleware, TrustedOriginMiddleware, BodyLimitMiddleware)
+        Middleware(SecurityHeadersMiddleware, settings=edge.settings),
+        Middleware(TrustedOriginMiddleware, settings=edge.settings),
+        Middleware(BodyLimitMiddleware, settings=edge.settings),
     ]
     return Starlette(routes=_routes(edge), lifespan=open_house, middleware=protection)
 

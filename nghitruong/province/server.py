@@ -6,7 +6,7 @@ import asyncio
 import os
 import signal
 from contextlib import ExitStack, contextmanager, suppress
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import uvicorn
 
@@ -40,7 +40,11 @@ class PageServer(uvicorn.Server):
     """One of several in the process, so it leaves the signals alone."""
 
     def __init__(self, application: Starlette) -> None:
-        options = OPTIONS | {"ws": "none", "lifespan": "off", "proxy_headers": False}
+        options: dict[str, Any] = OPTIONS | {
+            "ws": "none",
+            "lifespan": "off",
+            "proxy_headers": False,
+        }
         super().__init__(uvicorn.Config(application, **options))
 
     @contextmanager

@@ -171,7 +171,7 @@ def _sorted_keys(
     connection: Connection, selections: list[Selection], view: str, start: int
 ) -> list[tuple[str, int]]:
     """Return the kind's prefix and the id of each item on the page that begins at `start`."""
-    query: Select[Any]
+    query: Select[*tuple[Any, ...]]
     kind, condition = selections[0]
     if view in kind.orders:
         query = select(literal(kind.prefix), kind.table.c.id).where(condition)

@@ -72,7 +72,9 @@ def export_table(request: PageRequest) -> Response:
         }
     if kind == "csv":
         head = ["period", "work", *COLUMNS, "percent", "taken_on"]
-        lines = [[str(period), *figure, request.today] for figure in _figures(sheet.totals, str)]
+        lines: Rows = [
+            [str(period), *figure, request.today] for figure in _figures(sheet.totals, str)
+        ]
         return download(request, make_file(_csv, [head, *lines]), f"figures-{period}.csv")
     heads = [*(t(f"centre.klass_{category}") for category in COLUMNS), f"{t('centre.on_time')}, %"]
     every = list(_figures(sheet.totals, lambda work: t(f"centre.work_{work}")))

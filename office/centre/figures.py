@@ -85,7 +85,7 @@ def _select(
 
 
 @cached_sql
-def _share(work: Work, today: date, scope: Scope, period: Period) -> Select[Any]:
+def _share(work: Work, today: date, scope: Scope, period: Period) -> Select[*tuple[Any, ...]]:
     """Select how many cases were due in a period, and how many of them were done on time."""
     query = _select(work, today, scope, period, *_counts(work, today)[:2])
     return query.where(shape_of(work, today).due.between(*period.days))
@@ -173,7 +173,7 @@ class Figures:
         category: Category,
         *what: Any,
         held: Period | None = None,
-    ) -> Select[Any]:
+    ) -> Select[*tuple[Any, ...]]:
         """Select the columns `what` from exactly the cases that a figure counts.
 
         Without a period, select from all periods. A case then belongs to the body that holds it

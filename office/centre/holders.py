@@ -114,7 +114,7 @@ def _read(connection: Connection, work: Work, which: ColumnElement[bool]) -> lis
     return [Handover(*row) for row in rows]
 
 
-def _select_handovers(work: Work, *columns: ColumnElement[Any]) -> Select[Any]:
+def _select_handovers(work: Work, *columns: ColumnElement[Any]) -> Select[*tuple[Any, ...]]:
     """Select columns from the logged changes in which a case got another body."""
     query = select(*columns).select_from(changed_rows.join(changes))
     query = query.where(changed_rows.c.table_name == TABLES[work].name, _FORMER != _NEXT)

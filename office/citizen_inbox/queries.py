@@ -71,7 +71,8 @@ def protected_writer(connection: Connection, item: ReceivedItem) -> int | None:
     found += (letter.writer for letter in follow(connection, item).letters)
     ids = [writer for writer in found if writer]
     protected = select(writers.c.id).where(writers.c.protected, writers.c.id.in_(ids))
-    return connection.scalar(protected.order_by(writers.c.id).limit(1))
+    writer_id: int | None = connection.scalar(protected.order_by(writers.c.id).limit(1))
+    return writer_id
 
 
 def is_protected(connection: Connection, submission: int) -> bool:

@@ -97,7 +97,9 @@ def follow_case(connection: Connection, case: int) -> Trail:
 
 
 def petition_of_case(connection: Connection, case: int) -> int | None:
-    return connection.scalar(select(moved_to_petitions.c.petition).filter_by(feedback=case))
+    query = select(moved_to_petitions.c.petition).filter_by(feedback=case)
+    petition_id: int | None = connection.scalar(query)
+    return petition_id
 
 
 def _add_petition(connection: Connection, trail: Trail, id: int, *, merged: bool = False) -> None:

@@ -55,7 +55,7 @@ def page(
     with request.site.office.connect() as connection:
         package = _get_package(connection, request)
         files = list_enclosures(connection, package.id)
-        values = _proposal(connection, package, request.now) | {
+        values: dict[str, Any] = _proposal(connection, package, request.now) | {
             "findings": findings_on(connection, package, files, request.user.language),
             "queue": connection.scalars(WAITING.with_only_columns(inbox.c.id)).all(),
             "superseded": decisions.superseded(connection, package, today),

@@ -103,7 +103,8 @@ def paper_cited(connection: Connection, cited: DocumentReference) -> int | None:
     by_id = select(copies.c.paper).filter_by(document=cited.id)
     numbered = select(outgoing.c.id).where(outgoing.c.day.is_not(None))
     by_number = numbered.filter_by(notation=cited.code, day=cited.issued)
-    return connection.scalar(by_id.limit(1)) or connection.scalar(by_number.limit(1))
+    paper_id: int | None = connection.scalar(by_id.limit(1))
+    return paper_id or connection.scalar(by_number.limit(1))
 
 
 def record_status(tx: Change, status: Status, codes: Collection[str]) -> bool:

@@ -53,7 +53,9 @@ def _lines(
     def line(paper: IncomingPaper) -> _PrintedLine:
         returned = STATE.show(paper.state, language) if paper.state == State.RETURNED else ""
         note = joined(returned, paper.outcome, paper.note)
-        return _PrintedLine(**paper.as_dict() | {"note": note}, heading=paper.title)
+        values = paper.as_dict()
+        values["note"] = note
+        return _PrintedLine(**values, heading=paper.title)
 
     return list(map(line, papers))
 

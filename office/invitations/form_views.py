@@ -71,7 +71,11 @@ def _initial_values(
     if model is None:
         only = next(iter(form.body.choices)) if len(form.body.choices) == 1 else ""
         return {"body": request.query.get("body", only)}
-    values = operations.form_values(model.meeting) | {"day": None, "agenda": (), "chair": ""}
+    values: dict[str, Any] = operations.form_values(model.meeting) | {
+        "day": None,
+        "agenda": (),
+        "chair": "",
+    }
     values["name"] = MONTH.sub("", values["name"])
     guests = draft_of(model.meeting).guests
     values["guests"] = tuple(guest.person for guest in guests if not guest.represents)

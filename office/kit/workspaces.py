@@ -26,7 +26,8 @@ _DELEGATION = (
 
 def delegation_unit(connection: Connection) -> int | None:
     """Return the National Assembly delegation's unit; of several terms, the latest."""
-    return connection.scalar(_DELEGATION)
+    unit_id: int | None = connection.scalar(_DELEGATION)
+    return unit_id
 
 
 def serves_delegation(request: PageRequest) -> bool:

@@ -115,7 +115,8 @@ def _unnumbered(connection: Connection, letter: Letter) -> int | None:
     needless = () if letter.state == State.MONITORING else (Act.URGE, Act.OBJECT)
     waiting = select(steps.c.paper).filter_by(letter=letter.id).join(outgoing)
     waiting = waiting.where(outgoing.c.state == PaperState.ENTERED, steps.c.act.not_in(needless))
-    return connection.scalar(waiting.order_by(steps.c.id).limit(1))
+    paper_id: int | None = connection.scalar(waiting.order_by(steps.c.id).limit(1))
+    return paper_id
 
 
 def _about_writer(

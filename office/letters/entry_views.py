@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -64,7 +64,7 @@ def _new_form(request: PageRequest, connection: Connection) -> NewLetterForm:
 
 def _receive(request: PageRequest, tx: Change, form: NewLetterForm) -> int:
     """Register the letter of a valid form, and return its id."""
-    values = form.data | {"earlier": form.earlier_id}
+    values: dict[str, Any] = form.data | {"earlier": form.earlier_id}
     writer = Writer(**{field: values.pop(field) for field in FIELDS})
     letter = store.receive(tx, request.site.auth.settings, NewLetter(writer=writer, **values))
     sealing.letter_entered(tx, request.site.auth.settings, letter)
@@ -107,7 +107,7 @@ def _amend(request: PageRequest, tx: Change, form: LetterForm) -> int:
     """Save a valid edit form, seal what its new class requires, and return the letter's id."""
     letter = store.get_requested_letter(tx.connection, request, KEEP)
     identities = Identities(tx.connection, request.site.auth.settings)
-    values = form.data | {"earlier": form.earlier_id}
+    values: dict[str, Any] = form.data | {"earlier": form.earlier_id}
     neutral = values.pop("neutral", "")
     if neutral and values["kind"] in PROTECTED:
         identities.keep_originals(letter.writer, [values["summary"]])

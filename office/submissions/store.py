@@ -100,7 +100,9 @@ def add(connection: Connection, seal: Key, new: NewSubmission) -> int:
 
 def find_by_key(connection: Connection, key: str) -> int | None:
     """Return the id of the submission that a form with this key has already made."""
-    return connection.scalar(select(submissions.c.id).filter_by(key=digest_of(key)))
+    query = select(submissions.c.id).filter_by(key=digest_of(key))
+    submission_id: int | None = connection.scalar(query)
+    return submission_id
 
 
 def differs(

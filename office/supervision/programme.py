@@ -108,7 +108,9 @@ def _urgency(status_text: StatusText) -> date:
 
 def _basis(connection: Connection, year: int) -> str | None:
     """Return the typed citation of the paper that adopted a year's programme, if there is one."""
-    return connection.scalar(select(programmes.c[_basis_column()]).filter_by(id=year))
+    query = select(programmes.c[_basis_column()]).filter_by(id=year)
+    citation: str | None = connection.scalar(query)
+    return citation
 
 
 def _basis_column() -> str:

@@ -164,7 +164,7 @@ def _figures(connection: Connection, ids: list[int], today: date) -> dict[str, M
     outlines = {outline_subject(id): id for id in ids}
     conclusions = {conclusion_subject(id): id for id in ids}
     return {
-        "people": dict(map(tuple, connection.execute(_SIZES, {"ids": ids}))),
+        "people": dict(connection.execute(_SIZES, {"ids": ids}).all()),
         "held": _count_held_drafts(connection, conclusions),
         "issued": issued,
         "signing": signing,

@@ -35,7 +35,8 @@ class UnitImporter(Importer):
 class Units(Register):
     @cached_property
     def importer(self) -> Importer:
-        return UnitImporter(**vars(super().importer) | {"form": UnitRowForm})
+        options = {**vars(super().importer), "form": UnitRowForm}
+        return UnitImporter(**options)
 
     def add(self, tx: Change, actor: Actor, values: Mapping[str, Any]) -> int:
         """Add a unit, with the e-mail address that a file gives it."""

@@ -87,7 +87,8 @@ def has_questioning(session: public.Session | None) -> bool:
 def open_until(connection: Connection, session: int, today: date) -> date | None:
     """Return the last day on which a session's queue is open, or None if it is closed."""
     query = select(openings.c.last_day).filter_by(id=session)
-    return connection.scalar(query.where(openings.c.last_day >= today))
+    last_day: date | None = connection.scalar(query.where(openings.c.last_day >= today))
+    return last_day
 
 
 def count(connection: Connection, *where: ColumnElement[bool]) -> int:

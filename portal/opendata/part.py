@@ -1,14 +1,20 @@
 """The addresses of open data."""
 
+from __future__ import annotations
+
 from functools import partial
+from typing import TYPE_CHECKING
 
 from portal.kit.page import Page
 from portal.opendata.cache import download
 from portal.opendata.datasets import WRITERS, everything
-from portal.opendata.published import PublicData
 from portal.opendata.responses import FRESH, data_page
 from portal.opendata.single import SINGLES
 from portal.opendata.views import page
+
+if TYPE_CHECKING:
+    from portal.opendata.datasets import Write
+    from portal.opendata.published import PublicData
 
 
 def catalogue(syntax: str, public: PublicData) -> bytes:
@@ -17,7 +23,7 @@ def catalogue(syntax: str, public: PublicData) -> bytes:
     return write(syntax, public)
 
 
-_WHOLE = WRITERS | {
+_WHOLE: dict[str, Write] = WRITERS | {
     "/data/all.zip": everything,
     "/data/catalogue.ttl": partial(catalogue, "turtle"),
     "/data/catalogue.jsonld": partial(catalogue, "json-ld"),

@@ -6,7 +6,7 @@ session. Its stage says how far it has got.
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from db.engine import write
 from hub.catalogue import text
@@ -115,7 +115,7 @@ def _typed_facts(request: PageRequest, context: SessionContext) -> Facts:
     if not form.validate():
         raise _InvalidForm
     item = _known_item(context, request.form.get("other", "") if item == OTHER_ITEM else item)
-    tidied = {"kind": Kind(form.data["kind"]), "title": tidy(form.data["title"])}
+    tidied: dict[str, Any] = {"kind": Kind(form.data["kind"]), "title": tidy(form.data["title"])}
     return Facts(session=context.number, item=item, **form.data | tidied)
 
 

@@ -113,7 +113,8 @@ def _existing_rendition(connection: Connection, delivery: Delivery, digest: str)
         in_stage(delivery.session, Stage.READING, Stage.REVIEW),
     )
     shelved = renditions.c.id.in_(select(filed.subquery().c.rendition))
-    return connection.scalar(same.where(under_way | shelved).limit(1))
+    found: int | None = connection.scalar(same.where(under_way | shelved).limit(1))
+    return found
 
 
 def _start_reading(connection: Connection, delivery: Delivery, digest: str, name: str) -> int:

@@ -46,7 +46,7 @@ class Notebook:
             fallback.digest("owner", b"").hex() for fallback in self._key.with_fallbacks
         ]
 
-    def shown(self, *columns: Any) -> Select[Any]:
+    def shown(self, *columns: Any) -> Select[*tuple[Any, ...]]:
         """Select from the person's notes, without those that are withheld just now."""
         allowed = notes.c.version.is_(None) | not_withheld(self.reader)
         return select(*columns).select_from(WITH_FACTS).where(self._own, allowed)
@@ -135,7 +135,8 @@ class Notebook:
         noted = exists().where(notes.c.version == versions.c.id, self._own)
         allowed = once_issued(self.reader, or_(opened, noted))
         query = select(documents.c.session).select_from(SHELF).where(versions.c.id == version)
-        return connection.scalar(query.where(allowed))
+        session: int | None = connection.scalar(query.where(allowed))
+        return session
 
     def _check_room(
         self, connection: Connection, session: int | None, added_notes: int, added_bytes: int

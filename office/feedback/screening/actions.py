@@ -64,7 +64,8 @@ class CaseAction(NamedTuple):
 
 def letter_of(connection: Connection, case: FeedbackCase) -> int | None:
     """Return the id of the letter that a case became, if any."""
-    return connection.scalar(select(moved.c.letter).filter_by(feedback=case.id))
+    letter_id: int | None = connection.scalar(select(moved.c.letter).filter_by(feedback=case.id))
+    return letter_id
 
 
 def has_words(connection: Connection, case: FeedbackCase) -> bool:

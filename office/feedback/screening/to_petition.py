@@ -24,7 +24,9 @@ if TYPE_CHECKING:
 
 def petition_of(connection: Connection, case: FeedbackCase) -> int | None:
     """Return the id of the petition that a case became, if any."""
-    return connection.scalar(select(moved_to_petitions.c.petition).filter_by(feedback=case.id))
+    query = select(moved_to_petitions.c.petition).filter_by(feedback=case.id)
+    petition_id: int | None = connection.scalar(query)
+    return petition_id
 
 
 def petition_form(

@@ -138,8 +138,12 @@ def matches_by_table(connection: Connection, query: Query) -> dict[str, int]:
 
 
 def filter_by_terms(
-    connection: Connection, rows: Select[Any], query: Query, terms: list[str], term_index: TermIndex
-) -> Select[Any]:
+    connection: Connection,
+    rows: Select[*tuple[Any, ...]],
+    query: Query,
+    terms: list[str],
+    term_index: TermIndex,
+) -> Select[*tuple[Any, ...]]:
     """Restrict `rows` to those with the query's phrases and all `terms`, newest first."""
     if connection.dialect.name == "postgresql":
         connection.exec_driver_sql("SET LOCAL enable_seqscan = off")  # see `_AS_WRITTEN`

@@ -77,7 +77,7 @@ def add(request: PageRequest) -> Response:
         form.day.data = localtime(request.now).date()
     if not (request.form and form.accepted()):
         return render(request, "reception/day_form.html", form=form, row=None)
-    values = form.data | {"host": _host_name(request, form.person.data)}
+    values: dict[str, Any] = form.data | {"host": _host_name(request, form.person.data)}
     repeat, until = values.pop("repeat"), values.pop("until")
     try:
         run_idempotent(request, lambda tx: schedule.plan(tx, values, repeat, until))

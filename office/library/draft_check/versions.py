@@ -65,7 +65,9 @@ def _check_version(
 
 def issued_on(connection: Connection, condition: ColumnElement[bool]) -> date | None:
     """Return the day of issue of the numbered resolution that meets a condition, if any."""
-    return connection.scalar(select(outgoing.c.day).select_from(KEPT).where(NUMBERED, condition))
+    query = select(outgoing.c.day).select_from(KEPT).where(NUMBERED, condition)
+    day: date | None = connection.scalar(query)
+    return day
 
 
 def warnings_on(

@@ -71,9 +71,10 @@ class VillageReader(Reader, frozen=True, dict=True):
 class VillageImporter(Importer):
     def reader(self, request: PageRequest) -> FormReader:
         """Return the usual reader of a file, extended with the communes and today's date."""
-        usual: Any = astuple(super().reader(request))
+        usual = astuple(super().reader(request))
         with request.site.office.connect() as connection:
-            return VillageReader(*(*usual, gazetteer(connection), request.today))
+            arguments: Any = (*usual, gazetteer(connection), request.today)
+        return VillageReader(*arguments)
 
 
 class Villages(Register):

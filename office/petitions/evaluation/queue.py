@@ -78,7 +78,8 @@ def deadlines(connection: Connection, actor: Actor, today: date) -> dict[str, da
 def following(connection: Connection, queued: ColumnElement[bool], after: int) -> int | None:
     """Return the id of the next petition in the queue, wrapping around after the last."""
     query = select(petitions.c.id).where(queued).order_by(petitions.c.id <= after, petitions.c.id)
-    return connection.scalar(query.limit(1))
+    petition_id: int | None = connection.scalar(query.limit(1))
+    return petition_id
 
 
 def position(connection: Connection, queued: ColumnElement[bool], petition: int) -> tuple[int, int]:

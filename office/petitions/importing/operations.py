@@ -118,4 +118,6 @@ def _link(tx: Change, repeat: str, first: str) -> None:
 def _find_petition_id(tx: Change, handle: str) -> int | None:
     """Find a petition by its identity or its code."""
     column = petitions.c.identity if "|" in handle else petitions.c.code
-    return tx.connection.scalar(select(petitions.c.id).where(column == handle, OWN).limit(1))
+    query = select(petitions.c.id).where(column == handle, OWN).limit(1)
+    petition_id: int | None = tx.connection.scalar(query)
+    return petition_id

@@ -134,7 +134,7 @@ def _best(petition_text: PetitionText, earlier: list[PetitionText]) -> list[dict
     return [{"petition": petition_text.id, "other": id, "score": scores[id]} for id in best]
 
 
-def _open_pairs() -> Select[Any]:
+def _open_pairs() -> Select[*tuple[Any, ...]]:
     """Select the similar pairs on which nobody has decided yet."""
     later, earlier = petitions.alias("later"), petitions.alias("earlier")
     judged = (

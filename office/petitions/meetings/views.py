@@ -56,7 +56,9 @@ def _save(tx: Change, request: PageRequest) -> int | None:
     meeting, meeting_form = _build_form(tx.connection, request)
     if not meeting_form.accepted():
         return None
-    values = meeting_form.columns() | {"unit": store.group_unit(tx, meeting_form.group_name())}
+    values: dict[str, Any] = meeting_form.columns() | {
+        "unit": store.group_unit(tx, meeting_form.group_name())
+    }
     values["session"] = store.session_of(tx.connection, request, values["round"])
     if meeting:
         store.amend(tx, meeting, values)

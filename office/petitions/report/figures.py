@@ -214,7 +214,8 @@ def usual_round(connection: Connection) -> str | None:
     """Return the latest round that has a result to report, or else the latest."""
     query = select(petitions.c.round).where(petitions.c.round != "", OWN)
     latest = query.order_by(petitions.c.result == "", petitions.c.received.desc())
-    return connection.scalar(latest.limit(1))
+    name: str | None = connection.scalar(latest.limit(1))
+    return name
 
 
 def totals(figures: Figures) -> dict[str, Any]:

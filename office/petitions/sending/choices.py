@@ -8,7 +8,7 @@ delegation.
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import msgspec
 from msgspec import Struct
@@ -86,7 +86,7 @@ def open_choice(connection: Connection, kind: Kind, waiting: Sequence[Petition])
 def save_choice(tx: Change, choice: LetterChoice, chosen: Sequence[Petition]) -> LetterChoice:
     """Store a letter's draft with the chosen petitions, and return it."""
     choice = replace(choice, petitions=tuple(row.id for row in chosen))
-    values = asdict(choice) | {"petitions": list(choice.petitions)}
+    values: dict[str, Any] = asdict(choice) | {"petitions": list(choice.petitions)}
     if tx.connection.scalar(select(choices.c.id).filter_by(id=choice.id)):
         tx.update(choices, values.pop("id"), **values)
     else:

@@ -131,7 +131,7 @@ def key_conditions(keys: Collection[str]) -> tuple[ColumnElement[bool], ColumnEl
     )
 
 
-def _stage_day(key: ColumnElement[str], stage: Stage) -> ColumnElement[date]:
+def _stage_day(key: ColumnElement[str], stage: Stage) -> ColumnElement[date | None]:
     """Select the day that was entered for one stage of an act."""
     return select(stages.c.day).filter_by(resolution=key, stage=stage).scalar_subquery()
 

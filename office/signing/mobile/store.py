@@ -50,7 +50,8 @@ def load_error(stored: dict[str, Any] | None) -> UserError | None:
 def active_batch(connection: Connection, person: str) -> int | None:
     """Return the id of the person's batch that has not ended, if there is one."""
     query = select(batches.c.id).filter_by(person=person).where(batches.c.phase != Phase.ENDED)
-    return connection.scalar(query)
+    batch_id: int | None = connection.scalar(query)
+    return batch_id
 
 
 def find_batch(connection: Connection, **columns: object) -> PhoneBatch | None:

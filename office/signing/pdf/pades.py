@@ -37,7 +37,7 @@ from office.signing.pdf.appearance import draw_into
 from office.signing.pdf.certificates import is_test, load_chain, name_in, path_of, trust_of
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Callable, Sequence
 
     from asn1crypto.x509 import Certificate
 
@@ -167,7 +167,7 @@ async def _with_time(
     return signed, result["signing_cert"], list(result["validation_path"])
 
 
-def _imprint_of(info: Any) -> Any:
+def _imprint_of(info: Any) -> Callable[[str], bytes]:
     """Return a function that hashes the signature's value, as a time stamp must cover it."""
     return lambda algorithm: hashlib.new(algorithm, info["signature"].native).digest()
 
