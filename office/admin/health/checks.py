@@ -241,7 +241,7 @@ def check_backup(installation: Installation) -> Iterator[Finding]:
         is_pending = installation.is_new() or status.disk  # a disk's first backup takes a while
         yield (warning if is_pending else problem)("backup_none", BACKUPS_PATH)
     elif status.emptied:
-        yield problem("backup_gone", BACKUPS_PATH)
+        yield problem("backup_emptied", BACKUPS_PATH)
     elif last.trial_failed:
         yield problem("backup_trial_failed", BACKUPS_PATH)
     elif installation.now - last.at > MAX_BACKUP_AGE:

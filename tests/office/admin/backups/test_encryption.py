@@ -90,13 +90,11 @@ def test_a_trial_reports_damage_that_a_restore_would_get_over(house, encrypted, 
 
 def test_a_disk_that_lost_its_backups_has_no_good_one(house, encrypted):
     house.go_to_today()  # the backup is dated by the machine
-    assert result(house, "backup") != "problem backup_gone"
+    assert result(house, "backup") != "problem backup_emptied"
     shutil.rmtree(backups.list_backups(encrypted)[0].path)
-    assert result(house, "backup") == "problem backup_gone"
-    assert (
-        text("vi", "health.backup_gone")
-        in house.signed_in(ADMIN, Door.DESK).open(BACKUPS_PATH).text
-    )
+    assert result(house, "backup") == "problem backup_emptied"
+    page = house.signed_in(ADMIN, Door.DESK).open(BACKUPS_PATH)
+    assert text("vi", "health.backup_emptied") in page.text
 
 
 def test_an_upgraded_installation_is_offered_it(house, tmp_path, monkeypatch):
