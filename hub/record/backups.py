@@ -140,6 +140,11 @@ def is_encrypted(backup: Path) -> bool:
     return any(backup.glob(ENCRYPTED_MANIFEST.format("?" * 12, "*")))
 
 
+def has_store(backup: Path) -> bool:
+    """Return whether the folder with a backup's blocks and files is still beside it."""
+    return (backup.parent / (ENCRYPTED_FILES if is_encrypted(backup) else SHARED_FILES)).is_dir()
+
+
 def manifest_path(backup: Path) -> Path:
     """Return where a packed backup has its manifest: in its folder, or in place of its dump."""
     return backup / "blocks.manifest" if backup.is_dir() else backup

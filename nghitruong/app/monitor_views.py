@@ -111,7 +111,7 @@ class MonitorViews:
             devices=watch.devices(),
             copies=_copies_with_name(current.processor.meeting) if current else None,
             copy_missing=current is not None and current.copying.missing,
-            backups=watch.backups if current and current.processor.meeting.mark is None else None,
+            backups=None if current and current.processor.meeting.mark else watch.backups,
             clock=clock_shape(current.processor.meeting) if current else None,
             disk=self._app.storage_monitor.disk or "",
             damaged=self._app.record.damaged,

@@ -235,6 +235,14 @@ def positions_on(connection: Connection, day: date) -> dict[str, tuple[Position,
     return {person: tuple(sorted(theirs)) for person, theirs in positions.items()}
 
 
+def former_leaders(connection: Connection, day: date) -> set[str]:
+    """Return those who were the council's chair or a vice-chair before a day, and are no longer."""
+    leaders = select(post.c.person).join(unit)
+    leaders = leaders.where(unit.c.kind == "standing", post.c.rank == "head")
+    ended = leaders.where(post.c.last_day < day)
+    return set(connection.scalars(ended.except_(leaders.where(post_is_held(day)))))
+
+
 def posts_during(connection: Connection, mandate: Mandate) -> list[PostInUnit]:
     """Return the posts in the council's bodies that a delegate held during a mandate."""
     query = select(post, unit.c.kind, unit.c.name).join(unit)

@@ -8,13 +8,15 @@ from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.auth import pairing
+from hub.auth import accounts, pairing
 from hub.auth.backups import record_backup, record_trial
 from hub.auth.service import Door
+from hub.meeting.people import Role
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
 from tests.browsing import ROOT, grave, looks, pictured
 from tests.failures import expects_error
+from tests.hub.auth.hall import THE_HUB
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN
 from tests.hub.web.test_in_browser import SMALL
 from tests.nghitruong.cli.test_damage import enlarge, overwrite
@@ -197,6 +199,14 @@ async def test_the_technician_sees_when_the_record_was_backed_up(
         record_backup(hub.engine, "/media/usb", hub.clock.now(), proven=False)
         await page.wait_for_selector("#backup.wrong:has-text('không thành công')")
         await pictured(page, ARTEFACTS / "backup-failed.png")
+
+
+async def test_the_backups_are_shown_before_the_first_session(browser: Browser, hub: Hub) -> None:
+    technician = accounts.NewAccount(person=TECHNICIAN, name="Lê Minh", standing=(Role.TECHNICIAN,))
+    accounts.add(hub.doors, technician, THE_HUB, hub.clock.now())
+    hub.start()
+    async with watching(browser, hub) as page:
+        await page.wait_for_selector("#backup.wrong:has-text('chưa được sao lưu')")
 
 
 @pytest.mark.parametrize(

@@ -27,7 +27,7 @@ class BackupStatus(Struct, frozen=True, kw_only=True):
     keys_saved: bool  # the sheet is printed, and opens the current keys on the plugged-in disk
     encrypted: bool = False  # new backups are
     unencrypted: int = 0  # backups on the plugged-in disk
-    emptied: bool = False  # the plugged-in disk has none of the backups that were made to it
+    emptied: bool = False  # the plugged-in disk has lost its backups, or the folder of their data
 
 
 def backup_status(settings: Settings, live: Engine) -> BackupStatus:
@@ -39,6 +39,7 @@ def backup_status(settings: Settings, live: Engine) -> BackupStatus:
     with suppress(OSError):
         on_disk = backups.list_backups(chosen.folder) if chosen and plugged else []
     last = last_backup(live, str(chosen.folder) if chosen else "")
+    is_there = on_disk and backups.has_store(on_disk[-1].path)
     return BackupStatus(
         disk=chosen,
         plugged=plugged is not None,
@@ -48,5 +49,5 @@ def backup_status(settings: Settings, live: Engine) -> BackupStatus:
         keys_saved=state.is_printed and saved,
         encrypted=state.encrypts,
         unencrypted=sum(not backups.is_encrypted(backup.path) for backup in on_disk),
-        emptied=bool(plugged and last.at and not on_disk),
+        emptied=bool(plugged and last.at and not is_there),
     )

@@ -183,12 +183,11 @@ def _has_recent_backup(installation: Installation, folder: Path) -> bool:
     """Return whether a folder holds a recent backup of this installation, with its files."""
     settings = installation.settings
     own = installations.own_backups(settings, folder) if _is_present(folder) else []
-    if not own:
+    if not (own and backups.has_store(own[-1].path)):
         return False
-    store = backups.ENCRYPTED_FILES if backups.is_encrypted(own[-1].path) else backups.SHARED_FILES
     age = own[-1].age(localtime(installation.now).replace(tzinfo=None))
     limit = _max_age(installation)
-    return (folder / store).is_dir() and age is not None and age.total_seconds() <= limit / 1e6
+    return age is not None and age.total_seconds() <= limit / 1e6
 
 
 def _max_age(installation: Installation) -> int:

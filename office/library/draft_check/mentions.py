@@ -42,12 +42,15 @@ _TITLE = re.compile(
     rf"{_ISSUED}(?:của [^.;:,]{{1,80}} )?(?:về|quy định|ban hành|hướng dẫn) [^.;:,]*$",
     re.IGNORECASE,
 )
-# "quyết định 3 nội dung" names no act, so a bare number needs an issuer, a date or a stop.
-_NAMED_BY_NUMBER = re.compile(
-    rf"\b(?:{'|'.join(KINDS)})(?: liên tịch)? (?P<called>số ?:? ?)?"
-    r"(?P<number>\d{1,5}[a-zđ]?(?P<year> ?[/-] ?\d{4})?)\b"
-    r"(?(called)|(?(year)|(?= của | ngày |[,.;)](?!\d)|$)))",
-    re.IGNORECASE,
+_KIND = rf"\b(?:(?i:{'|'.join(KINDS)})(?: liên tịch)?|NQ|QĐ|NĐ|TT)\b"
+_SERIAL = r"\d{1,5}[a-zđ]?"
+_IN_CLAUSE_ON_ACTS = re.compile(rf"{_KIND}[^.;]*$")
+_WITHOUT_CODE = re.compile(
+    rf"(?:{_KIND} (?:số ?:? ?)?|\bsố ?:? ?|(?<=, )|(?<= và ))"
+    rf"(?P<number>{_SERIAL} ?[/-] ?(?:19|20)\d\d)(?! ?/|\d)"
+    # "quyết định 3 nội dung" names no act, so a bare number needs an issuer, a date or a stop.
+    rf"|{_KIND} (?P<called>số ?:? ?)?(?P<serial>{_SERIAL})\b"
+    r"(?(called)|(?= của | ngày \d|[,.;)](?!\d)|$))"
 )
 _QUOTATION = re.compile(r'(?P<new>(?:bằng|thành|sung|sau|:) ?(?:các |cụm |từ )*)?[“"][^“”"]*[”"]?')
 
@@ -141,10 +144,12 @@ class Mentions:
         numbers = set(filter(None, cited))
         for position in range(self._body_start, len(self.paragraphs)):
             text, citations = self.paragraphs[position], self._citations[position]
-            for match in _NAMED_BY_NUMBER.finditer(text):
-                start, short = match.start("number"), read_number(match["number"])
-                is_read = any(citation.start <= start < citation.end for citation in citations)
-                if not is_read and not (short and any(map(short.fits, numbers))):
+            for match in _WITHOUT_CODE.finditer(text):
+                end, short = match.end(), read_number(match["number"] or match["serial"])
+                is_read = any(citation.start < end <= citation.end for citation in citations)
+                if is_read or (short and any(map(short.fits, numbers))):
+                    continue
+                if _IN_CLAUSE_ON_ACTS.search(text, max(0, end - CONTEXT), end):
                     yield match[0], Quote(text, *match.span())
 
     def missing_own_places(self) -> Iterator[tuple[Place, Quote]]:

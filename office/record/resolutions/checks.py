@@ -86,12 +86,12 @@ def numbering_checks(pieces: Sequence[Piece]) -> Iterator[Point]:
 
     Annexes are left out, because they number their parts in many ways.
     """
-    for key, before, number in misnumbered([piece for piece in pieces if not piece.annex]):
-        yield _point("numbering", f"{before} → {number}", key, key)
+    for key, name in misnumbered([piece for piece in pieces if not piece.annex]):
+        yield _point("numbering", name, key, key)
 
 
 def signer_checks(signer: Signer, unable: Container[str]) -> Iterator[Point]:
-    """Yield a point if the signer is among those who can no longer act."""
+    """Yield a point if the signer is among those who have left or cannot act."""
     if signer.person in unable:
         yield _point("signer", signer.name, signer.person)
 

@@ -55,6 +55,7 @@ from office.record.resolutions.text.extraction import annexes_in
 from office.record.resolutions.text.final_text import Edit, Matter, Point, RevisedText, revise_draft
 from office.record.resolutions.text.pieces import Piece
 from office.record.resolutions.voted_draft import VotedDraft, is_supplied, lacks_voted, voted_draft
+from office.roster.queries import former_leaders
 
 if TYPE_CHECKING:
     from collections.abc import Container, Iterator
@@ -80,7 +81,7 @@ _NOT_STORED = ResolutionWithText(
 class VotedResolution:
     """A draft resolution that a session has voted on, with the office's work on it.
 
-    `row` is None until the job has seen the vote. `unable` are the people who cannot act.
+    `row` is None until the job has seen the vote. `unable` are those who should not sign.
     """
 
     def __init__(
@@ -400,9 +401,12 @@ def resolutions_of(
 ) -> list[VotedResolution]:
     """Return each draft resolution that a session has voted on.
 
-    With `today`, their points also ask about a signer who cannot act on that day.
+    With `today`, their points also ask about a signer who has left or cannot act by then.
     """
-    unable = list_obstacles(connection, Action.WORK, today) if today else {}
+    unable: set[str] = set()
+    if today:
+        unable = former_leaders(connection, today)
+        unable.update(list_obstacles(connection, Action.WORK, today))
     rows = resolutions_by_item(connection, account.session)
     usual = {row.normative: row.recipients for row in connection.execute(select(usual_recipients))}
     return [

@@ -24,6 +24,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Sequence
 
 LETTERS = "abcdđeghiklmnopqrstuvxy"
+UNIT_NAMES = "Điều", "khoản", "điểm"
 BASIS = re.compile(r"Căn cứ |Xét |Theo đề nghị |Thực hiện ")
 ENACTED = re.compile(r"Nghị quyết này (?:đã )?được (?:Hội đồng nhân dân|HĐND).*?thông qua")
 _CHAPTER = re.compile(r"Chương [IVXL\d]+\b|Mục \d+\.|Phụ lục\b")
@@ -166,26 +167,43 @@ def renumber_pieces(before: Sequence[Piece], after: Sequence[Piece]) -> list[Pie
     ]
 
 
-def misnumbered(pieces: Sequence[Piece]) -> Iterator[tuple[str, str, str]]:
-    """Yield the key of each unit that is out of order, the number before it and its own.
+def misnumbered(pieces: Sequence[Piece]) -> Iterator[tuple[str, str]]:
+    """Yield the key and the name, such as "khoản 3", of each unit whose number is out of order.
 
-    Clauses and points may begin again, as they do under a heading within an article.
+    Clauses and points may begin again after a paragraph without a number, which may be a heading.
     """
+    units = units_of(pieces)
+    after_text = {key for before, key in pairwise(units) if not units[before].level}
     for (_, level), row in _sibling_numbers(pieces).items():
-        for (_, before), (key, number) in pairwise(row.items()):
-            begins_again = level > 1 and number in ("1", "a")
-            if not (begins_again or _follows(before, number)):
-                yield key, before, number
+        [first], before = _number_sequence(level, 1), ""
+        for key, number in row.items():
+            begins = number == first and (not before or (level > 1 and key in after_text))
+            if not (begins or (before and _follows(before, number))):
+                yield key, f"{UNIT_NAMES[level - 1]} {number}"
+            before = number
 
 
 def _follows(before: str, number: str) -> bool:
     """Return whether a number may come after another: 3 or an inserted 2a after 2, đ after d."""
-    stem, earlier = (re.findall(r"\d+|.", value)[0] for value in (number, before))
+    (stem, inserted), (earlier, last_inserted) = _split_number(number), _split_number(before)
     if stem == earlier:
-        return number != before and number != stem
-    if stem.isdecimal():
-        return int(stem) == int(earlier) + 1
-    return earlier + stem in LETTERS or earlier + stem in ascii_lowercase
+        return _is_next(last_inserted, inserted)
+    return not inserted and _is_next(earlier, stem)
+
+
+def _split_number(number: str) -> tuple[str, str]:
+    """Split "2a" or "b1" into the number and the mark of an insertion after it."""
+    stem = re.findall(r"\d+|.", number)[0]
+    return stem, number.removeprefix(stem)
+
+
+def _is_next(before: str, number: str) -> bool:
+    """Return whether a figure or letter comes right after another, or first if there is none."""
+    if not (before and number):
+        return number in ("1", "a")
+    if number.isdecimal():
+        return int(number) == int(before) + 1
+    return before + number in LETTERS or before + number in ascii_lowercase
 
 
 def _sibling_numbers(pieces: Sequence[Piece]) -> dict[tuple[str, int], dict[str, str]]:
@@ -214,7 +232,7 @@ def citing(before: Sequence[Piece], after: Sequence[Piece]) -> Iterator[Piece]:
     """Yield the pieces of `after` that may cite a unit which is gone or has another number."""
     was, now = units_of(before), units_of(after)
     moved = {
-        f"{('điều', 'khoản', 'điểm')[unit.level - 1]} {unit.place.own}"
+        f"{UNIT_NAMES[unit.level - 1]} {unit.place.own}"
         for key, unit in was.items()
         if unit.level and (key not in now or now[key].place.own != unit.place.own)
     }

@@ -88,10 +88,11 @@ def test_a_trial_reports_damage_that_a_restore_would_get_over(house, encrypted, 
     assert result(house, "backup") != "problem backup_trial_failed"
 
 
-def test_a_disk_that_lost_its_backups_has_no_good_one(house, encrypted):
+@pytest.mark.parametrize("lost", ["nghitruong-2*[0-9]", backups.ENCRYPTED_FILES])
+def test_a_disk_that_lost_its_backups_has_no_good_one(house, encrypted, lost):
     house.go_to_today()  # the backup is dated by the machine
     assert result(house, "backup") != "problem backup_emptied"
-    shutil.rmtree(backups.list_backups(encrypted)[0].path)
+    shutil.rmtree(*encrypted.glob(lost))
     assert result(house, "backup") == "problem backup_emptied"
     page = house.signed_in(ADMIN, Door.DESK).open(BACKUPS_PATH)
     assert text("vi", "health.backup_emptied") in page.text

@@ -74,6 +74,10 @@ def test_a_repeal_for_one_commune_leaves_the_wording_in_place(office_db):
         ("Điều 1. Áp dụng Nghị định 30 của Chính phủ, Thông tư 5.", ["Nghị định 30", "Thông tư 5"]),
         ("Căn cứ Nghị định số 30/2020/NĐ-CP;\nĐiều 1. Áp dụng Nghị định 30.", []),
         ("Điều 1. HĐND quyết định 3 nội dung và quyết định 1.500 biên chế.", []),
+        ("Căn cứ NQ 11/2021, Nghị quyết HĐND tỉnh số 21/2021;", ["NQ 11/2021", "số 21/2021"]),
+        ("Căn cứ Nghị quyết số 17/2021/NQ-HĐND và 18/2022;", ["18/2022"]),
+        ("Điều 1. Gửi quyết định 05 ngày làm việc trước tháng 3/2026.", []),
+        ("Điều 1. Chi trả vào các tháng 3/2026, 6/2026 và 9/2026.", []),
         ("Nghị quyết số: 12\nĐiều 1. Đặt tên đường.", []),
     ],
 )

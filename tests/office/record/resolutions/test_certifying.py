@@ -1,18 +1,24 @@
 """Closed sittings, annexes in files of their own, and who signs."""
 
+from datetime import timedelta
+
 import pytest
 from msgspec.structs import replace
 
 from hub.auth import accounts
+from hub.clock import localtime
 from hub.meeting.people import Role
 from office.documents.access import select_versions
 from office.documents.pipeline import erase
 from office.documents.rules import Kind
 from office.documents.tables import documents
+from office.kit.changes import change
 from office.kit.files.content import read_stored_file
 from office.kit.rights.closed_accounts import refresh_closed_accounts
 from office.paperwork.signers import capacity_by_post, certifier
 from office.record.resolutions.tables import resolutions
+from office.roster.operations import begin_term, save_list, update_delegate
+from office.roster.rules import Delegate, with_role
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.record.records import Recorded
@@ -74,8 +80,22 @@ def test_a_resolution_is_not_ready_with_a_skipped_number_or_a_signer_who_left(
     assert stages(secretary)["roads"] == "Ready to submit"
 
     council.give_text(secretary, "staff", f"{council.SHORT}\nĐiều 3. Giao UBND thực hiện.")
-    assert "skips or repeats here: 1 → 3" in settled(secretary, page_of("staff"))
+    assert "skips or repeats at “Điều 3”" in settled(secretary, page_of("staff"))
     assert stages(secretary)["staff"] == "Points to settle: 2"
+
+
+@pytest.mark.slow
+def test_a_resolution_is_not_ready_for_a_chair_whose_post_has_ended(office, papers, secretary):
+    now = office.hub.clock.now()
+    today, member = localtime(now).date(), Delegate(person=CHAIR, name="Nguyễn Văn An")
+    chair, elected = with_role(member, "chair", {}), today - timedelta(days=100)
+    with change(papers.office, THE_HUB, now) as tx:
+        save_list(tx, begin_term(tx, "XIX", "2026-2031", elected), elected, [chair])
+    assert stages(secretary)["roads"] == "Ready to submit"
+    with change(papers.office, THE_HUB, now) as tx:
+        update_delegate(tx, today, chair, member)
+    assert stages(secretary)["roads"] == "Points to settle: 1"
+    assert "has left the post" in settled(secretary, page_of("roads"))
 
 
 @pytest.mark.slow

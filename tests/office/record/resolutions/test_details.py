@@ -227,11 +227,13 @@ def test_no_second_day_of_effect_is_added():
 @pytest.mark.parametrize(
     ("marks", "asked"),
     [
-        ("Điều 1.|1.|2.|2a.|3.|Điều 2.|1.|c)|d)|đ)|e)|g)", []),
-        ("Điều 1.|d)|e)|f)|a)|b)|Chương II|Điều 2.|1.|2.|1.", []),
-        ("Điều 1.|Điều 2.|Điều 4.", ["2 → 4"]),
-        ("Điều 1.|Điều 2.|Điều 2.|Điều 3.", ["2 → 2"]),
-        ("Điều 1.|1.|3.|a)|c)", ["1 → 3", "a → c"]),
+        ("Điều 1.|1.|2.|2a.|2b.|3.|Điều 2.|1.|a)|b)|c)|d)|đ)|đ1)|e)|g)", []),
+        ("Điều 1.|a)|b)|c)|d)|e)|f)|1.2.|a)|Chương II|Điều 2.|1.|2.|II.|1.", []),
+        ("Điều 1.|Điều 2.|Điều 4.", ["Điều 4"]),
+        ("Điều 1.|Điều 2.|Điều 2.|Điều 2b.|Điều 3.", ["Điều 2", "Điều 2b"]),
+        ("Điều 1.|1.|3.|a)|c)", ["khoản 3", "điểm c"]),
+        ("Điều 1.|1.|1.|a)|b)|a)", ["khoản 1", "điểm a"]),
+        ("Điều 2.|2.|b)", ["Điều 2", "khoản 2", "điểm b"]),
     ],
 )
 def test_a_number_that_is_skipped_or_repeated_is_asked_about(marks, asked):
