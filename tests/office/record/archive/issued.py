@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from msgspec.structs import replace
 from sqlalchemy import select
 
 from office.documents.operations import mark_paper_item
@@ -32,6 +33,9 @@ DRAFT = (
     Paragraph("Điều 1. Hỗ trợ mỗi héc-ta lúa bị thiệt hại hai triệu đồng."),
     Paragraph("Điều 2. Giao Ủy ban nhân dân tỉnh tổ chức thực hiện."),
 )
+# Under other names, so that no hub's worker takes them: the tests' hubs would write in English.
+SUBMIT_MINUTES = replace(minutes.SUBMIT, name="tests.submitting_minutes")
+SUBMIT_RESOLUTIONS = replace(resolutions.SUBMIT, name="tests.submitting_resolutions")
 
 
 def issue_all(data: Path) -> None:
@@ -45,13 +49,13 @@ def issue_all(data: Path) -> None:
             store_text(tx.connection, find_resolution(tx.connection, 1, "nq").id, draft=draft)
             seen = fingerprint_minutes(minutes_of(tx.connection, account, "vi").entries)
             chosen = {"seen": seen, "recipients": "Lưu: VT", "signers": {}}
-            enqueue(tx.connection, minutes.SUBMIT, {"session": 1, **chosen}, owner="S1")
+            enqueue(tx.connection, SUBMIT_MINUTES, {"session": 1, **chosen}, owner="S1")
         # One after the other: a submitted resolution changes the minutes.
-        work_off(papers, minutes.SUBMIT)
+        work_off(papers, SUBMIT_MINUTES)
         with papers.change() as tx:
             chosen = {"items": ["nq"], "address": ""}
-            enqueue(tx.connection, resolutions.SUBMIT, {"session": 1, **chosen}, owner="S1")
-        work_off(papers, resolutions.SUBMIT)
+            enqueue(tx.connection, SUBMIT_RESOLUTIONS, {"session": 1, **chosen}, owner="S1")
+        work_off(papers, SUBMIT_RESOLUTIONS)
         with office.connect() as connection:
             *_, first, second = connection.scalars(select(outgoing.c.id).order_by(outgoing.c.id))
         signed_and_issued(office, settings, first)
