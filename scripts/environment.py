@@ -25,7 +25,7 @@ UV_INSTALL = (
     *(".venv/bin/uv", "pip", "install", "--python", PYTHON, "--no-python-downloads"),
     *("--no-config", "--system-certs"),
     # Like pip, look in every index. The lock's hashes decide which file is right.
-    "--index-strategy=unsafe-first-match",
+    "--index-strategy=unsafe-best-match",
 )
 # In pip's configuration, a later place overrides an earlier one, and so does a later section.
 PIP_PLACES = ("global", "user", "site", "env")

@@ -162,6 +162,17 @@ def test_uv_installs_from_the_mirror_that_pip_is_set_to(project: Path, mirror: s
     assert install(project, mirror).stderr == ""
 
 
+def test_uv_looks_past_an_index_with_wheels_for_another_python(
+    project: Path, index: Path, mirror: str, tmp_path: Path
+) -> None:
+    folder, name = tmp_path / "other/inner", "inner-1.0-cp310-cp310-manylinux2014_x86_64.whl"
+    folder.mkdir(parents=True)
+    shutil.copy(index / "inner/inner-1.0-py3-none-any.whl", folder / name)
+    (folder / "index.html").write_text(f'<a href="{name}">{name}</a>')
+    done = install(project, f"{mirror}\nextra-index-url = {folder.parent.as_uri()}")
+    assert installers(project) == ["uv", "uv"], done.stderr
+
+
 def test_uv_installs_from_a_folder_and_compiles_for_the_tests(project: Path, index: Path) -> None:
     done = install(project, f"no-index = yes\nfind-links = {index}", "dev")
     assert installers(project) == ["uv", "uv"], done.stderr
