@@ -24,7 +24,7 @@ class Picture(NamedTuple):
     user: str = CLERK
     row: str = ""
     suffix: str = ""
-    shown: str = "body"  # waited for, where a script fills the page
+    wait_for: str = "body"  # a selector, where a script fills the page
 
 
 PICTURES = {
@@ -37,7 +37,7 @@ PICTURES = {
     "escalation": Picture("/office/tasks/escalation"),
     "exchange": Picture("/office/exchange"),
     "feedback": Picture("/office/feedback/screen"),
-    "feedback-counter": Picture("/office/feedback/counter", shown="#qr"),
+    "feedback-counter": Picture("/office/feedback/counter", wait_for="#qr"),
     "feedback-setup": Picture("/office/feedback/settings"),
     "giving-tasks": Picture("/office/tasks/new"),
     "hidden-content": Picture("/office/documents/versions/{version}/public-copy"),
@@ -109,7 +109,7 @@ async def _open(screens, picture, places):
         row = await _first_row(screens[0].page, picture.row)
         await screens.go(f"{picture.row}/{row}{picture.suffix}")
     await screens.each(lambda screen: screen.page.wait_for_function(f"() => {LOADED}"))
-    await screens.each(lambda screen: screen.page.locator(picture.shown).wait_for())
+    await screens.each(lambda screen: screen.page.locator(picture.wait_for).wait_for())
 
 
 async def _first_row(page, path):
