@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ctypes
 import os
 from pathlib import Path
 from typing import IO, NamedTuple
@@ -13,6 +14,7 @@ from office.kit.processes import start_child
 SECONDS = 300
 PROFILE = Path(__file__).with_name("profile")  # with the macros that do the work
 _REPORT_BYTES = 1024
+_MFD_CLOEXEC = 1
 # LibreOffice's own messages are dropped, because they may quote the file.
 _SCRIPT = """cat >"in.$1" && mkdir removed && cp -r --no-preserve=mode /profile profile &&
 soffice --headless --norestore --nolockcheck -env:UserInstallation=file:///tmp/profile \
@@ -41,8 +43,8 @@ def convert(
     result.seek(0)
     result.truncate()
     with (
-        open(os.memfd_create("password"), "r+b", 0) as secret,  # any user sees a command line
-        open(os.memfd_create("report"), "r+b", 0) as report,
+        _memory_file("password") as secret,  # any user sees a command line
+        _memory_file("report") as report,
     ):
         secret.write(f"{password}\n".encode())
         secret.seek(0)
@@ -67,3 +69,13 @@ def convert(
             code = child.process.wait()
         report.seek(0)
         return Result(code == 0, report.read(_REPORT_BYTES).decode(errors="replace").split())
+
+
+def _memory_file(name: str) -> IO[bytes]:
+    """Open a file that is never written to the disk."""
+    # Python builds for old systems, such as conda-forge's, have no os.memfd_create.
+    descriptor = ctypes.CDLL(None, use_errno=True).memfd_create(name.encode(), _MFD_CLOEXEC)
+    if descriptor < 0:
+        code = ctypes.get_errno()
+        raise OSError(code, os.strerror(code))
+    return open(descriptor, "r+b", 0)

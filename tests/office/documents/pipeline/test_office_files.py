@@ -201,6 +201,11 @@ def test_a_broken_document_fails_and_the_next_is_made(mill: Mill):
     assert [said(mill.row(one)) for one in rows] == [["crashed"], []]
 
 
+def test_a_python_without_memfd_create_converts_too(mill: Mill, monkeypatch):
+    monkeypatch.delattr("os.memfd_create", raising=False)
+    assert TITLE in mill.text(mill.made(docx_of(TITLE)).id)
+
+
 def test_a_conversion_that_takes_too_long_is_ended(mill: Mill, monkeypatch):
     monkeypatch.setattr(libre_office, "SECONDS", 0.05)
     assert said(mill.made(TITLE.encode())) == ["too_slow"]
