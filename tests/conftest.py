@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 import pytest
 import pytest_asyncio
-from hypothesis import HealthCheck, settings
+from hypothesis import HealthCheck, find, settings, strategies
 from playwright import async_api, sync_api
 from playwright.sync_api import sync_playwright
 
@@ -83,6 +83,9 @@ def pytest_collection() -> Generator[None, object, object]:
     try:
         return (yield)
     finally:
+        # The first search makes Hypothesis look for what refers to its generator of random
+        # numbers, and it would not find that among frozen objects.
+        find(strategies.none(), lambda _: True)
         gc.collect()
         gc.freeze()
         gc.set_threshold(5000)  # most of what a page makes is gone by itself before then
