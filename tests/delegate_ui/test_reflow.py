@@ -12,6 +12,7 @@ from db.engine import write
 from hub.meeting.sitting.closed import DecidePrivacy
 from office.documents.tables import pages
 from tests.delegate_ui.conftest import PHONE
+from tests.delegate_ui.keeping import keeps_all
 from tests.delegate_ui.noting import marks, types
 from tests.delegate_ui.reading import (
     DRAFT,
@@ -36,9 +37,6 @@ pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 # The number of the first word that is wholly in sight.
 FIRST_IN_SIGHT = """(frame) => Number([...frame.querySelectorAll('[data-word]')].find(
   (word) => word.getBoundingClientRect().top >= frame.getBoundingClientRect().top).dataset.word)"""
-# The tablet may fetch a page for offline use before anybody listens for requests.
-HAS_FETCHED = """(path) => performance.getEntriesByType("resource")
-  .some(({name}) => name.includes(path))"""
 
 
 def reflowed(tablet: Tablet, number: int) -> Locator:
@@ -81,8 +79,8 @@ async def test_a_phone_reflows_the_text_with_its_changes_until_the_sitting_is_cl
 async def test_large_text_has_my_notes_and_needs_no_network(hall: Hall) -> None:
     async with paperless(hall):
         tablet = await hall.tablet(has_touch=True)
+        await keeps_all(tablet)
         await reads(tablet, 2)
-        await tablet.page.wait_for_function(HAS_FETCHED, arg="/1/pages/3/words")
         await tablet.other("Ghi chú")
         await marks(tablet, "thiệt", "hại")
         await types(tablet, "Hỏi Sở Tài chính")
