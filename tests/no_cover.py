@@ -2,6 +2,7 @@
 
 import coverage
 import pytest
+from anyio._backends import _asyncio as anyio_backend
 
 
 def pytest_sessionstart(session):
@@ -25,3 +26,5 @@ def pytest_runtest_protocol(item):
             return (yield)
     finally:
         measuring.start()
+        # Only threads that start from now on are traced, and AnyIO would reuse its old ones.
+        anyio_backend._reset_threadpool_after_fork()
