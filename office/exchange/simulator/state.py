@@ -186,7 +186,7 @@ class State:
 def open_state(folder: Path, generated: int = 0) -> Iterator[State]:
     """Yield the state in one transaction; the first call makes it."""
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-    with closing(sqlite3.connect(folder / FILE, LOCK_SECONDS)) as connection, connection:
+    with closing(sqlite3.connect(folder / FILE, timeout=LOCK_SECONDS)) as connection, connection:
         connection.executescript(SCHEMA)
         state = State(folder, connection, generated)
         for organ in (DEMO_COUNCIL, *PLAYED):
