@@ -162,6 +162,9 @@ class MeetingProcessor:
                 break
             except RepairPending:
                 sleep(RETRY_SECONDS)
+            except Exception:
+                self._writer.close()  # nobody closes a processor that did not load
+                raise
         self.clock.resume_at(resumed(self.meeting, self._wall_clock.now()))
 
     def set_lost(self, people: frozenset[str] | None) -> None:

@@ -150,17 +150,19 @@ def audit_export(arguments: Namespace, number: int, **detail: str | int | bool) 
     acting_user, subject = shell_user(), f"session {number}"
     try:
         engine = live_engine(arguments.data, load_settings(arguments.data).database_url)
-        with write(engine) as connection:
-            record_audit(
-                connection,
-                AuditAction.EXPORTED,
-                acting_user,
-                subject,
-                Clock().now(),
-                **detail,
-                user=system_user(),
-            )
-        engine.dispose()
+        try:
+            with write(engine) as connection:
+                record_audit(
+                    connection,
+                    AuditAction.EXPORTED,
+                    acting_user,
+                    subject,
+                    Clock().now(),
+                    **detail,
+                    user=system_user(),
+                )
+        finally:
+            engine.dispose()
     except (DBAPIError, sqlite3.Error, OSError) as wrong:
         why = explain_error(wrong, arguments.data)
         reason = why.told(terminal_language()) if why else type(wrong).__name__

@@ -197,4 +197,5 @@ async def test_an_altered_row_stops_the_meeting(engine: Engine) -> None:
     with pytest.raises(BrokenJournal) as broken:
         MeetingProcessor(1, engine, Clock(), store_ballots=lambda *_: None).load()
     assert broken.value.number == 2
+    assert engine.pool.checkedout() == 0
     engine.dispose()

@@ -37,6 +37,7 @@ def test_five_hundred_names_are_voted_on_one_ballot(tmp_path) -> None:
     with write(engine) as connection:
         box.store(connection, NUMBER, *ballots)
         count = box.count_sheets(connection, BoxName(NUMBER, hall.vote_id), hall.vote.sheet)
+    engine.dispose()
     assert (count.valid, count.lines) == (43, hall.vote.sheet_tally.lines)
 
     entry = EnterSheets(vote=hall.vote_id, **asdict(hall.vote.sheet_tally))

@@ -41,3 +41,4 @@ def test_a_large_index_is_rewritten_in_steps(tmp_path, monkeypatch, others_write
     with write(office) as connection:
         connection.exec_driver_sql("INSERT INTO words (words) VALUES ('integrity-check')")
         assert connection.exec_driver_sql("SELECT rowid FROM words('w1999x39')").all() == [(2000,)]
+    office.dispose()

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 from msgspec.structs import replace
-from sqlalchemy import create_engine
+from sqlalchemy import NullPool, create_engine
 from starlette.testclient import TestClient
 from starlette.websockets import WebSocketDisconnect
 
@@ -89,7 +89,8 @@ def test_an_open_vote_slows_the_watcher_and_a_lost_database_does_not_end_it(shop
     voting = Meeting(votes={"1": SimpleNamespace(stage=VoteStage.OPEN, room="hall")})
     hall = SimpleNamespace(office=shop.house.office, at_hand=lambda: voting)
     assert read_changes(hall, None).pace == VOTING_PACE
-    watcher = Watcher(replace(shop.house.site, office=create_engine("sqlite://")))
+    without_tables = create_engine("sqlite://", poolclass=NullPool)
+    watcher = Watcher(replace(shop.house.site, office=without_tables))
     watcher.add(Listener(Ear(), HA, "task", 0))
 
     async def survives() -> bool:
