@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import select
 
 from office.kit.acts import get_action_summary, run_idempotent, submission_key
+from office.kit.council.workspace import current_workspace
 from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.kit.rendering import render
@@ -53,7 +54,9 @@ def take(request: PageRequest) -> Response:
         store.undo(request)
         return request.redirect(f"{PATH}?done={submission_key(request)}")
     if result := run_idempotent(request, lambda tx: _add(tx, request)):
-        return request.redirect(f"{PATH}?done={submission_key(request)}&made={result}")
+        # Another tab may switch to the other body, whose petitions must not be suggested.
+        address = f"{PATH}?done={submission_key(request)}&made={result}"
+        return request.redirect(f"{address}&workspace={current_workspace()}")
     return index(request)
 
 

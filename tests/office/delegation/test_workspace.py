@@ -98,6 +98,15 @@ def test_a_list_adds_to_its_own_body_after_another_tab_showed_the_other(house) -
     assert 'name="workspace" value="council"' in clerk.open(add).text
 
 
+@pytest.mark.parametrize(("own", "other"), [("delegation", "council"), ("council", "delegation")])
+def test_the_counter_stays_with_its_petition_after_another_tab_showed_the_other(house, own, other):
+    clerk, path = house.clerk, "/office/petitions/new"
+    clerk.open(f"{path}?workspace={own}")
+    taken = clerk.fill_in(path, text="Sửa cầu Khe Sến.", place="Công ty may", round="Sau kỳ họp")
+    clerk.open(f"/office/petitions?workspace={other}")
+    assert f'name="workspace" value="{own}"' in clerk.open(taken.headers["location"]).text
+
+
 @pytest.mark.slow
 def test_without_a_delegation_nothing_names_it(backoffice) -> None:
     assert "workspace" not in backoffice.clerk.open("/office/petitions").text
