@@ -107,7 +107,8 @@ class People:
                 return role, both if "delegate" in roles else desk
         # Some of the others have a password, and the rest only their card and PIN.
         doors = both if crc32(account.person.encode()) % 2 else seat
-        if "delegate" not in roles and any(post.startswith("group_") for post in posts):
+        is_unlisted = "delegate" not in roles and "delegate" in site.roles_today(account.person)
+        if is_unlisted and any(post.startswith("group_") for post in posts):
             return UNLISTED, doors
         if "committee_head" in posts:
             return "committee head", doors
