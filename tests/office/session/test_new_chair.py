@@ -36,3 +36,23 @@ def test_a_closed_session_is_offered_only_to_a_chair_who_led_it(office, chair, a
     assert visitor.open("/office/sessions/2/drafts").status_code == 200
     offered = set(re.findall(r'href="(/office/sessions/1(?:/[a-z-]+)?)"', visitor.page))
     assert {visitor.open(path).status_code for path in offered} == answers
+
+
+@pytest.mark.slow
+def test_the_secretary_of_a_later_session_is_not_offered_the_councils_template(office):
+    office.hub.prepare(council(day_ahead(10)))
+    later = council(day_ahead(30))
+    people = tuple(
+        replace(each, roles=(Role.DELEGATE, Role.SECRETARY)) if each.id == "A5" else each
+        for each in later.people
+    )
+    plan = PlanSession(plan=replace(later, people=people))
+    context = CommandContext(ADMIN, office.hub.clock.now())
+    create_session(office.hub.engine, lambda ask: ask(context, plan))
+    office.hub.start()
+
+    for person, status in (("C1", 200), ("A5", 403)):
+        visitor = office.visitor(person)
+        assert visitor.open("/office/convening").status_code == status
+        assert visitor.open("/office/sessions/2/convening").status_code == 200
+        assert ('href="/office/convening"' in visitor.page) == (status == 200)
