@@ -1,6 +1,7 @@
 """A session's pages go by the roles in that session, and so do the links to them."""
 
 import re
+from html import unescape
 
 import pytest
 from msgspec.structs import replace
@@ -13,6 +14,8 @@ from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from tests.days import day_ahead
 from tests.hub.meeting.sentences import ADMIN, CHAIR
 from tests.office.members.council import council
+
+LATER = "/office/sessions/2"
 
 
 @pytest.mark.slow
@@ -39,7 +42,7 @@ def test_a_closed_session_is_offered_only_to_a_chair_who_led_it(office, chair, a
 
 
 @pytest.mark.slow
-def test_the_secretary_of_a_later_session_is_not_offered_the_councils_template(office):
+def test_the_secretary_of_a_later_session_is_offered_only_pages_that_open(office):
     office.hub.prepare(council(day_ahead(10)))
     later = council(day_ahead(30))
     people = tuple(
@@ -51,8 +54,17 @@ def test_the_secretary_of_a_later_session_is_not_offered_the_councils_template(o
     create_session(office.hub.engine, lambda ask: ask(context, plan))
     office.hub.start()
 
-    for person, status in (("C1", 200), ("A5", 403)):
-        visitor = office.visitor(person)
-        assert visitor.open("/office/convening").status_code == status
-        assert visitor.open("/office/sessions/2/convening").status_code == 200
-        assert ('href="/office/convening"' in visitor.page) == (status == 200)
+    assert 'href="/office/convening"' in office.visitor("C1").open(f"{LATER}/convening").text
+    secretary, waiting, refused = office.visitor("A5"), [LATER], []
+    offered_on = {LATER: ""}
+    while waiting:
+        answer = secretary.browser.get(path := waiting.pop(), follow_redirects=True)
+        if answer.status_code in (403, 404):
+            refused.append((offered_on[path], path))
+        elif path.startswith(LATER):
+            links = set(map(unescape, re.findall(r'href="(/office[^"#]*)', answer.text)))
+            new = sorted(links - offered_on.keys())
+            offered_on |= dict.fromkeys(new, path)
+            waiting += new
+    assert f"{LATER}/convening" in offered_on
+    assert refused == []
