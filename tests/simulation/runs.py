@@ -1,5 +1,6 @@
 """Runs a simulation or a replay in a process of its own, on a fresh copy of an installation."""
 
+import gc
 import logging
 import multiprocessing
 import os
@@ -12,7 +13,8 @@ from time import monotonic
 
 from msgspec import Struct
 
-from office.kit import processes
+from nghitruong.__main__ import GC_THRESHOLD
+from office.kit.processes import FunctionChild
 from tests.compiled import shared_templates
 from tests.hub.forked import ForkedFunctionChild, start_server
 from tests.simulation.council import Council
@@ -22,7 +24,7 @@ from tests.simulation.year import Year
 from tests.startup import error_log
 
 RUN_SECONDS = 6 * 3600
-PROGRESS_STEPS = 100
+PROGRESS_STEPS = 25
 
 
 class Options(Struct):
@@ -46,7 +48,10 @@ class Runs:
         os.environ["PATH"] = str(folder)
         shared_templates()
         start_server()
-        processes.FunctionChild = ForkedFunctionChild
+        FunctionChild._spawn = ForkedFunctionChild._spawn  # also for those in the pool
+        # As in a hub: what is loaded stays, and the collector need not search it.
+        gc.freeze()
+        gc.set_threshold(GC_THRESHOLD)
 
     def play(self, seed: int, start: str, options: Options) -> Outcome:
         return _in_child(_play, self._installed(start), seed, options)

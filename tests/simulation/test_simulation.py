@@ -72,23 +72,34 @@ def simulate(folder, *arguments, program=("-m", "tests.simulation")):
     )
 
 
-@pytest.mark.slow
-@pytest.mark.no_cover
-@pytest.mark.timeout(280)
-@pytest.mark.parametrize(("seed", "steps"), [(1, 60), (4, 100), (8, 100)])
-def test_all_invariants_hold_for_a_fixed_seed(tmp_path, bundled, seed, steps):
-    done = simulate(tmp_path, "--seed", seed, "--steps", steps, "--shrink", 0)
-    assert done.returncode == 0, done.stdout + done.stderr
-    assert int(re.search(r"(\d+) of \d+ POST routes", done.stdout)[1]) >= steps // 3
+@pytest.fixture(scope="module")
+def installations(tmp_path_factory, bundled):
+    """A folder in which the first run makes an installation, and later runs find it."""
+    return tmp_path_factory.mktemp("installations")
 
 
+# These come first because they are short, and so have the time to make the installations.
 @pytest.mark.slow
 @pytest.mark.no_cover
 @pytest.mark.timeout(280)
 @pytest.mark.parametrize("name", ["busy-leaver", "merged-answer", "unable-people"])
-def test_all_invariants_hold_in_a_rare_case(tmp_path, bundled, name):
-    done = simulate(tmp_path, "--scenario", name)
+def test_all_invariants_hold_in_a_rare_case(installations, name):
+    done = simulate(installations, "--scenario", name)
     assert done.returncode == 0, done.stdout + done.stderr
+
+
+# Seeds 1 and 2 start from the demo, where a step takes twice as long.
+@pytest.mark.slow
+@pytest.mark.no_cover
+@pytest.mark.timeout(280)
+@pytest.mark.parametrize(
+    ("seed", "steps"),
+    [(1, 30), (2, 30), (4, 100), (8, 100), pytest.param(1, 60, marks=pytest.mark.long)],
+)
+def test_all_invariants_hold_for_a_fixed_seed(installations, seed, steps):
+    done = simulate(installations, "--seed", seed, "--steps", steps, "--shrink", 0)
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert int(re.search(r"(\d+) of \d+ POST routes", done.stdout)[1]) >= steps // 3
 
 
 @pytest.mark.long
