@@ -87,19 +87,27 @@ def on_the_portal(marked: Marked) -> dict[str, set[str]]:
         return marked.search(citizen, [page.path for page in portal_pages()])
 
 
-@pytest.mark.slow
-def test_no_route_shows_an_outsider_anything(marked: Marked) -> None:
+def open_as_head(marked: Marked) -> None:
+    """Issue the papers, and see that the committee's head finds every marker."""
     marked.issue_papers()
     marked.run_jobs()
     own = marked.search(marked.visitor(HEAD).browser, OWN_ROUTES)
-    found = {"citizen": marked.search(marked.office.stranger().browser, ROUTES)}
-    found["portal"] = on_the_portal(marked)
-    for person in OUTSIDERS:
-        found[person] = marked.search(marked.visitor(person).browser, ROUTES) | posted(
-            marked, person
-        )
-    assert {person: paths for person, paths in found.items() if paths} == {}
     assert everything(own) == SHARED | {"draft", "members", "note", "paper", "task"}
+
+
+@pytest.mark.slow
+def test_no_route_shows_a_citizen_anything(marked: Marked) -> None:
+    open_as_head(marked)
+    assert marked.search(marked.office.stranger().browser, ROUTES) == {}
+    assert on_the_portal(marked) == {}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("person", OUTSIDERS)
+def test_no_route_shows_an_outsider_anything(marked: Marked, person: str) -> None:
+    open_as_head(marked)
+    assert marked.search(marked.visitor(person).browser, ROUTES) == {}
+    assert posted(marked, person) == {}
 
 
 @pytest.mark.slow
