@@ -126,10 +126,24 @@ def may_see(site: Site, user: User, path: str) -> bool:
     elif user.unlisted_roles and (session or rule.path.startswith(SITTING_PATHS)):
         user = replace(user, roles=user.roles - user.unlisted_roles)
     allowed = rule.allowed
-    is_councils_row = user.workspaces == ("council",) and path.startswith(f"{user.path}/")
-    if is_councils_row and isinstance(allowed, frozenset):
+    if isinstance(allowed, frozenset) and _opens_for_council(user, path):
         allowed = type(allowed)(allowed - DELEGATION_POSTS)  # they count for the delegation's rows
     return user.may(allowed, session) and page_exists(site, user, rule, session)
+
+
+def _opens_for_council(user: User, path: str) -> bool:
+    """Return whether a link can open only in the council's workspace.
+
+    It may name that workspace. On the council's page, so does a link below its row, or one that
+    adds a row.
+    """
+    route, _, query = path.partition("?")
+    if "workspace=council" in query.split("&"):
+        return True
+    if user.workspaces[:1] != ("council",):
+        return False
+    is_below_row = len(user.workspaces) == 1 and route.startswith(f"{user.path}/")
+    return is_below_row or route.endswith(("/new", "/import"))
 
 
 def translate_name(language: str, kind: str, name: str) -> str:

@@ -151,7 +151,7 @@ class User(Struct, kw_only=True):
     next_path: str = ""  # the path to return to after sign-in; untrusted
     workspace: str = ""  # the body for which this browser last worked in the office; untrusted
     menu_workspace: str = ""  # the body that it last chose with the switch; untrusted
-    workspaces: tuple[str, ...] = ()  # those between which the page lets the user choose
+    workspaces: tuple[str, ...] = ()  # the page's own, then those that the user may switch to
     has_delegation: bool | None = None  # whether the installation has one, once the office asks
     cookies: list[Cookie] = []
 

@@ -160,7 +160,8 @@ def _choose(page: Page, request: PageRequest) -> str:
     if chosen not in offered:
         raise NotFound
     if DELEGATION_WORK in offered:
-        request.user.workspaces = (chosen,) if fixed or request.path else tuple(offered)
+        others = [] if fixed or request.path else [name for name in offered if name != chosen]
+        request.user.workspaces = (chosen, *others)
         _remember(request, chosen)
         if "switch" in request.query and not request.form:
             request.user.menu_workspace = chosen

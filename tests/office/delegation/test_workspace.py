@@ -2,6 +2,8 @@
 
 import io
 from datetime import timedelta
+from itertools import product
+from types import SimpleNamespace
 
 import docx
 import pytest
@@ -9,8 +11,11 @@ from lxml import html
 from sqlalchemy import func, select
 
 from hub.auth.audit import ActingUser
+from hub.auth.posts import PostRole
 from hub.auth.service import Door
 from hub.clock import localtime
+from hub.web.rendering import may_see
+from hub.web.users import User
 from office.centre.rules import Work
 from office.centre.work_kinds import shape_of
 from office.deadlines.calculator import Deadlines
@@ -282,6 +287,30 @@ def test_a_deputys_post_offers_nothing_on_the_councils_task(house) -> None:
             page = visitor.open(shown)
             assert path in page.text
             assert (page.status_code, f"{path}/escalate/steps/" in page.text) == (200, offered)
+
+
+@pytest.mark.slow
+def test_a_deputys_post_offers_to_add_tasks_only_for_the_delegation(house) -> None:
+    shop = Workshop(house)
+    shop.found("Tổ đại biểu số 1", "QH02", kind="group")
+    shop.give()
+    adding = "//main//a/@href[contains(., '/tasks/new') or contains(., '/tasks/import')]"
+    for person, workspaces in ((CLERK, {"council", "delegation"}), ("QH02", {"delegation"})):
+        visitor, links = house.signed_in(person, Door.DESK), set()
+        for path, workspace in product(("", "/board"), ("council", "delegation")):
+            page = visitor.open(f"/office/tasks{path}?workspace={workspace}")
+            assert page.status_code == 200
+            links.update(html.fromstring(page.text).xpath(adding))
+        assert {link.partition("?workspace=")[2] for link in links} == workspaces
+        assert {visitor.open(link).status_code for link in links} == {200}
+
+
+@pytest.mark.parametrize(("workspace", "offered"), [("delegation", True), ("council", False)])
+def test_a_deputys_post_counts_for_a_link_that_names_the_delegation(house, workspace, offered):
+    posts = (SimpleNamespace(role=PostRole.DELEGATION_MEMBER),)
+    browser = dict.fromkeys(("device", "address", "agent", "language", "theme"), "")
+    deputy = User(path="/office", posts=lambda: posts, **browser)
+    assert may_see(house.site, deputy, f"/office/tasks/new?workspace={workspace}") is offered
 
 
 @pytest.mark.slow
