@@ -194,7 +194,7 @@ def _is_awaited_without_password(council: Council, owner: str) -> bool:
     if person is None or Door.DESK in person.doors:
         return False
     today = council.open(council.people.with_role("administrator")[0], "/office")
-    return f"/office/people/{owner}" in today.links(TODOS)
+    return f"/office/people/{owner}" in (link.partition("?")[0] for link in today.links(TODOS))
 
 
 def _discard_seen(council: Council, person: Person, unseen: dict[str, Work]) -> None:
