@@ -15,8 +15,12 @@ from office.kit.meeting_pages import for_meeting
 from office.kit.registry import pages
 from office.kit.rights import Actor, Policy, may, permitted
 from office.kit.roles import ORGANIZERS
+from office.ledger.tables import promises
 from office.publishing.sessions.jobs import PREPARE
 from office.publishing.sessions.meeting_papers import SHARE_PAPER
+from office.roster.operations import begin_term, save_list
+from office.roster.paths import HANDOVER
+from office.roster.rules import Delegate
 from office.routes import page_table
 from office.tasks import store
 from office.tasks.tables import extensions
@@ -205,6 +209,23 @@ def test_a_task_reaches_the_committee_that_owes_it_and_the_leaders_who_decide(
         assert markers_in(visitor.open("/office/tasks/1").content) == {"task"}
     assert "/office/tasks/1/decide/" in chair.page
     assert marked.visitor("A41").open("/office/tasks/1").status_code == 404
+
+
+@pytest.mark.slow
+def test_the_end_of_a_term_links_a_promises_task_only_where_it_opens(marked: Marked) -> None:
+    marked.issue_papers()
+    promise = {"session": HELD, "body": "Sở Y tế", "text": "Cấp đủ thuốc", "day": marked.today}
+    with marked.papers.change() as tx:
+        term = begin_term(tx, "XX", "", marked.today)
+        save_list(tx, term, marked.today, [Delegate(person=HEAD, name="Lê Văn An")])
+        tx.connection.execute(promises.insert().values(id="9:9", **promise))
+    admin = marked.visitor(ADMIN)
+    for session, opens in ((HELD, False), (1, True)):
+        with marked.papers.change() as tx:
+            store.amend(tx, 1, subject="promise:9:9", title="Mua thuốc", session=session)
+        page = admin.open(HANDOVER).text
+        assert "Mua thuốc" in page
+        assert ('"/office/tasks/1"' in page) is admin.open("/office/tasks/1").is_success is opens
 
 
 @pytest.mark.slow
