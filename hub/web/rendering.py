@@ -134,8 +134,8 @@ def may_see(site: Site, user: User, path: str) -> bool:
 def _opens_for_council(user: User, path: str) -> bool:
     """Return whether a link can open only in the council's workspace.
 
-    It may name that workspace. On the council's page, so does a link below its row, or one that
-    adds a row.
+    That is so if its query names the council. On a page in the council's workspace, it is also so
+    for a link below the page's own row, and for one that adds a row.
     """
     route, _, query = path.partition("?")
     if "workspace=council" in query.split("&"):
@@ -143,7 +143,12 @@ def _opens_for_council(user: User, path: str) -> bool:
     if user.workspaces[:1] != ("council",):
         return False
     is_below_row = len(user.workspaces) == 1 and route.startswith(f"{user.path}/")
-    return is_below_row or route.endswith(("/new", "/import"))
+    return is_below_row or adds_row(route)
+
+
+def adds_row(path: str) -> bool:
+    """Return whether a path leads to a form that adds rows, in the workspace that links to it."""
+    return path.endswith(("/new", "/import"))
 
 
 def translate_name(language: str, kind: str, name: str) -> str:

@@ -12,7 +12,7 @@ from starlette.responses import HTMLResponse
 
 from hub.catalogue import is_offered, text
 from hub.errors import UserError
-from hub.web.rendering import create_environment, render_to_string, with_cookies
+from hub.web.rendering import adds_row, create_environment, render_to_string, with_cookies
 from hub.web.requests import error_status
 from hub.web.static_files import content_hash
 from office.kit.council.profile import current_profile, module_on
@@ -122,5 +122,6 @@ def templates() -> Environment:
         module_on=module_on,
         current_profile=current_profile,
         current_workspace=current_workspace,
+        adds_row=adds_row,
     )
     return environment
