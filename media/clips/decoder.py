@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from contextlib import closing, suppress
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 import av
 import av.error
@@ -22,8 +22,6 @@ if TYPE_CHECKING:
 SECOND = 1_000_000
 PRE_ROLL = 100_000  # an Opus decoder needs a moment before what it says is right
 MIN_LENGTH = SECOND // 100
-# A damaged tag must not cost the sound. PyAV 18 has to be told so; 19 refuses to be told.
-ANY_TAGS: dict[str, Any] = {"metadata_errors": "ignore"} if av.__version__.startswith("18.") else {}
 
 
 class Unreadable(Exception):
@@ -43,7 +41,7 @@ def length_of(file: Path) -> int:
 def open_media(file: Path) -> InputContainer:
     """Open a recorded file; raise Unreadable."""
     try:
-        container: InputContainer = av.open(str(file), "r", **ANY_TAGS)
+        container: InputContainer = av.open(str(file), "r")
     except (av.error.FFmpegError, OSError) as error:
         raise Unreadable(file.name) from error
     return container

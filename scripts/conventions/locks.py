@@ -20,9 +20,8 @@ if TYPE_CHECKING:
 LOCKS = {
     "run.txt": (),
     "build.txt": ("build",),
-    "speech.txt": ("speech",),
     "token.txt": ("token",),
-    "dev.txt": ("build", "speech", "token", "dev"),
+    "dev.txt": ("build", "token", "dev"),
 }
 PLACE = re.compile(
     r"://|^\s*(?:-i|-f|--(?:extra-)?index-url|--find-links)\b| @ |/(?:home|root|tmp)/"
