@@ -1,7 +1,5 @@
 """Makes the pages of the hall's screens ready when the project is installed."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -4,8 +4,6 @@
 measured, 3 when the machine was too disturbed to tell, 2 when it can't run at all.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import sys

@@ -4,8 +4,6 @@ The calling thread moves into a network namespace of its own, so nothing leaves 
 a packet to a neighbour comes back from it: swapping the two addresses keeps the checksums.
 """
 
-from __future__ import annotations
-
 import ctypes
 import fcntl
 import os

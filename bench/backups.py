@@ -4,8 +4,6 @@ With `--quick`, a few hours of each kind are run and their mean growth is extrap
 have no pictures: files are stored once, so they would only bring the ratio nearer to 1.
 """
 
-from __future__ import annotations
-
 import io
 import json
 import sys

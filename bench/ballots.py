@@ -8,8 +8,6 @@ once with the floor's sockets and one thread that writes, which is the best that
 Then all four again over TLS.
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import sys

@@ -5,8 +5,6 @@
 Nothing is checked but the frame's form; a ballot is acknowledged after its commit.
 """
 
-from __future__ import annotations
-
 import asyncio
 import sqlite3
 import ssl

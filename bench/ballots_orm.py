@@ -6,8 +6,6 @@ The sockets are the floor's, so that nothing but the keeping is another; the fil
 hub's (SQLite, synchronous = FULL). A ballot is acknowledged after its commit.
 """
 
-from __future__ import annotations
-
 import sys
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ Server and settings are the same for both, everything written through to the dis
 `ballots`, from the first byte sent until the last delegate has the acknowledgement.
 """
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

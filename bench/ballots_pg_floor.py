@@ -6,8 +6,6 @@ The sockets are the other floor's; one connection inserts what is waiting in one
 a ballot is acknowledged after its commit.
 """
 
-from __future__ import annotations
-
 import sys
 
 import psycopg

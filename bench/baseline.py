@@ -1,7 +1,5 @@
 """Repeats a benchmark, in turn with the same benchmark of an earlier commit."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil
@@ -181,7 +179,7 @@ def _measure(command: list[str], tree: Path, kept_data: str) -> Figures:
     )
     try:
         figures: Figures = json.loads(done.stdout.splitlines()[-1])
-    except (IndexError, ValueError):
+    except IndexError, ValueError:
         raise Unable(f"The benchmark in {tree} ended with status {done.returncode}.") from None
     return figures
 

@@ -4,8 +4,6 @@ Hub, media process, encoder and portal share one core. Ever larger crowds watch 
 until one of them is disturbed. The fan-out is measured as in `bench/office.py`.
 """
 
-from __future__ import annotations
-
 import sys
 from concurrent.futures import ProcessPoolExecutor
 from contextlib import ExitStack

@@ -1,7 +1,5 @@
 """The hall's camera in a process of its own. It films noise, so the encoder is at its top rate."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 from contextlib import contextmanager

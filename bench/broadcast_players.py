@@ -1,7 +1,5 @@
 """Players that ask as the page's does: their seat, their playlist, and each new segment."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import os

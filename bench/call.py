@@ -5,8 +5,6 @@ Hub and media process share one core, the load has the other. Nothing is decoded
 runs from when it was due to be sent, so it includes the load generator's own lateness.
 """
 
-from __future__ import annotations
-
 import asyncio
 import math
 import sys

@@ -6,8 +6,6 @@ asked past its cache. At the end `scripts/recount.py` counts a year and a month 
 exports.
 """
 
-from __future__ import annotations
-
 import csv
 import json
 import random

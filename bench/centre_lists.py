@@ -1,7 +1,5 @@
 """The addresses that only a form leads to: whole years, every filter and order, the last pages."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from nghitruong.demo.office.feedback_past import centre_of

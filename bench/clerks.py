@@ -1,7 +1,5 @@
 """Clerks at the register of guests: each with an account and a connection, at a human pace."""
 
-from __future__ import annotations
-
 import itertools
 import os
 import re

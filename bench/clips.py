@@ -3,8 +3,6 @@
 Every speaker's voice, the hall's sound and the picture of the stage are there for the whole time.
 """
 
-from __future__ import annotations
-
 import json
 import random
 import subprocess

@@ -1,7 +1,5 @@
 """Makes the sitting it is told on its standard input, and says how long and in what memory."""
 
-from __future__ import annotations
-
 import json
 import resource
 import sys

@@ -4,8 +4,6 @@ Measured from the start of the command `nghitruong serve` until a hall display h
 snapshot; what the system has read from the disk before stays in its memory.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from bench.starting import compared

@@ -5,8 +5,6 @@ with nine hundred screens that read, one with a hundred more that do not. Measur
 holds all of those back; the memory is that of the hub's process, with their connections.
 """
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import ExitStack, contextmanager
 from typing import TYPE_CHECKING, NamedTuple

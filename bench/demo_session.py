@@ -1,7 +1,5 @@
 """The demonstration's session on its last day, served by any installation, and votes in it."""
 
-from __future__ import annotations
-
 import subprocess
 from contextlib import asynccontextmanager
 from pathlib import Path

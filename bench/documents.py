@@ -3,8 +3,6 @@
 The fan-out is measured as in `bench.office`, with and without the readers in turn.
 """
 
-from __future__ import annotations
-
 import io
 import re
 import time

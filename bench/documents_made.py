@@ -1,7 +1,5 @@
 """Made-up documents for the bench, of the sentences that the product's own screens say."""
 
-from __future__ import annotations
-
 import io
 import sys
 from collections import defaultdict

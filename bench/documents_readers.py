@@ -1,7 +1,5 @@
 """Tablets that open a document as the reader does, each on a new connection."""
 
-from __future__ import annotations
-
 import http.client
 import json
 import os

@@ -1,7 +1,5 @@
 """A delegate searches an archive of 10,000 documents of 20 pages, over HTTP."""
 
-from __future__ import annotations
-
 import io
 import time
 from collections import defaultdict

@@ -6,8 +6,6 @@ comes in, that asks whether the hub is there, that is only beaten to; what Redis
 more edge. The whole bench writes these down for `python -m bench scale`.
 """
 
-from __future__ import annotations
-
 import json
 import time
 import urllib.request

@@ -5,8 +5,6 @@ that it is recorded, which leaves before the first display is told, until the la
 Then the same with four thousand, and the thousand over TLS, where the loop calls SSL_write().
 """
 
-from __future__ import annotations
-
 import time
 from contextlib import contextmanager
 from functools import partial

@@ -1,7 +1,5 @@
 """A room in front of a meeting of a certain size, and what the same acts cost in it."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from collections.abc import Callable, Coroutine

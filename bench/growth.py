@@ -7,8 +7,6 @@ The claim is that the time grows no faster than the bytes; the whole bench draws
 stands among the documents' pictures.
 """
 
-from __future__ import annotations
-
 from statistics import mean
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 The network is simulated (`bench/access_point.py`). A wait that is given up counts as `GIVE_UP`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import os

@@ -1,7 +1,5 @@
 """People far away, who send and receive what their pages do and decode nothing."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections import Counter, deque

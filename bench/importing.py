@@ -4,8 +4,6 @@ The same six delegates are handed in with and without those rows, in turn. Meanw
 display's socket keeps pinging the hub, and then as long again while nothing is read.
 """
 
-from __future__ import annotations
-
 import time
 from concurrent.futures import ThreadPoolExecutor
 from statistics import median

@@ -4,8 +4,6 @@
 a tenth of the made-up acts, and asks ALQAC's questions without the model.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """The texts and questions of the library's benchmark, and plain BM25 to compare with."""
 
-from __future__ import annotations
-
 import csv
 import json
 import lzma

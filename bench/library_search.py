@@ -4,8 +4,6 @@ This is the timed part of `python -m bench library`, alone. The acts take many m
 so the runs of a series share them, and `BENCH_KEPT_DATA=FOLDER` keeps them for later series.
 """
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

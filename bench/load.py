@@ -1,7 +1,5 @@
 """The load: C programmes compiled here and now, and the screens one of them keeps connected."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import socket

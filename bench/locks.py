@@ -3,8 +3,6 @@
 The work runs in `locks_work.py`, under this or another installation's interpreter.
 """
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

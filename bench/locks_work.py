@@ -3,8 +3,6 @@
 `locks.py` also runs this in earlier commits, so it imports only what they have too.
 """
 
-from __future__ import annotations
-
 import gc
 import json
 import random

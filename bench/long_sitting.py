@@ -3,8 +3,6 @@
 What a council of five hundred does in a hundred votes fills a journal with 100,000 events.
 """
 
-from __future__ import annotations
-
 import itertools
 from typing import TYPE_CHECKING
 

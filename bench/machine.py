@@ -1,7 +1,5 @@
 """The machine a bench ran on, and what its processes used of it."""
 
-from __future__ import annotations
-
 import os
 import platform
 import subprocess

@@ -9,8 +9,6 @@ recording is its part for each of some who speak all at once, one of them seen. 
 sittings through a hub: `media_sitting`, which also runs by itself.
 """
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

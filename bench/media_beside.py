@@ -5,8 +5,6 @@ clients have to share two cores the time on the clock tells of the cores; the pr
 the hub for the same event does not, so that is what has the bar.
 """
 
-from __future__ import annotations
-
 from contextlib import ExitStack
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ as many event loops as the machine has cores. Measured is the processor time of 
 packets on, for each that has arrived; what our own process spends on client Janus is left out.
 """
 
-from __future__ import annotations
-
 import socket
 import subprocess
 import sys

@@ -6,8 +6,6 @@ media process; says "ready" in a line, from then on answers `count` with what ha
 The speaker sends packets at a fixed rate, or (`noise`) a picture for somebody who decodes it.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import random

@@ -5,8 +5,6 @@ processor time of each: how much is left for the busiest of two, which says how 
 watch where they have a core each, and what a packet costs all of them together.
 """
 
-from __future__ import annotations
-
 import subprocess
 import sys
 import time

@@ -4,8 +4,6 @@ Run as `python -m bench.media_relay SOCKET`; it is steered as the media process 
 does no more than what the bench asks.
 """
 
-from __future__ import annotations
-
 import asyncio
 import sys
 from pathlib import Path

@@ -5,8 +5,6 @@ the hall's sound and the small pictures; the sitting is recorded. Every stream h
 rate that a page allows itself. Hub and media process share one core, the load has the other.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import sys

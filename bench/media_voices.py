@@ -4,8 +4,6 @@ Run as `python -m bench.media_voices SOCKET PARTICIPANTS`; says "ready" in a lin
 line is `on` or `off`, answered by `done` once the media process has confirmed it.
 """
 
-from __future__ import annotations
-
 import asyncio
 import sys
 import time

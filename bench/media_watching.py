@@ -4,8 +4,6 @@ Both ends are Chromium; the media process's own engine works in this process. Pa
 their way to the one who watches, one of twenty.
 """
 
-from __future__ import annotations
-
 import asyncio
 import random
 from contextlib import AsyncExitStack

@@ -5,8 +5,6 @@ office's links, and a citizen the portal's. Only commands and pages are used, so
 can be measured.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

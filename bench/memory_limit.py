@@ -3,8 +3,6 @@
 The cgroup is made inside the caller's own, so any limits on the caller still apply.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import signal

@@ -7,8 +7,6 @@ sum is an upper bound. The delegates' devices are not counted.
 Where the system allows it, the kernel holds the hub and its descendants to the target.
 """
 
-from __future__ import annotations
-
 import asyncio
 import subprocess
 import sys

@@ -4,8 +4,6 @@ The clock starts when the chair's desk asks to close the sitting. A secretary th
 and fetches the DOCX and the PDF with its annexes, one after the other. Nothing is warm.
 """
 
-from __future__ import annotations
-
 import asyncio
 import time
 from statistics import median

@@ -1,7 +1,5 @@
 """One event to many screens: the chair's desk shows a notice, and a server elsewhere the same."""
 
-from __future__ import annotations
-
 import itertools
 import time
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ OCRmyPDF has its fastest output: no PDF/A and no optimising. Both use the same t
 are counted against the text from which the scan was made.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

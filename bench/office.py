@@ -5,8 +5,6 @@ hub holds the interpreter's lock, which shows before the fan-out and in the slow
 time from the press and the 95th percentiles are given too.
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import re

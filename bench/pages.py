@@ -3,8 +3,6 @@
 `bench/baseline.py` copies this file into earlier commits, so it imports only what they have too.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

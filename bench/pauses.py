@@ -4,8 +4,6 @@ A tablet pings the hub without rest, so its slowest answer is at least as late a
 less the time between two pings. The clerks do not stop to read.
 """
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import os

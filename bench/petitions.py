@@ -4,8 +4,6 @@ They are added to the demonstration's. A clerk, the head of a committee and a de
 each start at their first page.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

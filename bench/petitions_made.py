@@ -1,7 +1,5 @@
 """Five years of petitions and letters, written through the product's own records."""
 
-from __future__ import annotations
-
 import csv
 import random
 from datetime import date, timedelta

@@ -1,7 +1,5 @@
 """Plots of growth as a picture every browser shows: several panels, both scales logarithmic."""
 
-from __future__ import annotations
-
 from html import escape
 from math import log10
 from typing import NamedTuple

@@ -4,8 +4,6 @@ Reports come as a phone sends them, with the limit of an address lifted. The fan
 in `bench/office.py`. Last, `bench/portal_live.py` declares results before open pages.
 """
 
-from __future__ import annotations
-
 import os
 import random
 from concurrent.futures import ProcessPoolExecutor

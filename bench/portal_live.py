@@ -4,8 +4,6 @@ Each page is a TCP connection that reads the stream as a browser does. Half are 
 half are live pages, in both languages. The hub and its portal share one core.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import time

@@ -1,7 +1,5 @@
 """Readers and reporters of the portal, each on a connection of their own."""
 
-from __future__ import annotations
-
 import asyncio
 import io
 import os

@@ -1,7 +1,5 @@
 """The product under load: a real hub process, and who comes in by which of its doors."""
 
-from __future__ import annotations
-
 import json
 import secrets
 import urllib.request

@@ -4,8 +4,6 @@ Everything goes through nginx, and the load client shares the same cores. A tall
 first press until the last tablet of the last council shows the full count.
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import os

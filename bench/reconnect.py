@@ -6,8 +6,6 @@ has an address of its own, and was seen last an hour ago. Counted from the start
 and told also from the moment it answered: what lies before is the hub's start.
 """
 
-from __future__ import annotations
-
 import time
 from statistics import median
 from typing import TYPE_CHECKING, NamedTuple

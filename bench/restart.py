@@ -1,7 +1,5 @@
 """A hub that starts on a journal of a hundred thousand events, all asked by real commands."""
 
-from __future__ import annotations
-
 import time
 from typing import TYPE_CHECKING
 

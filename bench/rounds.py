@@ -1,7 +1,5 @@
 """Rounds of product, floor and others in turn, and when the machine was too disturbed to tell."""
 
-from __future__ import annotations
-
 from statistics import median
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -7,8 +7,6 @@ the others, or all viewers are cut off at once. Each process does one thing afte
 bench draws the plot anew that stands among the documents' pictures.
 """
 
-from __future__ import annotations
-
 import json
 import random
 from statistics import median

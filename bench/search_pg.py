@@ -1,7 +1,5 @@
 """The same searches in the same 200,000 pages, on PostgreSQL and on SQLite in turn, over HTTP."""
 
-from __future__ import annotations
-
 import io
 from contextlib import ExitStack
 from random import Random

@@ -5,8 +5,6 @@ there are two, and shares it with its displays: both have it equally hard. Measu
 hub's last display, in the same event.
 """
 
-from __future__ import annotations
-
 import itertools
 import secrets
 import time

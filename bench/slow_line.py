@@ -1,7 +1,5 @@
 """A relay on this machine that delays and rations bytes, as a slow network does."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import suppress
 from time import monotonic

@@ -6,8 +6,6 @@ The product runs as it does for a job: in its child process, with the hints of a
 have nothing to do with the clips, so they can't give an answer away. See docs/operate/speech.md.
 """
 
-from __future__ import annotations
-
 import math
 import sys
 import time

@@ -1,7 +1,5 @@
 """Reads clips and their texts in the layout of the FPT Open Speech Dataset."""
 
-from __future__ import annotations
-
 import hashlib
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -73,7 +71,7 @@ def join(clips: list[Clip]) -> Speech:
 def _read_texts(folder: Path) -> dict[str, str]:
     try:
         lines = next(folder.rglob(TEXTS)).read_text(encoding="utf-8-sig").splitlines()
-    except (StopIteration, UnicodeError):
+    except StopIteration, UnicodeError:
         raise Unable(f"{folder} needs {TEXTS} in UTF-8, with a line FILE|TEXT per clip") from None
     rows = (line.replace(NOISE_MARK, " ").replace(r"\r\n", " ").split("|") for line in lines)
     return {row[0].strip().rsplit(".", 1)[0]: row[1] for row in rows if len(row) > 1}

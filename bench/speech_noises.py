@@ -1,7 +1,5 @@
 """Synthetic sounds of a hall in which nobody speaks."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 import numpy as np

@@ -1,7 +1,5 @@
 """Word errors of a Vietnamese transcript. A word is what stands between spaces: a syllable."""
 
-from __future__ import annotations
-
 import random
 import re
 import unicodedata

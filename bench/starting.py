@@ -1,7 +1,5 @@
 """How long a hub takes from the start of its process to a screen's first snapshot."""
 
-from __future__ import annotations
-
 import os
 import socket
 import subprocess

@@ -4,8 +4,6 @@ The held-out half of the model-labelled pairs is searched among 20,000 petitions
 with the model. The first run downloads the model. A quick run has 2,000 petitions.
 """
 
-from __future__ import annotations
-
 import sys
 from collections import defaultdict
 from contextlib import ExitStack

@@ -1,7 +1,5 @@
 """The labelled pairs of petitions, and many others from the same communes and hamlets."""
 
-from __future__ import annotations
-
 import csv
 import random
 import tomllib

@@ -8,8 +8,6 @@ are the council's own level and the most frequent body of the tuning half.
 sentences, which occur in both halves: `shared_unseen` hides each petition's own sentence.
 """
 
-from __future__ import annotations
-
 import csv
 import json
 import random

@@ -5,8 +5,6 @@ a later one, and from a touch to the hub's confirmation on the screen. Then, wit
 it times the reading of a long paper.
 """
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import asynccontextmanager
 from itertools import product

@@ -4,8 +4,6 @@ The paper is not kept on the device and belongs to no item, so nothing of it is 
 touch. A page is turned after a pause, in which the reader fetches the next.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from statistics import median
 from typing import TYPE_CHECKING

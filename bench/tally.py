@@ -4,8 +4,6 @@ Everybody presses the same choice, so that only the final picture has the full c
 from the moment the last press is sent until every tablet and every display has that picture.
 """
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The TLS that every server of a bench speaks, and how its figures stand beside the plain ones."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Any
 

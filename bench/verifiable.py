@@ -5,8 +5,6 @@ All other delegates vote at once, over sockets, which is the worst case for its 
 Sheets are checked at full speed, because the manual asks for a laptop there.
 """
 
-from __future__ import annotations
-
 import asyncio
 import sys
 from contextlib import AsyncExitStack

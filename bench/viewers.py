@@ -1,7 +1,5 @@
 """Viewers of a sitting and the processes that serve them, as `bench/scale.py` simulates them."""
 
-from __future__ import annotations
-
 from heapq import heapify, heappop, heappush
 from math import ceil
 from statistics import median

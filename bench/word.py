@@ -3,8 +3,6 @@
 `python -m bench word FOLDER` needs a folder with a subfolder of DOCX files for each source.
 """
 
-from __future__ import annotations
-
 import re
 import sys
 from collections import Counter

@@ -1,7 +1,5 @@
 """Names the cause of a difference from LibreOffice, by the file's XML and not by our reader."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Gets the text of Word files from LibreOffice, many to a call, and keeps it for the next run."""
 
-from __future__ import annotations
-
 import hashlib
 import shutil
 import subprocess

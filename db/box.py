@@ -5,8 +5,6 @@ the clear. After the close, one transaction decrypts them, stores the choices un
 and deletes the ciphertexts. Then the key is destroyed. Every step is safe to repeat after a crash.
 """
 
-from __future__ import annotations
-
 import hashlib
 import secrets
 from operator import itemgetter

@@ -1,7 +1,5 @@
 """Count and purge ballot boxes after a vote. Every step is safe to repeat after a crash."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

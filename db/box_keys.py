@@ -4,8 +4,6 @@ Several hubs share no folder. They keep the keys in a table, wrapped with a key 
 their configuration.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import secrets

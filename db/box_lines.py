@@ -4,8 +4,6 @@ Thirty persons at three levels give 3^30 patterns, so a complete sheet could ide
 Validity is therefore checked in memory, and each line is stored under its own random key.
 """
 
-from __future__ import annotations
-
 import hashlib
 import secrets
 from itertools import groupby

@@ -1,7 +1,5 @@
 """Find and empty the ballot boxes that lost rows together with the journal."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import delete, func, insert, select

@@ -3,8 +3,6 @@
 This runs in the journal's transaction, and always refuses before it writes.
 """
 
-from __future__ import annotations
-
 from base64 import b64decode
 from typing import TYPE_CHECKING
 

@@ -63,7 +63,7 @@ def office_engine(data_dir: Path, database: str = "") -> Engine:
     return postgres.create_office_engine(_connector(data_dir, database))
 
 
-def _connector(data_dir: Path, database: str) -> Callable[[], "postgres.DriverConnection"]:
+def _connector(data_dir: Path, database: str) -> Callable[[], postgres.DriverConnection]:
     from db.failover import FILE, PrimaryFinder  # not needed with SQLite
 
     return PrimaryFinder(database, postgres.open_connection, data_dir / FILE).connect

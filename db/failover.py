@@ -5,8 +5,6 @@ timeline, which every copy inherits. A hub stores the latest timeline it has use
 folder, and refuses an old primary that comes back, even if that accepts writes.
 """
 
-from __future__ import annotations
-
 import os
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, suppress

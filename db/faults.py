@@ -1,7 +1,5 @@
 """Classify storage errors: a full disk, an unwritable disk or an unreachable database."""
 
-from __future__ import annotations
-
 import errno
 import os
 import sqlite3

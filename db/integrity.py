@@ -1,7 +1,5 @@
 """Detect a corrupt SQLite file."""
 
-from __future__ import annotations
-
 import sqlite3
 from contextlib import closing
 from typing import TYPE_CHECKING

@@ -3,8 +3,6 @@
 A declared result carries the digest of the row before it.
 """
 
-from __future__ import annotations
-
 import json
 import secrets
 import struct

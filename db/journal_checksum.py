@@ -3,8 +3,6 @@
 It says nothing about whether rows are genuine, only whether they are the same as before.
 """
 
-from __future__ import annotations
-
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from hashlib import sha256

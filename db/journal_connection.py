@@ -3,8 +3,6 @@
 It stays open between batches, unless too many sessions already hold one.
 """
 
-from __future__ import annotations
-
 from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING
 from weakref import WeakKeyDictionary, WeakSet

@@ -1,7 +1,5 @@
 """Let root connect as the service's user where PostgreSQL uses peer authentication."""
 
-from __future__ import annotations
-
 import os
 import pwd
 import stat

@@ -4,8 +4,6 @@ The server disconnects a hub that stalls while holding a lock, and the hub abort
 a server that stalls. `db/failover.py` finds the primary among several servers.
 """
 
-from __future__ import annotations
-
 import socket
 import time
 import weakref

@@ -6,8 +6,6 @@ standby may lack them. So a new journal connection commits a marker to both disk
 what it reads, and a cancelled wait counts as a commit with an unknown result.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy.exc import SQLAlchemyError

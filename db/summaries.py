@@ -1,7 +1,5 @@
 """Summarize every session from a few indexed events, without replaying its journal."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import or_, select, text

@@ -1,7 +1,5 @@
 """The verifiable box: tablets encrypt its ballots, and only the committee's keys open their sum."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import delete, exists, insert, select

@@ -1,7 +1,5 @@
 """Tables for data of verifiable votes that must stay out of the permanent, named journal."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import Boolean, Column, Integer, LargeBinary, Table, Text, select

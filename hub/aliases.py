@@ -4,8 +4,6 @@ Type checkers do not see these names, so our own code cannot use them by acciden
 `tests/releases/api.txt` lists what must keep working.
 """
 
-from __future__ import annotations
-
 import sys
 from functools import wraps
 from importlib import import_module

@@ -5,8 +5,6 @@ people in one vote are decided against one state (`Command.ballot_in`), and give
 single ballots.
 """
 
-from __future__ import annotations
-
 import logging
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -228,7 +226,7 @@ class Batch:
             for event in on_accept(self.meeting, pending.actor, pending.command):
                 self._apply(event, at, pending)
                 events.append(event)
-        except (SQLAlchemyError, OSError):
+        except SQLAlchemyError, OSError:
             raise  # the whole transaction has failed
         except Exception as error:  # a bug in one rule must not stop the sitting
             self.meeting = before

@@ -4,8 +4,6 @@ Times are wall-clock times. `under` lists all agenda items that an entry belongs
 parents. Only the office knows which are state secrets, so the portal does the filtering.
 """
 
-from __future__ import annotations
-
 from msgspec import Struct
 
 from hub.media_frames import Caption

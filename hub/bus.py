@@ -4,8 +4,6 @@ Delivery is best effort and no acknowledgement depends on it. A lost message is 
 journal or the sign-in tables, or is sent again.
 """
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import TYPE_CHECKING
 

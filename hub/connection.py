@@ -1,7 +1,5 @@
 """Interfaces of the connection between the hub and a screen."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Protocol
 
 if TYPE_CHECKING:

@@ -3,8 +3,6 @@
 The hub disconnects a screen that sends invalid frames, sends too many, or stops reading.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from functools import partial

@@ -9,8 +9,6 @@ and ask for a snapshot. Bursts of ballots are sent 20 times a second, or five ti
 await their acknowledgement. Everything else is sent at once.
 """
 
-from __future__ import annotations
-
 import asyncio
 from collections import deque
 from functools import partial

@@ -5,8 +5,6 @@ reads the recent snapshot stored beside the stream. Every new publisher starts a
 later term wins.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 import msgspec

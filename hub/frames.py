@@ -1,7 +1,5 @@
 """Base classes of the WebSocket frames."""
 
-from __future__ import annotations
-
 from typing import Annotated
 
 from msgspec import Meta, Struct

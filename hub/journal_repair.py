@@ -5,8 +5,6 @@ missing rows are put back if the hub has them and nothing else was written in th
 docs/decisions/0143-lost-events.md.
 """
 
-from __future__ import annotations
-
 import logging
 import time
 from enum import Enum, auto

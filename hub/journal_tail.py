@@ -5,8 +5,6 @@ put back. They hold no secret ballot, because no journal row does. They are writ
 acknowledgement, so after a crash the last moments may be missing from them.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import os

@@ -5,8 +5,6 @@ messages keep the first line of their format string. Exceptions keep their type 
 their message could contain a vote.
 """
 
-from __future__ import annotations
-
 import json
 import logging
 import sys
@@ -157,7 +155,7 @@ class BackgroundHandler(logging.Handler):
             try:
                 self._stream.write(f"{line}\n")
                 self._stream.flush()
-            except (OSError, ValueError):  # the stream is closed, or the disk is full
+            except OSError, ValueError:  # the stream is closed, or the disk is full
                 self._lost += 1
 
 

@@ -1,7 +1,5 @@
 """Signalling frames for remote participants' audio and video."""
 
-from __future__ import annotations
-
 from typing import Annotated, Literal
 
 from msgspec import Meta, Struct

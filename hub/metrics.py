@@ -4,8 +4,6 @@ They are plain numbers, so that updating them is cheap. The application exports 
 and samples them each second for the technician's page.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections import Counter
 from time import perf_counter

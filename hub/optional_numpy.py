@@ -4,8 +4,6 @@ On a processor older than x86-64-v2, importing NumPy kills the process with an i
 instruction, which no `except` can catch. On any other it takes memory for nothing.
 """
 
-from __future__ import annotations
-
 import builtins
 import sys
 from importlib.machinery import PathFinder, SourceFileLoader

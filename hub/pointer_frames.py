@@ -1,7 +1,5 @@
 """Frames for following a presented document. None of them is stored."""
 
-from __future__ import annotations
-
 from typing import Annotated
 
 from msgspec import Meta

@@ -9,8 +9,6 @@ from the journal. If the journal has lost events, commands are refused and the s
 state until it is repaired. While the database is unreachable, commands are refused at once.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from collections import deque
@@ -365,7 +363,7 @@ class MeetingProcessor:
                     self._repairer,
                 )
                 result = await self._run_with_timeout(work)
-            except (SQLAlchemyError, OSError, RepairPending):
+            except SQLAlchemyError, OSError, RepairPending:
                 await asyncio.sleep(RETRY_SECONDS)
             else:
                 break

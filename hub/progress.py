@@ -3,8 +3,6 @@
 A step's key names its label in the catalogue. Steps nest, and the innermost one is shown.
 """
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 from contextvars import ContextVar
 from operator import length_hint

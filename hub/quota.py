@@ -1,7 +1,5 @@
 """Measure a data folder against its quota, for the office and for the recorder."""
 
-from __future__ import annotations
-
 import os
 from contextlib import suppress
 from threading import Lock

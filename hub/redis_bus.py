@@ -5,8 +5,6 @@ before commands are acknowledged; all other messages go through one bounded queu
 down, rows are not published, so commits do not wait for it.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import time

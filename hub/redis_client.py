@@ -3,8 +3,6 @@
 redis-py alone adds that certificate to all of the machine's authorities.
 """
 
-from __future__ import annotations
-
 import ssl
 from typing import TYPE_CHECKING, Any
 

@@ -4,8 +4,6 @@ Groups that see a part alike share one computed, diffed and encoded copy. That i
 part depends only on the meeting and on the visibility key from `hub/meeting/views.py`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub import wire

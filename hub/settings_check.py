@@ -1,7 +1,5 @@
 """Validate settings, reporting every problem with its source and the allowed values."""
 
-from __future__ import annotations
-
 import re
 from difflib import get_close_matches
 from pathlib import Path

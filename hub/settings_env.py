@@ -1,7 +1,5 @@
 """Read settings from environment variables, and detect misspelt ones."""
 
-from __future__ import annotations
-
 import re
 from difflib import get_close_matches
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """Read `settings.toml` leniently: any Unicode encoding, smart quotes and common slips."""
 
-from __future__ import annotations
-
 import json
 import re
 import tomllib
@@ -27,7 +25,7 @@ def read_settings_file(file: Path, defaults: Mapping[str, Any]) -> dict[str, Raw
     """Return the file's settings with their line numbers; empty if there is no file."""
     try:
         content = file.read_bytes()
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         _refuse_other_names(file)
         return {}
     except OSError as error:

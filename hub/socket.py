@@ -1,7 +1,5 @@
 """A screen's WebSocket: direct reads and writes without a queue or task, and bounded buffers."""
 
-from __future__ import annotations
-
 import socket as sockets
 from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any, cast

@@ -1,7 +1,5 @@
 """Frames that report whether the hall can hear remote speakers."""
 
-from __future__ import annotations
-
 from typing import Annotated, Literal
 
 from msgspec import Meta, Struct

@@ -4,8 +4,6 @@ A fault is found by a failed write or by polling. It clears only when there is s
 that the state does not flap with every command.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from typing import TYPE_CHECKING, TypeVar

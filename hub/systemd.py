@@ -1,7 +1,5 @@
 """What systemd gives the process, and the exit statuses that tell it whether to restart."""
 
-from __future__ import annotations
-
 import os
 import socket
 import time

@@ -4,8 +4,6 @@
 decided once. A hub that starts during a vote stops the vote's clock, and lets the chair choose.
 """
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

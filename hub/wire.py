@@ -1,7 +1,5 @@
 """The WebSocket protocol's frames and their encoding."""
 
-from __future__ import annotations
-
 import struct
 from typing import TYPE_CHECKING, Annotated, Any, Union
 

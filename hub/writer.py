@@ -3,8 +3,6 @@
 Everything here may block on the database. Nothing here touches the event loop.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from time import perf_counter
 from typing import TYPE_CHECKING, Concatenate

@@ -1,7 +1,5 @@
 """The media process: `python -m media --data FOLDER` forwards audio and video until stopped."""
 
-from __future__ import annotations
-
 import asyncio
 import errno
 import logging

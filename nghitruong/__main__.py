@@ -1,7 +1,5 @@
 """The entry point of the `nghitruong` command."""
 
-from __future__ import annotations
-
 import codecs
 import gc
 import io

@@ -1,7 +1,5 @@
 """Build the routes and the guard's access table from the pages that slices register."""
 
-from __future__ import annotations
-
 from functools import cache, partial
 from typing import TYPE_CHECKING
 from urllib.parse import parse_qsl, unquote, urlsplit

@@ -1,7 +1,5 @@
 """Build the portal's application from the routes of its parts, which are its subpackages."""
 
-from __future__ import annotations
-
 from importlib import import_module
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Routes for the public live screen, a static page that reads the public feed."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from starlette.responses import FileResponse

@@ -1,7 +1,5 @@
 """The page of a hall display: dark from its first moment on, and in the room it was paired for."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from starlette.routing import Route

@@ -3,8 +3,6 @@
 The status is 0 if none is known, 1 if one is, and 2 if a database could not be asked.
 """
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys
@@ -76,7 +74,7 @@ def _report(command: list[str], key: str) -> Any:
         raise Unchecked(f"no answer in {SECONDS} seconds") from None
     try:
         return json.loads(done.stdout)[key]
-    except (ValueError, KeyError):
+    except ValueError, KeyError:
         raise Unchecked("\n".join(done.stderr.strip().splitlines()[-2:])) from None
 
 

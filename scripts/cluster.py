@@ -5,8 +5,6 @@ Everything lives in one folder and in processes of this user; what dies is start
 would be in a hall, and Ctrl-C ends them all.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import secrets

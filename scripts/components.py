@@ -1,7 +1,5 @@
 """Lists what the Debian package holds, from the lock files, in the CycloneDX format."""
 
-from __future__ import annotations
-
 import json
 import re
 import sys

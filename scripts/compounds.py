@@ -5,8 +5,6 @@ python -m scripts.compounds FILE... > office/privacy/compounds.txt
 A pair of syllables counts if it is common, and mostly holds together better than its neighbours.
 """
 
-from __future__ import annotations
-
 import re
 import sys
 import unicodedata

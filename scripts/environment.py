@@ -9,11 +9,12 @@ import os
 import re
 import subprocess
 import sys
-import tomllib
 from concurrent.futures import ThreadPoolExecutor
 from configparser import RawConfigParser
 from importlib.util import find_spec
 from pathlib import Path
+
+import tomllib
 
 PYTHON = ".venv/bin/python"
 SECONDS = 3600  # for one command, on a slow line

@@ -3,8 +3,6 @@
 python -m scripts.migration office/guests "Add guests"
 """
 
-from __future__ import annotations
-
 import re
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Builds the Debian package: the program and its locked dependencies as wheels, and `deploy/`."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

@@ -1,7 +1,5 @@
 """Debian's Chromium, as every test in a browser starts it, and what axe finds on a page."""
 
-from __future__ import annotations
-
 import os
 from contextlib import asynccontextmanager
 from pathlib import Path

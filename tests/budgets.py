@@ -1,7 +1,5 @@
 """Measure how much of a screen its bars and controls take, and hold that against a budget."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from tests.layout import Size

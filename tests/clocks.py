@@ -1,7 +1,5 @@
 """Clocks that can be set while a process runs, as a machine's (libfaketime), and its sleep."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

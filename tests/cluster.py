@@ -1,7 +1,5 @@
 """Several real hubs before one PostgreSQL and one Redis."""
 
-from __future__ import annotations
-
 import secrets
 from contextlib import ExitStack, contextmanager
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Templates and SQL statements are compiled for the first test that wants them, not for each."""
 
-from __future__ import annotations
-
 from hashlib import sha256
 from pathlib import Path
 from typing import TYPE_CHECKING, Any

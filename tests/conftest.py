@@ -1,7 +1,5 @@
 """What tests share: a hub for each, and browsers that are started once for many of them."""
 
-from __future__ import annotations
-
 import gc
 import os
 import secrets

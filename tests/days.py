@@ -1,7 +1,5 @@
 """Days that tests plan for, made from today: what is ahead today is ahead on any day."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from hub.clock import Clock, localtime

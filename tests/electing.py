@@ -3,8 +3,6 @@
 The council votes over ordinary sockets but for one delegate, who has a tablet.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """Finds the forms on rendered pages, and fills them in as a browser would."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections import deque

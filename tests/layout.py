@@ -1,7 +1,5 @@
 """Find what is cut, covered or squeezed on a tablet, desk or wall, as the browser has drawn it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from tests.browsing import pictured

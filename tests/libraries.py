@@ -1,7 +1,5 @@
 """Libraries run at half their speed when traced. These parts call none of the product's rules."""
 
-from __future__ import annotations
-
 import pytest
 from _pytest.assertion import rewrite
 from fontTools.subset import Subsetter

@@ -7,8 +7,6 @@ A run of quick tests alone finds only the programs that `make test` can count on
 PYTEST_DONT_REWRITE: helpers import this module before pytest loads it as a plugin.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Empty databases with all their tables: migrated once in a process, then copied for each test."""
 
-from __future__ import annotations
-
 import tempfile
 from functools import cache
 from pathlib import Path

@@ -1,7 +1,5 @@
 """How fast the hall must be: judged by `make soak`, never by what gates a change."""
 
-from __future__ import annotations
-
 import math
 from typing import NamedTuple
 

@@ -120,7 +120,7 @@ class Worker:
     def receive(self):
         try:
             return self.connection.recv()
-        except (EOFError, ConnectionError):
+        except EOFError, ConnectionError:
             return None
 
     def stop(self):

@@ -4,8 +4,6 @@ What is typed there changes nothing here: it is written to memory. They hear eac
 else.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import signal

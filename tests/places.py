@@ -1,7 +1,5 @@
 """Machines of their own, as far as the network goes (Linux's namespaces): cables come later."""
 
-from __future__ import annotations
-
 import ctypes
 import os
 import subprocess

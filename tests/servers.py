@@ -1,7 +1,5 @@
 """Real servers for tests: PostgreSQL and Redis, each in a process and a folder of its own."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import signal

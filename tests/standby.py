@@ -1,7 +1,5 @@
 """Two small PCs for tests: a primary and its standby, real servers, by the real scripts."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import signal

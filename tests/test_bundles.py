@@ -1,7 +1,5 @@
 """The screens' pages stand ready, each made of its own parts and the shared ones only."""
 
-from __future__ import annotations
-
 import json
 import os
 from pathlib import Path

@@ -3,8 +3,6 @@
 Pictures of every step are kept under `artefacts/`.
 """
 
-from __future__ import annotations
-
 import io
 from contextlib import AsyncExitStack
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """In no phase of a sitting is anything cut or covered: with large text, on small screens."""
 
-from __future__ import annotations
-
 import asyncio
 from itertools import starmap
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """`make cluster`: everything starts, is reached through nginx, and what is killed comes back."""
 
-from __future__ import annotations
-
 import os
 import re
 import signal

@@ -1,7 +1,5 @@
 """On another day every program of the tests has that day, and waits as long as on any."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """A round of questioning as the hall lives through it: desk, secretary, tablet and wall at once."""
 
-from __future__ import annotations
-
 from contextlib import AsyncExitStack
 from typing import TYPE_CHECKING
 

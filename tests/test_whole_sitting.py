@@ -3,8 +3,6 @@
 The other delegates come over ordinary sockets. Pictures of every step are kept under `artefacts/`.
 """
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import AsyncExitStack
 from pathlib import Path

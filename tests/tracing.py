@@ -1,7 +1,5 @@
 """Coverage is not measured of work that only repeats what other tests cover."""
 
-from __future__ import annotations
-
 import sys
 from contextlib import contextmanager
 from functools import wraps

@@ -1,7 +1,5 @@
 """A peer's packages, apart from the product's: installed once, under artefacts, by pip or npm."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import shutil

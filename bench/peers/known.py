@@ -1,7 +1,5 @@
 """The peers: how each is started and spoken to."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from contextlib import ExitStack, contextmanager

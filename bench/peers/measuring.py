@@ -1,7 +1,5 @@
 """One event to a thousand screens by what others use: hub, floor and peer in turn, in one run."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

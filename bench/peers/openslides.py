@@ -5,8 +5,6 @@ that its texts can be read. Measured from the request that changes the setting u
 has it, and the hub from the press on: both write before they tell.
 """
 
-from __future__ import annotations
-
 import itertools
 import json
 import shutil

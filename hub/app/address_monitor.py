@@ -4,8 +4,6 @@ An installed certificate is served for its own hosts while it is valid. A server
 certificates of its own, such as one behind a proxy, never imports `cryptography`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from datetime import UTC, datetime

@@ -1,7 +1,5 @@
 """Pure rules for whether the hall hears a remote speaker, and the effect on floor and clock."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

@@ -1,7 +1,5 @@
 """Monitor whether the hall hears remote speakers, notify screens and submit resulting commands."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -1,7 +1,5 @@
 """Count secret ballot boxes after a vote closes, then destroy their keys."""
 
-from __future__ import annotations
-
 import asyncio
 from functools import partial
 from typing import TYPE_CHECKING
@@ -61,7 +59,7 @@ class BoxCounter:
             self._wakeup.clear()
             try:
                 recorded = await self._count(self._processor.meeting)
-            except (SQLAlchemyError, OSError, UserError):  # UserError: libsodium is missing
+            except SQLAlchemyError, OSError, UserError:  # UserError: libsodium is missing
                 recorded = False
             if not recorded:  # the database was unreachable, so retry
                 self._wakeup.set()

@@ -1,7 +1,5 @@
 """Notice a screen whose media connection does not come up, and tell which part fails."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from ipaddress import ip_address, ip_network

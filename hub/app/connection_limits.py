@@ -1,7 +1,5 @@
 """Limit open HTTP connections per address, and close those that send a request too slowly."""
 
-from __future__ import annotations
-
 import logging
 from collections import Counter
 from typing import TYPE_CHECKING, Any

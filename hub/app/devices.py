@@ -4,8 +4,6 @@ The last-heard time comes only from pings, pongs and signals, never from command
 must not see who has just voted.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import Struct

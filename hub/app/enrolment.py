@@ -1,7 +1,5 @@
 """Create an account for everyone who is added to a session."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from collections import defaultdict, deque

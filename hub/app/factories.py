@@ -1,7 +1,5 @@
 """Create the bus, the ballot key store and the media client from the settings."""
 
-from __future__ import annotations
-
 import secrets
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Control one meeting's media: set forwarding rules, serve screens and report to desks."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import time

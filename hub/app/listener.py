@@ -5,8 +5,6 @@ listener reads the server name beforehand, and picks the TLS context for it.
 The setting `transports` returns to the event loop's own, and then aiofastnet is not loaded.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import socket
@@ -72,7 +70,7 @@ class Listener:
         for _ in range(ACCEPTS_AT_ONCE):
             try:
                 sock, _ = self._socket.accept()
-            except (BlockingIOError, ConnectionError):
+            except BlockingIOError, ConnectionError:
                 return
             except OSError as error:  # out of descriptors: the socket would stay readable
                 log.warning("a connection can't be accepted: %s", error.strerror)

@@ -3,8 +3,6 @@
 Nothing is stored. Hubs share this state on each change and with every heartbeat.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 from weakref import WeakKeyDictionary
 

@@ -1,7 +1,5 @@
 """Connect the hub to the media processes, and route their messages to meetings."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from typing import TYPE_CHECKING

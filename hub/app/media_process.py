@@ -1,7 +1,5 @@
 """Start the media process, and restart it when it exits or hangs."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import sys

@@ -1,7 +1,5 @@
 """Show screens and the desk whether a sitting is actually being recorded."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub import wire

@@ -1,7 +1,5 @@
 """Write sessions to the journal atomically, and create accounts for their people."""
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Callable
 from typing import TYPE_CHECKING, NamedTuple

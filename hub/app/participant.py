@@ -1,7 +1,5 @@
 """One screen's media connections, and the source shown in each of its slots."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING, Any, Protocol
 

@@ -3,8 +3,6 @@
 Nothing is stored. Other hubs receive the pointer and a count, never who follows.
 """
 
-from __future__ import annotations
-
 import asyncio
 import time
 from collections import Counter

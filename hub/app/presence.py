@@ -4,8 +4,6 @@ Hubs publish their screens periodically, and each report expires after a few sec
 stored, and this is unrelated to attendance.
 """
 
-from __future__ import annotations
-
 import asyncio
 import time
 from typing import TYPE_CHECKING, NamedTuple

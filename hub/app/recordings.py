@@ -1,7 +1,5 @@
 """Cut the recordings of closed sittings into clips, in a child process."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import sys

@@ -1,7 +1,5 @@
 """Issue expiring TURN credentials for devices that cannot connect directly."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import hmac

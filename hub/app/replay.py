@@ -1,7 +1,5 @@
 """Replay a past session's journal without slowing a live sitting."""
 
-from __future__ import annotations
-
 import time
 from itertools import islice
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """List all sessions without replaying their journals."""
 
-from __future__ import annotations
-
 from threading import Lock
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Assign sources to a screen's media slots: stage, other voices, thumbnails and screen share."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub import media_frames as say

@@ -4,8 +4,6 @@ A snapshot is only a cache. Its signature covers the rules' code and every byte 
 its last event, so it cannot hide a change to either. See docs/decisions/0112-snapshots.md.
 """
 
-from __future__ import annotations
-
 import hmac
 import io
 import logging
@@ -63,7 +61,7 @@ class SnapshotStore:
                 return Checkpoint(_StateUnpickler(io.BytesIO(snapshot.state)).load(), snapshot.head)
         except FileNotFoundError:
             return EMPTY_CHECKPOINT
-        except (OSError, SQLAlchemyError, msgspec.DecodeError, pickle.PickleError):
+        except OSError, SQLAlchemyError, msgspec.DecodeError, pickle.PickleError:
             pass  # the replay reports whatever is wrong with the journal itself
         log.info("the snapshot does not fit; replaying the journal", extra={"meeting": session})
         return EMPTY_CHECKPOINT

@@ -1,7 +1,5 @@
 """Authenticate live sockets, and notify them when their sign-in ends."""
 
-from __future__ import annotations
-
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial

@@ -1,7 +1,5 @@
 """Share screens' microphone and loudspeaker reports between hubs."""
 
-from __future__ import annotations
-
 import time
 from typing import TYPE_CHECKING, get_args
 

@@ -1,7 +1,5 @@
 """Collect microphone and loudspeaker reports from this hub's screens."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING, cast
 

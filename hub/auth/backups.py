@@ -1,7 +1,5 @@
 """Record backups in the audit log, so that the technician sees the latest one."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 from pathlib import Path
 from typing import TYPE_CHECKING

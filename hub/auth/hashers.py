@@ -62,7 +62,7 @@ def _verify(hasher: PasswordHasher, stored: str | None, given: str | bytes) -> b
     with _hashing_slot():
         try:
             hasher.verify(stored or _decoy(hasher), given)
-        except (VerificationError, InvalidHashError):
+        except VerificationError, InvalidHashError:
             return False
     return stored is not None
 

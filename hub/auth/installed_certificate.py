@@ -28,7 +28,7 @@ def load_installed(folder: Path) -> InstalledCertificate | None:
         context.load_cert_chain(folder / FILE, password="")  # never prompt on the terminal
         words = content.partition(b"\n")[0].decode("ascii").split()
         chain = x509.load_pem_x509_certificates(content)
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
     return (
         InstalledCertificate(tuple(words[1:]), chain, context) if words[:1] == ["hosts"] else None

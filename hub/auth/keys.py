@@ -7,8 +7,6 @@ Each key file has a spare named by its fingerprint. When an operator replaces th
 becomes a fallback, which only decrypts.
 """
 
-from __future__ import annotations
-
 import hmac
 import os
 import secrets

@@ -3,8 +3,6 @@
 The code is 120 random bits, so it needs no slow hash. It is kept with the keys that it protects.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import secrets
@@ -144,7 +142,7 @@ def read_code(keys_dir: Path) -> str:
     """Return the stored code, or "" if there is no valid one."""
     try:
         return parse_code((keys_dir / CODE_FILE).read_text("ascii", "replace"))
-    except (FileNotFoundError, PermissionError, UserError):
+    except FileNotFoundError, PermissionError, UserError:
         return ""
 
 

@@ -4,8 +4,6 @@ While Redis is down, each hub enforces the limits by itself. Calls time out quic
 suspends them for a while.
 """
 
-from __future__ import annotations
-
 import logging
 import time
 from typing import TYPE_CHECKING

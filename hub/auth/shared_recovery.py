@@ -5,8 +5,6 @@ says that backups are encrypted. A cluster's database also holds the codes, encr
 installation's key. Backups leave those out, or an old sheet would reveal the new one.
 """
 
-from __future__ import annotations
-
 from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING
 

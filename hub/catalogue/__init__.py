@@ -1,7 +1,5 @@
 """Load the Vietnamese and English texts, and fill in their placeholders and plural forms."""
 
-from __future__ import annotations
-
 import os
 import re
 import tomllib

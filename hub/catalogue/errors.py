@@ -1,7 +1,5 @@
 """Describe operating system errors in the user's language."""
 
-from __future__ import annotations
-
 import errno
 import os
 from pwd import getpwuid

@@ -1,7 +1,5 @@
 """The base types of the rules: Command and Event."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar, Self
 
 from msgspec import Struct

@@ -1,7 +1,5 @@
 """Preconditions that many commands share."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 from unicodedata import normalize
 

@@ -1,7 +1,5 @@
 """Find the next timed command: closing a vote whose clock runs out, or expiring check-ins."""
 
-from __future__ import annotations
-
 import hashlib
 from typing import TYPE_CHECKING, NamedTuple
 

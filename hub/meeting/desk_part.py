@@ -1,7 +1,5 @@
 """Build the `desk` part."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec import to_builtins

@@ -4,8 +4,6 @@ State is immutable, so the same object always gives the same result. An event th
 proportion to what it changes, not to the size of the meeting.
 """
 
-from __future__ import annotations
-
 from itertools import compress
 from operator import is_, ne
 from typing import TYPE_CHECKING, Any, Generic, TypeVar, TypeVarTuple

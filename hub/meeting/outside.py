@@ -5,8 +5,6 @@ business, they see what was done in their presence or disclosed since
 (`hub/meeting/sitting/disclosure.py`). Any field that is not listed here is empty for them.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """The shape of the `own` part, which each person receives separately."""
 
-from __future__ import annotations
-
 from hub.meeting.people import Role
 from hub.meeting.questioning.question_shapes import MyQuestionShape
 from hub.meeting.shape import Shape

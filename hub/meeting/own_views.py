@@ -1,7 +1,5 @@
 """Build the `own` part: a person's attendance, request, ballot, questions and rights."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -4,8 +4,6 @@ It starts from what excluded screens see (`hub/meeting/outside.py`). A record mu
 the public heard before a closed period changed it, and say how each public question ended.
 """
 
-from __future__ import annotations
-
 from itertools import pairwise
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ them. Times are integer microseconds on the hub's clock. So are durations, unles
 `_s` (seconds).
 """
 
-from __future__ import annotations
-
 from hub.meeting.agenda.advice_shapes import AheadShape, StepShape
 from hub.meeting.kinds import AttendanceKind, ItemKind, ItemStage, Mark, SceneKind, Stage, VoteStage
 from hub.meeting.people import Sex

@@ -1,7 +1,5 @@
 """The state machine: check permission, decide a command and apply its events."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

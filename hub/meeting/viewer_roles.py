@@ -1,7 +1,5 @@
 """Choose the viewer kind from a person's roles and their kind of screen."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import AttendanceKind

@@ -8,8 +8,6 @@ A part depends only on the meeting and on a visibility key. Viewers with equal k
 part, so it is built once for all of them.
 """
 
-from __future__ import annotations
-
 from operator import attrgetter
 from typing import TYPE_CHECKING, Any, NamedTuple
 

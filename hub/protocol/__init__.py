@@ -4,8 +4,6 @@ Three files are made of them: the types the screens are written against, the gui
 and an AsyncAPI document for their tools. Each function returns one file's text.
 """
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Writes the protocol's files anew, or says which of them are not what the types make of them."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Writes the AsyncAPI 3.0 document: the same protocol, for the integrators' tools."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 import msgspec

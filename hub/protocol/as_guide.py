@@ -1,7 +1,5 @@
 """Writes the guide for those who connect something of their own to the hub."""
 
-from __future__ import annotations
-
 import json
 from importlib.resources import files
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Writes the types the screens are written against: one definition from the rule to the button."""
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """What the protocol consists of: its frames, commands, parts and every type they mention."""
 
-from __future__ import annotations
-
 import inspect
 from functools import cache
 from typing import TYPE_CHECKING, Any, NamedTuple

@@ -1,7 +1,5 @@
 """Acts of a session as an export tells of them."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.record.shapes import ActRecord

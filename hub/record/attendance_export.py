@@ -1,7 +1,5 @@
 """A sitting as an export tells of it: when it was held, and who attended it how."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

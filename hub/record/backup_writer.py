@@ -1,7 +1,5 @@
 """Takes a backup of a record that may be served meanwhile, and proves it from the copy alone."""
 
-from __future__ import annotations
-
 import sqlite3
 from contextlib import closing, contextmanager, suppress
 from pathlib import Path

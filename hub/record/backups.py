@@ -6,8 +6,6 @@ what is no more sound than the record itself ends with `.unproven`. Which is the
 list beside them, not in their names: the clock may have been wrong.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

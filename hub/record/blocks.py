@@ -4,8 +4,6 @@ A pack is a gzip file with one member for each block. There is no index that cou
 outdated: opening the store reads every pack, so it knows only the blocks that are intact.
 """
 
-from __future__ import annotations
-
 import os
 import secrets
 import zlib

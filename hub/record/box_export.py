@@ -1,7 +1,5 @@
 """A verifiable vote's box as exports and papers tell of it: no shares, and no way to its record."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.state.box_state import Objection

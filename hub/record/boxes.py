@@ -1,7 +1,5 @@
 """What must lie in the secret boxes, and what must not be there any more."""
 
-from __future__ import annotations
-
 import hashlib
 from typing import TYPE_CHECKING, NamedTuple
 

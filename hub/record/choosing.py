@@ -1,7 +1,5 @@
 """Choose the backup to restore from a folder or a disk, which several installations may share."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -1,7 +1,5 @@
 """What has happened in a session, kept while its journal is read: what the state itself forgets."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 import msgspec

@@ -1,7 +1,5 @@
 """The disks that are mounted for backups, and the one that the administrator has chosen."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil
@@ -118,7 +116,7 @@ def chosen_disk(settings: Settings) -> ChosenDisk | None:
         return None
     try:
         return json.decode((settings.data_dir / CHOICE_FILE).read_bytes(), type=ChosenDisk)
-    except (FileNotFoundError, DecodeError):
+    except FileNotFoundError, DecodeError:
         return None
 
 

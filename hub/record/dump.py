@@ -1,7 +1,5 @@
 """A record as PostgreSQL's own tools write it to one file, read back without a server."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

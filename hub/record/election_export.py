@@ -1,7 +1,5 @@
 """Elections as an export tells of them: from who was proposed to who was elected and approved."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import VoteStage

@@ -1,7 +1,5 @@
 """What an export tells of elections: posts, who stood for them, the rounds, and who was elected."""
 
-from __future__ import annotations
-
 from hub.meeting.personnel.sheets import SheetStyle
 from hub.meeting.state.election_state import Nomination
 from hub.record.shape import Exported

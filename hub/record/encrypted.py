@@ -1,7 +1,5 @@
 """Sets a verifiable box's stored ballots, and its counts, against what the journal says of it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import VoteStage

@@ -4,8 +4,6 @@ Such a backup is a folder with two copies of a sealed manifest, which names its 
 newest backup's parts are also stored whole, so that it survives damage to either form.
 """
 
-from __future__ import annotations
-
 import os
 from contextlib import contextmanager, suppress
 from enum import Enum, auto

@@ -3,8 +3,6 @@
 A file is one `secretstream`, and a block is a `secretbox`, so damage never spreads beyond either.
 """
 
-from __future__ import annotations
-
 import os
 import secrets
 from contextlib import suppress

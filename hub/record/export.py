@@ -1,7 +1,5 @@
 """Writes a proven session as one file that others can read."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, TypedDict
 
 import msgspec

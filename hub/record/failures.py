@@ -1,7 +1,5 @@
 """What keeps somebody from reading a record: damage, or a server, room or a right missing."""
 
-from __future__ import annotations
-
 import errno
 import shutil
 import sqlite3

@@ -1,7 +1,5 @@
 """Who asked to speak and who spoke, as an export tells of it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple, TypedDict
 
 from hub.meeting.speaking.clocks import spoken

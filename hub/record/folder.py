@@ -1,7 +1,5 @@
 """Reads a data folder without changing it, whether a hub serves it or it is a copy."""
 
-from __future__ import annotations
-
 import time
 from contextlib import suppress
 from functools import partial

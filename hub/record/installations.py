@@ -4,8 +4,6 @@ An installation is named by the first entry of its audit log, which every releas
 survives a restore, a move and a new key. What is read from a backup is noted in the folder's list.
 """
 
-from __future__ import annotations
-
 import re
 import sqlite3
 import zlib

@@ -1,7 +1,5 @@
 """Whether all of a record can be read, not only its journal: each table, each page of the file."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import inspect

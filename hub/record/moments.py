@@ -1,7 +1,5 @@
 """Times as an export writes them: moments as texts in UTC, spans in whole milliseconds."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 _START = datetime(1970, 1, 1, tzinfo=UTC)

@@ -5,8 +5,6 @@ complete, one rename puts the manifest in place of the content. A backup without
 earlier versions wrote it, is left alone.
 """
 
-from __future__ import annotations
-
 import errno
 import fcntl
 import os
@@ -239,6 +237,6 @@ def _read_manifest(backup: Path) -> Manifest:
     try:
         content = file.read_bytes()
         manifest = json.decode(content.partition(b"\n")[2], type=Manifest)
-    except (OSError, DecodeError, UnicodeDecodeError):
+    except OSError, DecodeError, UnicodeDecodeError:
         return {}
     return manifest if _encode(manifest) == content else {}

@@ -1,7 +1,5 @@
 """Proves a session's record: its chain, its results and its boxes, up to the last event."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -1,7 +1,5 @@
 """What of a record the public may read: nothing that happened in private, nothing of the desk's."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -4,8 +4,6 @@ A row is read strictly: a figure is a whole number, nothing is missing, nothing 
 is beside the figures (a title, a name) is handed back as it came.
 """
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """Questioning as an export tells of it: to those who follow it up, and to the public."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, TypedDict
 
 from msgspec import structs

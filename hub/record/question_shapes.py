@@ -1,7 +1,5 @@
 """What an export tells of questioning: groups of issues, questions, and promises."""
 
-from __future__ import annotations
-
 from hub.meeting.state.question_state import GroupStage, InWriting, QuestionStage
 from hub.record.shape import Exported
 

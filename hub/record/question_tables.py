@@ -1,7 +1,5 @@
 """Questions and promises as tables people open: one CSV file of either, or a workbook of both."""
 
-from __future__ import annotations
-
 import csv
 import io
 from typing import TYPE_CHECKING

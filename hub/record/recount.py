@@ -1,7 +1,5 @@
 """Counts every vote again, from what was pressed, entered or found in the box and nothing else."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Proves from the journal alone how verifiable boxes were sealed, filled, closed and unlocked."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec
@@ -37,7 +35,7 @@ def check_keys(step: Step) -> None:
     holds, what = CHECKS[type(step.event)]
     try:
         right = holds(step, step.event)
-    except (ValueError, msgspec.MsgspecError):  # a false proof, or bytes that are none
+    except ValueError, msgspec.MsgspecError:  # a false proof, or bytes that are none
         right = False
     if not right or getattr(step.event, "member", step.stamp.actor) != step.stamp.actor:
         raise VerificationError(step.stamp.number, what)

@@ -1,7 +1,5 @@
 """Counts the sheets of a personnel ballot again, person by person, and what they decided."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from db.box_lines import SheetCount

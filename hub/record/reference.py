@@ -1,7 +1,5 @@
 """The export written down from its own types: a schema for tools and a guide for people."""
 
-from __future__ import annotations
-
 import json
 from importlib.resources import files
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Reads a session's journal as one who trusts nothing, and names the first event that is wrong."""
 
-from __future__ import annotations
-
 import struct
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -66,7 +64,7 @@ def expected_digest(row: journal.Row, head: journal.Head) -> bytes:
     """Return the digest the row must have; a column that holds another kind of thing has none."""
     try:
         return journal.digest_of(head.digest, journal.Entry(*row[:6]), row.salt)
-    except (TypeError, AttributeError, ValueError, OverflowError, struct.error):
+    except TypeError, AttributeError, ValueError, OverflowError, struct.error:
         return b""
 
 

@@ -1,7 +1,5 @@
 """Puts a backup back: proven first, then in its place whole, beside what was there before."""
 
-from __future__ import annotations
-
 import sqlite3
 from contextlib import suppress
 from typing import TYPE_CHECKING

@@ -6,8 +6,6 @@ a per cent; what there is not, or may not be told, is null or an empty list; peo
 and votes are named by their ids.
 """
 
-from __future__ import annotations
-
 from typing import Any, Literal
 
 from hub.meeting.kinds import AttendanceKind, ItemKind, ItemStage, RequestKind, RequestStage, Stage

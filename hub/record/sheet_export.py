@@ -1,7 +1,5 @@
 """A personnel ballot as an export tells of it: every person's own counts, never a whole ballot."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -26,7 +26,7 @@ def sketch_in(rows: Iterable[Row]) -> Meeting | None:
             if isinstance(event, PresidingHandedOver) and event.room != HALL:
                 continue  # the room may have been added by an event that is not among the rows
             meeting = apply_event(meeting, event, Stamp(row.number, row.at, row.actor))
-    except (DecodeError, UnicodeDecodeError, LookupError):
+    except DecodeError, UnicodeDecodeError, LookupError:
         return None
     return meeting
 
@@ -63,6 +63,6 @@ def council_journals(connection: Connection) -> list[int]:
 def _has_host(body: bytes) -> bool:
     try:
         plan = json.decode(body, type=_FirstEvent).plan
-    except (DecodeError, UnicodeDecodeError):
+    except DecodeError, UnicodeDecodeError:
         return False  # whoever replays the journal reports the damage
     return plan is not None and plan.host is not None

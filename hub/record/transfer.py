@@ -1,7 +1,5 @@
 """Carries a record from one place to another, row by row, and proves that it is the same there."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import delete, func, insert, inspect, select

@@ -1,7 +1,5 @@
 """A vote as an export tells of it: the table of who sees what of a vote decides here too."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from hub.meeting.kinds import Form, VoteStage

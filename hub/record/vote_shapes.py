@@ -1,7 +1,5 @@
 """What the file of an exported session says of a vote: totals always, names where they may be."""
 
-from __future__ import annotations
-
 from msgspec import field
 
 from hub.meeting.kinds import Base, Choice, Form, ResultStatus, Unreached, Visibility, VoteStage

@@ -1,7 +1,5 @@
 """A ballot is checked without being read: each column holds 0 or 1, and each row an allowed sum."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 

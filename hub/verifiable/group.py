@@ -1,7 +1,5 @@
 """The group ristretto255 (RFC 9496) from the system's libsodium; a point is its 32 bytes."""
 
-from __future__ import annotations
-
 import ctypes
 import hashlib
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The committee's public keys: dealings are checked, and shares of a decryption combined."""
 
-from __future__ import annotations
-
 from math import prod
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """A verifiable vote's public record: one JSON file from which anybody can count again."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

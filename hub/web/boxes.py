@@ -1,7 +1,5 @@
 """JSON endpoints of a verifiable vote: its public record, and the committee's data."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

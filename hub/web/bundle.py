@@ -1,7 +1,5 @@
 """The HTML page that loads a live screen's script bundle, and the bundle's static files."""
 
-from __future__ import annotations
-
 import json
 from html import escape
 from importlib.resources import files

@@ -1,7 +1,5 @@
 """Look up the owner of a card that was scanned at the desk or at an entrance."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from starlette.concurrency import run_in_threadpool

@@ -34,7 +34,7 @@ class Entry(Struct, frozen=True):
 
     title: str
     page: str = ""
-    children: tuple["Entry", ...] = ()
+    children: tuple[Entry, ...] = ()
 
     def contains(self, page: str) -> bool:
         return page == self.page or any(child.contains(page) for child in self.children)

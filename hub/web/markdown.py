@@ -1,7 +1,5 @@
 """Render a manual page to HTML, with GitHub-style heading anchors."""
 
-from __future__ import annotations
-
 import re
 import time
 from collections import Counter

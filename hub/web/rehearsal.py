@@ -1,7 +1,5 @@
 """Join tablets to a rehearsal: they share one link, and each gets its own seat."""
 
-from __future__ import annotations
-
 import secrets
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Endpoints of the live screens' pages. The guard has already checked access."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.auth import desks

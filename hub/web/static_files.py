@@ -1,7 +1,5 @@
 """Serve scripts, styles and fonts so that each crosses a slow line once, and compressed."""
 
-from __future__ import annotations
-
 import asyncio
 import gzip
 import re

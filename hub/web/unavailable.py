@@ -3,8 +3,6 @@
 The page reloads itself, except after a POST, whose URL may have no GET handler.
 """
 
-from __future__ import annotations
-
 import logging
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 It writes no file, and ends when the hub or a media process hangs up or when it can't keep up.
 """
 
-from __future__ import annotations
-
 import asyncio
 import sys
 import time

@@ -1,7 +1,5 @@
 """Mixes all voices, and shows the first party on the stage who sends video. It reads no clock."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.media.gates import Track

@@ -1,7 +1,5 @@
 """Encodes H.264 Baseline and AAC into MPEG-TS, which the oldest phones play."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 from io import BytesIO
 from typing import Any

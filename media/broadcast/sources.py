@@ -1,7 +1,5 @@
 """Puts one party's packets in order on the steady clock, and decodes them when they are due."""
 
-from __future__ import annotations
-
 import heapq
 from collections import deque
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Makes a sitting's clips, one after the other, and goes on where it was interrupted."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from hashlib import sha256
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ Pictures are copied. Only from a cut to the next key frame are they encoded anew
 from before the cut is in the file.
 """
 
-from __future__ import annotations
-
 import heapq
 from contextlib import suppress
 from fractions import Fraction

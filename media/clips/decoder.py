@@ -1,7 +1,5 @@
 """Reads recorded files as plain sound, as far as they can be read."""
 
-from __future__ import annotations
-
 from contextlib import closing, suppress
 from typing import TYPE_CHECKING
 
@@ -110,7 +108,7 @@ def _frames(container: InputContainer, stream: AudioStream) -> Iterator[AudioFra
     while True:
         try:
             packet = next(packets)
-        except (StopIteration, av.error.FFmpegError):
+        except StopIteration, av.error.FFmpegError:
             return
         try:
             yield from packet.decode()

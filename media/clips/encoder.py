@@ -1,7 +1,5 @@
 """Encodes pictures as VP8, one frame for each and at once."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 
 import av

@@ -1,7 +1,5 @@
 """Brings a clip's sound to one loudness (EBU R128) and writes it as MP3 and Opus."""
 
-from __future__ import annotations
-
 from contextlib import ExitStack
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -1,7 +1,5 @@
 """Mixes what was heard in the hall into one file for the archive, a stretch at a time."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING
 

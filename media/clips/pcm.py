@@ -1,7 +1,5 @@
 """Mono PCM at 48 kHz: measuring, levelling and encoding it as MP3 and Opus."""
 
-from __future__ import annotations
-
 import warnings
 from contextlib import suppress
 from fractions import Fraction

@@ -3,8 +3,6 @@
 Plain arithmetic in microseconds of the journal's clock.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

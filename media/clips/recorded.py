@@ -1,7 +1,5 @@
 """What the recorder has left in a sitting's folder: whose voices, which films, what is broken."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 import msgspec

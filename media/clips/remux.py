@@ -1,7 +1,5 @@
 """Remuxes the recorded stage video with an index, so that players can seek in it."""
 
-from __future__ import annotations
-
 from contextlib import ExitStack, contextmanager
 from typing import TYPE_CHECKING
 
@@ -72,6 +70,6 @@ def readable_packets(source: InputContainer) -> Iterator[Packet[Stream]]:
     while True:
         try:
             packet = next(packets)
-        except (StopIteration, av.error.FFmpegError):
+        except StopIteration, av.error.FFmpegError:
             return
         yield packet

@@ -1,7 +1,5 @@
 """Draws a clip's waveform as an SVG for light and dark themes."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.media.clips import HALF_HEIGHT, waveform

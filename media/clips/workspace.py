@@ -1,7 +1,5 @@
 """The folder in which a sitting's clips are built: one builder at a time, with atomic writes."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 from contextlib import contextmanager
@@ -108,5 +106,5 @@ def read(file: Path, kind: type[Kind]) -> Kind | None:
     """Return a stored JSON value, or None if it is missing or unreadable."""
     try:
         return msgspec.json.decode(file.read_bytes(), type=kind)
-    except (OSError, msgspec.MsgspecError):
+    except OSError, msgspec.MsgspecError:
         return None

@@ -1,7 +1,5 @@
 """The hub's end of the control socket: renews orders and sends requests."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The lowest journal number that all media processes have confirmed for a meeting."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -5,8 +5,6 @@ levels and confirmations of orders. `rename` keeps the released field names, bec
 outlive an upgraded hub.
 """
 
-from __future__ import annotations
-
 import msgspec
 from msgspec import Struct
 

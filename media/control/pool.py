@@ -1,7 +1,5 @@
 """One hub's control connections to all media processes of its machine, used as one."""
 
-from __future__ import annotations
-
 import asyncio
 from functools import partial
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The media process's end of the control socket."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import time

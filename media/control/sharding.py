@@ -1,7 +1,5 @@
 """Assigns meetings and subscribers to processes, so that hubs agree without coordinating."""
 
-from __future__ import annotations
-
 from zlib import crc32
 
 

@@ -1,7 +1,5 @@
 """Copies what passes into the plenary to the broadcast's encoder, beside the recorder."""
 
-from __future__ import annotations
-
 import time
 from typing import TYPE_CHECKING
 

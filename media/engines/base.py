@@ -1,7 +1,5 @@
 """What both engines do alike: admit connections within limits, and report on them."""
 
-from __future__ import annotations
-
 import logging
 import time
 from abc import ABC, abstractmethod

@@ -4,8 +4,6 @@ Browsers signal only to the hub. It decides who may connect, and carries the SDP
 the engine. `rename` keeps the released field names on the control socket.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Protocol
 
 from msgspec import Struct

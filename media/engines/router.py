@@ -1,7 +1,5 @@
 """What both engines keep for one meeting: its lease, publishers and subscribers."""
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from typing import TYPE_CHECKING, Generic, Protocol, TypeVar
 

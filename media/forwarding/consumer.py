@@ -3,8 +3,6 @@
 Each consumer has its own numbering and SRTP key. All use one buffer, to avoid allocations.
 """
 
-from __future__ import annotations
-
 from struct import Struct as Layout
 from typing import TYPE_CHECKING, Any
 

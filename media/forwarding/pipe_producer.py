@@ -1,7 +1,5 @@
 """A track relayed from another media process to this one's subscribers."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from media.forwarding.source import Source

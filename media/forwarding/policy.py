@@ -4,8 +4,6 @@ A hub's order carries the whole policy and its journal number. An older order ch
 holds for LEASE_SECONDS; without a renewal, every gate closes.
 """
 
-from __future__ import annotations
-
 from msgspec import Struct
 
 from hub.meeting.media.gates import Gate, Track

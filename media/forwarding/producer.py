@@ -1,7 +1,5 @@
 """One incoming RTP track: checks its gate and forwards its packets."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Protocol
 
 from media.forwarding.source import Source

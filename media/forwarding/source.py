@@ -1,7 +1,5 @@
 """A gated track, and the subscribers' slots that it feeds."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Protocol
 
 from hub.meeting.media.gates import Track

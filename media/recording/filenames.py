@@ -1,7 +1,5 @@
 """File names from user-given names that cannot escape their folder."""
 
-from __future__ import annotations
-
 from string import ascii_letters, digits
 
 PLAIN = frozenset(ascii_letters + digits + "-_")

@@ -1,7 +1,5 @@
 """The open files of a recording: each speaker's audio, and the stage's video."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import secrets

@@ -3,8 +3,6 @@
 This is the part that runs in the forwarding loop. The writer's thread does the slow work.
 """
 
-from __future__ import annotations
-
 import asyncio
 import time
 from typing import TYPE_CHECKING, NamedTuple, Protocol

@@ -1,7 +1,5 @@
 """What is being recorded of one sitting: a file for each voice, and one for the stage."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.media.gates import Track

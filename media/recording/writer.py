@@ -1,7 +1,5 @@
 """Writes recordings in a thread of its own, so that a slow disk never holds up who speaks."""
 
-from __future__ import annotations
-
 import errno
 import logging
 import os

@@ -1,7 +1,5 @@
 """Audio levels from the RTP header extension, trusted only among open microphones."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from media.rtp.packet import SILENT

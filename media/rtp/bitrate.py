@@ -1,7 +1,5 @@
 """A loss-based estimate of the bitrate that a publisher may send."""
 
-from __future__ import annotations
-
 HIGH_LOSS, LOW_LOSS = 26, 5  # of 256: a tenth and a fiftieth
 RISE = 1.08
 MIN_BITRATE = 60_000

@@ -1,7 +1,5 @@
 """Maps RTP timestamps to the local clock, allowing for the sender's drift."""
 
-from __future__ import annotations
-
 from media.rtp.wraparound import TIMESTAMP_SPAN, unwrap
 
 SETTLE_SECONDS = 1.0  # at first, each lower delay is adopted at once

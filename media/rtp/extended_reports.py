@@ -4,8 +4,6 @@ Browsers ask anew for a lost packet as soon as an answer could be there, and hol
 as long as one may take. Where they do not know how long that is, they take it for 100 ms.
 """
 
-from __future__ import annotations
-
 from struct import Struct as Layout
 
 XR, RRTR, DLRR = 207, 4, 5

@@ -1,7 +1,5 @@
 """RTCP reports and feedback messages as plain values."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 

@@ -1,7 +1,5 @@
 """Assembles RTP packets into complete video frames, in order."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from media.rtp import vp8

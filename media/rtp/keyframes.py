@@ -1,7 +1,5 @@
 """Repeats a keyframe request until one arrives, at a limited rate."""
 
-from __future__ import annotations
-
 INTERVAL = 0.3
 MAX_DOUBLINGS = 3  # 2.4 s between requests to a peer that sends no video
 

@@ -1,7 +1,5 @@
 """Writes Opus packets as Ogg pages (RFC 7845); a truncated file still plays."""
 
-from __future__ import annotations
-
 import zlib
 from struct import Struct as Layout
 

@@ -1,7 +1,5 @@
 """The duration of an Opus packet, and silent packets to fill gaps."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:

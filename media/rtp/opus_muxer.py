@@ -1,7 +1,5 @@
 """One continuous run of Opus packets: second t of its file is t seconds after its start."""
 
-from __future__ import annotations
-
 from media.rtp import opus
 from media.rtp.clock import DISCONTINUITY_SECONDS, RtpClock
 from media.rtp.ogg import OggWriter

@@ -1,7 +1,5 @@
 """An RTP packet: its header fields and the offset of its payload."""
 
-from __future__ import annotations
-
 from struct import Struct as Layout
 from typing import NamedTuple
 

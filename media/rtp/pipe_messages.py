@@ -1,7 +1,5 @@
 """The framing of messages between media processes."""
 
-from __future__ import annotations
-
 from struct import Struct as Layout
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Tracks a stream's sequence numbers: new packets, gaps and loss."""
 
-from __future__ import annotations
-
 from media.rtp.wraparound import SEQUENCE_SPAN, unwrap
 
 WINDOW = 1024  # how far back duplicates are detected

@@ -1,7 +1,5 @@
 """Keeps a track's latest RTP packets for retransmission after a NACK."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from media.rtp.wraparound import SEQUENCE_SPAN, unwrap

@@ -1,7 +1,5 @@
 """Rewrites sequence numbers and timestamps so that a slot's sources form one stream."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from media.rtp import vp8

@@ -1,7 +1,5 @@
 """Moves publishers' RTCP sender reports onto the local clock, for lip sync."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from media.rtp.wraparound import TIMESTAMP_SPAN

@@ -1,7 +1,5 @@
 """Closes the sequence number gaps that dropped packets leave, so that receivers send no NACK."""
 
-from __future__ import annotations
-
 from collections import deque
 
 MAX_STEPS = 64

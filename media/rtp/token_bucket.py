@@ -1,7 +1,5 @@
 """A rate limit on the work that a peer can cause."""
 
-from __future__ import annotations
-
 
 class TokenBucket:
     """Allows `burst` at once and `rate` a second from then on."""

@@ -1,7 +1,5 @@
 """The VP8 payload descriptor: keyframe start, picture id and layer index."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 NONE = -1

@@ -1,7 +1,5 @@
 """Keeps a port's addresses current: the machine's own, and the one announced for its router."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import socket

@@ -4,8 +4,6 @@ Private APIs appear only here and in `srtp.py`. Their versions are pinned, and `
 them before the first connection.
 """
 
-from __future__ import annotations
-
 import asyncio
 import time
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """One peer's ICE-lite state on the shared port: its credentials and its paths."""
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from typing import TYPE_CHECKING
 

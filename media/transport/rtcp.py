@@ -3,8 +3,6 @@
 Each function imports it, so that a process without connections never loads it.
 """
 
-from __future__ import annotations
-
 import struct
 from typing import TYPE_CHECKING, Any
 
@@ -30,7 +28,7 @@ def parse(data: bytes) -> Iterator[Feedback]:
 
     try:
         packets: list[Any] = list(rtp.RtcpPacket.parse(data))
-    except (ValueError, IndexError, struct.error):
+    except ValueError, IndexError, struct.error:
         return
     for packet in packets:
         yield from _parse_packet(packet)
@@ -62,7 +60,7 @@ def _parse_psfb(packet: RtcpPsfbPacket) -> Iterator[Feedback]:
     elif packet.fmt == rtp.RTCP_PSFB_APP:
         try:
             yield Remb(rtp.unpack_remb_fci(packet.fci)[0])
-        except (ValueError, struct.error):
+        except ValueError, struct.error:
             return
 
 

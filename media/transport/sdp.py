@@ -3,8 +3,6 @@
 The parser reads only the attributes in use, and bounds the length and the number of sections.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, NoReturn
 

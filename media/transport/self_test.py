@@ -1,7 +1,5 @@
 """Checks that the private aiortc and pylibsrtp calls still behave as expected."""
 
-from __future__ import annotations
-
 import asyncio
 from struct import pack
 

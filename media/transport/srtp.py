@@ -1,7 +1,5 @@
 """SRTP and SRTCP (RFC 3711), through pylibsrtp's private binding to avoid copies."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from pylibsrtp import Error
@@ -39,7 +37,7 @@ class SrtpSession:
     def unprotect_rtcp(self, data: bytes) -> bytes | None:
         try:
             plain: bytes = self._inbound.unprotect_rtcp(data)
-        except (Error, ValueError):
+        except Error, ValueError:
             return None
         return plain
 

@@ -7,8 +7,6 @@ Comprehension-optional attributes are ignored. A browser that embeds its first D
 then sends it separately.
 """
 
-from __future__ import annotations
-
 import hmac
 from binascii import crc32
 from hashlib import sha1

@@ -4,8 +4,6 @@ A peer is identified by the ufrag of its STUN requests, and then by its address.
 for an unknown sender, and nothing is sent to it.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import errno

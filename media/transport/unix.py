@@ -1,7 +1,5 @@
 """A listening Unix socket that only its owner can open."""
 
-from __future__ import annotations
-
 import os
 import socket
 from typing import TYPE_CHECKING

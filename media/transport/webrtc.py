@@ -1,7 +1,5 @@
 """One WebRTC peer: its ICE path, DTLS handshake, SRTP keys and idle timeout."""
 
-from __future__ import annotations
-
 import asyncio
 import secrets
 import time

@@ -1,7 +1,5 @@
 """The state and background tasks of a hub process."""
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import logging

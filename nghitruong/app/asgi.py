@@ -1,7 +1,5 @@
 """The hub's ASGI application: pages, live socket and health checks."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from contextlib import asynccontextmanager

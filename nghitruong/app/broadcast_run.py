@@ -1,7 +1,5 @@
 """One continuous run of the broadcast, with its encoder and in-memory delay buffer."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import secrets

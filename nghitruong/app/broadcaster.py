@@ -1,7 +1,5 @@
 """Broadcast audio and video to the portal while the sitting is public and has viewers."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import time

@@ -1,7 +1,5 @@
 """Build the portal's live bulletin. Closed sittings are omitted regardless of the settings."""
 
-from __future__ import annotations
-
 from datetime import date, datetime
 from typing import TYPE_CHECKING
 

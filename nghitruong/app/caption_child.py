@@ -1,7 +1,5 @@
 """The child process that transcribes a few seconds of a growing recording per request."""
 
-from __future__ import annotations
-
 import sys
 from contextlib import suppress
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Generate live captions by sending the latest seconds of the recording to a child process."""
 
-from __future__ import annotations
-
 import asyncio
 import fcntl
 import logging
@@ -97,7 +95,7 @@ class Captioner:
             while child.returncode is None and await self._model() == model:
                 await self._caption_next(child)
                 await asyncio.sleep(POLL_SECONDS)
-        except (TimeoutError, ConnectionError, asyncio.IncompleteReadError):
+        except TimeoutError, ConnectionError, asyncio.IncompleteReadError:
             pass
         finally:
             await stop_process(child)

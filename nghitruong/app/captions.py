@@ -1,7 +1,5 @@
 """Distribute live captions to hall displays and the public. Nothing is stored."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 import msgspec

@@ -4,8 +4,6 @@
 other hubs read it from the journal.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from contextlib import suppress

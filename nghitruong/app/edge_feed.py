@@ -5,8 +5,6 @@ takes the lease and starts a new term. Messages go through one ordered queue. An
 term, and edges then read a snapshot.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import time

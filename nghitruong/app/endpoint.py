@@ -1,7 +1,5 @@
 """The live WebSocket endpoint: authenticate a screen, then choose its session and view."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import secrets
@@ -64,7 +62,7 @@ class LiveEndpoint:
         try:
             visitor = await self._visitor(websocket)
             meeting = await self._meeting(websocket, visitor) if visitor else None
-        except (SQLAlchemyError, OSError, TooManyOpen):
+        except SQLAlchemyError, OSError, TooManyOpen:
             self._count_rejection(TRY_LATER)
             # The sign-in cannot be checked.
             await reject_socket(websocket, TRY_LATER, REASONS[TRY_LATER])
@@ -108,7 +106,7 @@ class LiveEndpoint:
         genuine = link_version(site, number, websocket.query_params.get("link", "")) is not None
         try:
             meeting = await self._app.add(number) if genuine else None
-        except (SQLAlchemyError, OSError, UserError):
+        except SQLAlchemyError, OSError, UserError:
             self._count_rejection(TRY_LATER)
             await reject_socket(websocket, TRY_LATER, REASONS[TRY_LATER])
             return

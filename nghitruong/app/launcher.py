@@ -1,7 +1,5 @@
 """The files from which the package's installer and menu launcher learn the hub's address."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Connect one live meeting's command queue, screens, timers and ballot boxes."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Track lost screens across hubs, so that desks and the technician's page agree."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from itertools import chain
 from typing import TYPE_CHECKING

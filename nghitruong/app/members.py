@@ -4,8 +4,6 @@ It also brings suspensions into opened meetings, and elections and reliefs into 
 The office is imported late, because a hub starts before it is loaded.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from typing import TYPE_CHECKING

@@ -3,8 +3,6 @@
 The client library is imported on the first request. `hub/metrics.py` does the counting.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING, Any, NamedTuple
 

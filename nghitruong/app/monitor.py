@@ -3,8 +3,6 @@
 Other hubs' samples arrive over the bus.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import os

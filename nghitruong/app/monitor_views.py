@@ -1,7 +1,5 @@
 """The technician's page, with the live status of hubs, displays and tablets."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

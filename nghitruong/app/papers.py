@@ -1,7 +1,5 @@
 """Write what issued papers ask for into the journals of their meetings."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from threading import Event, Thread

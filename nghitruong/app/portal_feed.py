@@ -3,8 +3,6 @@
 Each datagram is a whole bulletin and sending never blocks, so a slow portal cannot delay the hub.
 """
 
-from __future__ import annotations
-
 import asyncio
 import os
 import socket

@@ -4,8 +4,6 @@ The hub locks the first byte and the portal the second. Each can thus detect the
 without a process id, which might have been reused.
 """
 
-from __future__ import annotations
-
 import fcntl
 import os
 import time
@@ -34,7 +32,7 @@ def grant(folder: Path) -> BinaryIO:
 def take(lease: int, byte: int) -> bool:
     try:
         fcntl.lockf(lease, fcntl.LOCK_EX | fcntl.LOCK_NB, 1, byte)
-    except (BlockingIOError, PermissionError):
+    except BlockingIOError, PermissionError:
         return False
     return True
 

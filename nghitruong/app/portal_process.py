@@ -1,7 +1,5 @@
 """Hold the portal's port and supervise the portal process, which survives a crash of the hub."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import pickle

@@ -1,7 +1,5 @@
 """PostgreSQL storage shared by several hubs, optionally with a standby."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from typing import TYPE_CHECKING

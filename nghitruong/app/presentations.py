@@ -1,7 +1,5 @@
 """Stops a presentation whose version is no longer issued to all, whichever process changed that."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import suppress
 from typing import TYPE_CHECKING

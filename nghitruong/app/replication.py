@@ -1,7 +1,5 @@
 """Monitor the standby database, continue without it on command, and journal each change."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from typing import TYPE_CHECKING, NamedTuple
@@ -129,7 +127,7 @@ class ReplicationMonitor:
         while True:
             try:
                 self.now = await asyncio.to_thread(self._record.copies)
-            except (SQLAlchemyError, OSError):
+            except SQLAlchemyError, OSError:
                 self.now = None
             for meeting in self._meetings.values():
                 meeting.copying.update(self.now)

@@ -1,7 +1,5 @@
 """After a restart, keep people signed in and expect their screens to reconnect."""
 
-from __future__ import annotations
-
 import logging
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The routes of all pages. Importing them is slow, so the hub first serves its screens."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from starlette.responses import JSONResponse, Response

@@ -1,7 +1,5 @@
 """Save the last bulletin on disk, for a portal that starts while the hub is down."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import time

@@ -1,7 +1,5 @@
 """Serve the application over HTTP and WebSockets with uvicorn."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import os

@@ -1,7 +1,5 @@
 """Give page handlers, which run in threads, access to the sessions on the event loop."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from concurrent.futures import CancelledError

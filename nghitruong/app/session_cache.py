@@ -4,8 +4,6 @@ A council accumulates hundreds of sessions. A past one is loaded on demand and e
 Listing sessions loads none.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import time

@@ -1,7 +1,5 @@
 """Chooses the session for a screen that names none, and moves screens that were left open."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 Signatures are in the office's database, which all hubs share, and not in the journal.
 """
 
-from __future__ import annotations
-
 import logging
 from typing import TYPE_CHECKING
 

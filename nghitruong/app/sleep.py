@@ -3,8 +3,6 @@
 The file outlasts a crash or a power cut, so the province's server starts such a hub unasked.
 """
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import suppress
 from typing import TYPE_CHECKING

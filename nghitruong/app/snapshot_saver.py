@@ -1,7 +1,5 @@
 """Keep the snapshots of the loaded sessions recent."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from typing import TYPE_CHECKING

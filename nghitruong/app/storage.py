@@ -1,7 +1,5 @@
 """The hub's storage: its own SQLite files, or a database shared with other hubs."""
 
-from __future__ import annotations
-
 import asyncio
 import fcntl
 import logging

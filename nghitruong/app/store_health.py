@@ -1,7 +1,5 @@
 """Checks the office's file store in the background, so that no health check waits for it."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from threading import Thread

@@ -5,8 +5,6 @@ all that they have cached, and each busy thread makes it wait longer for the int
 The worker and commands share only its processor, and are told through `hub.vote_signal`.
 """
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import sys

@@ -3,8 +3,6 @@
 This runs in its own task, so a slow or damaged office database never delays a vote.
 """
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import suppress
 from typing import TYPE_CHECKING

@@ -3,8 +3,6 @@
 Jobs that repeat within minutes look for changes. While nothing changes, they can wait.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeGuard

@@ -4,8 +4,6 @@ The messages are those of `office.kit.jobs.slots`. A place saves memory and prot
 hub that gets none, as from a server of an earlier release, starts its worker all the same.
 """
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import asynccontextmanager, closing, suppress
 from typing import TYPE_CHECKING

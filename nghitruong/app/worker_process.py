@@ -1,7 +1,5 @@
 """Start the office's worker when a job is due, restart it if it exits, and stop it when idle."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import pickle

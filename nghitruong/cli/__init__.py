@@ -1,7 +1,5 @@
 """What the people who look after the hall's machine can ask of it by typing."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Self

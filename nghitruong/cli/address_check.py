@@ -1,7 +1,5 @@
 """Tries an address before anything is served there, so that it can be said what is in the way."""
 
-from __future__ import annotations
-
 import errno
 import socket
 from pathlib import Path

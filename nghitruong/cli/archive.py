@@ -1,7 +1,5 @@
 """Writes a session as one folder that needs nothing else, and reads such a folder back."""
 
-from __future__ import annotations
-
 from contextlib import ExitStack, contextmanager
 from functools import partial
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Copies the whole record to another disk while it is served, and proves the copy."""
 
-from __future__ import annotations
-
 import os
 import sqlite3
 import sys

@@ -1,7 +1,5 @@
 """Says how old the newest proven copy in a folder is."""
 
-from __future__ import annotations
-
 import json
 from contextlib import suppress
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """Tells whoever looks at the terminal that the machine's clock is wrong, and when it is not."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, TextIO
 
 from hub.catalogue import text

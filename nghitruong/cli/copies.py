@@ -1,7 +1,5 @@
 """Records, at the machine, whether the record is on one disk or on two, who decided it and why."""
 
-from __future__ import annotations
-
 import json
 import secrets
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Carries a record from a data folder to a database of several hubs, or back."""
 
-from __future__ import annotations
-
 import json
 import re
 import sqlite3

@@ -3,8 +3,6 @@
 The server may be of an earlier release, so these arguments and fields are a stable format.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

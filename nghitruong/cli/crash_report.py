@@ -1,7 +1,5 @@
 """What a command says of itself: which programme it is, and where a fault ended it."""
 
-from __future__ import annotations
-
 import os
 import platform
 import re

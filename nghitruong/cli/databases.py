@@ -1,7 +1,5 @@
 """Says what keeps a command from its PostgreSQL: by the server's words, without any secret."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

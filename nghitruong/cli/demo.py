@@ -1,7 +1,5 @@
 """Starts a demonstration council on this machine, with a session half-way through."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Runs the health checks from a shell, whether or not a hub is serving. It changes nothing."""
 
-from __future__ import annotations
-
 import json
 import os
 from contextlib import closing, nullcontext, suppress

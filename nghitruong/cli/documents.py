@@ -1,7 +1,5 @@
 """Takes documents in from this machine's disk, whether or not a hub is serving the folder."""
 
-from __future__ import annotations
-
 import sys
 from contextlib import ExitStack, contextmanager
 from threading import Thread

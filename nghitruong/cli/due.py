@@ -1,7 +1,5 @@
 """Prints the last day of a deadline, by the council's calendar or else the national one."""
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Serves what full hubs show the public and the hall, with nothing of its own."""
 
-from __future__ import annotations
-
 import os
 from typing import TYPE_CHECKING
 

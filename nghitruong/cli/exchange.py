@@ -1,7 +1,5 @@
 """Reads an edXML package, tries the configured end, and runs the simulator of the axis."""
 
-from __future__ import annotations
-
 import sqlite3
 from contextlib import suppress
 from pathlib import Path

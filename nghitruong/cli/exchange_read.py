@@ -1,7 +1,5 @@
 """Prints what an edXML package says, and saves its attachments if asked."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import sys

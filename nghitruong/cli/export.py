@@ -1,7 +1,5 @@
 """Writes a whole session as one file that others can read."""
 
-from __future__ import annotations
-
 import os
 import sqlite3
 import sys
@@ -135,7 +133,7 @@ def system_user() -> str:
     """Return who is signed in at this machine; a container may have no names for its users."""
     try:
         return getuser()
-    except (KeyError, OSError):
+    except KeyError, OSError:
         return login_name()
 
 

@@ -1,7 +1,5 @@
 """Says in one sentence why a command could not go on, whatever it was that refused."""
 
-from __future__ import annotations
-
 import errno
 import sqlite3
 from typing import TYPE_CHECKING

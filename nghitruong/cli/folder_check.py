@@ -1,7 +1,5 @@
 """Looks at a data folder: what keeps this user from working in it, and what may go wrong there."""
 
-from __future__ import annotations
-
 import errno
 import os
 from typing import TYPE_CHECKING

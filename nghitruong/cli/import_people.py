@@ -1,7 +1,5 @@
 """Asks whoever imports a list who is who, where names leave a doubt."""
 
-from __future__ import annotations
-
 import sys
 from typing import TYPE_CHECKING
 

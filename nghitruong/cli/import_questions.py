@@ -1,7 +1,5 @@
 """The preview's questions in the shell: they end an import until they are answered or accepted."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from nghitruong.cli import CommandError, terminal_language

@@ -1,7 +1,5 @@
 """The record as an import from the shell uses it; a hub may be serving it meanwhile."""
 
-from __future__ import annotations
-
 from functools import cached_property, partial
 from typing import TYPE_CHECKING
 

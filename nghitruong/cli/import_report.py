@@ -1,7 +1,5 @@
 """What an import tells on standard error: the preview, line by line."""
 
-from __future__ import annotations
-
 import sys
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Brings in a session that the office prepared as files, or updates it from corrected ones."""
 
-from __future__ import annotations
-
 import json
 import sys
 from contextlib import ExitStack

@@ -1,7 +1,5 @@
 """Imports, lists and searches the library of acts, whether or not a hub is serving the folder."""
 
-from __future__ import annotations
-
 import sys
 from collections import Counter
 from contextlib import ExitStack

@@ -1,7 +1,5 @@
 """Writes a session's minutes and annexes into a folder, whether or not a hub is serving."""
 
-from __future__ import annotations
-
 import os
 import tempfile
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Lists, installs, exports and removes the speech and similarity models."""
 
-from __future__ import annotations
-
 import json
 from functools import partial
 from typing import TYPE_CHECKING

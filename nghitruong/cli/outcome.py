@@ -1,7 +1,5 @@
 """Works out published figures: percentages, what was needed, what was decided."""
 
-from __future__ import annotations
-
 import sys
 from pathlib import Path
 from typing import TYPE_CHECKING

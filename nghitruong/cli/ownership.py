@@ -1,7 +1,5 @@
 """Whose the files of a data folder are: what root makes there belongs to whoever serves it."""
 
-from __future__ import annotations
-
 import errno
 import os
 import pwd
@@ -53,7 +51,7 @@ def _outside_folders(data: Path) -> list[Path]:
         return []
     try:
         chosen = settings.load(data)
-    except (settings.BadSettings, OSError):  # whoever needs them says so
+    except settings.BadSettings, OSError:  # whoever needs them says so
         return []
     return [
         path for path in (chosen.recordings_dir, chosen.files_dir) if not path.is_relative_to(data)

@@ -1,7 +1,5 @@
 """The group of commands for voters' petitions."""
 
-from __future__ import annotations
-
 from importlib import import_module
 from typing import TYPE_CHECKING
 

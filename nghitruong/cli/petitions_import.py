@@ -1,7 +1,5 @@
 """Takes in the petitions of a table, without a session or a running hub."""
 
-from __future__ import annotations
-
 import json
 import sys
 from contextlib import ExitStack

@@ -1,7 +1,5 @@
 """Counts the petitions of one round, or of all."""
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING, Any
 

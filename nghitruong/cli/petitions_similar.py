@@ -1,7 +1,5 @@
 """Prints the petitions that are most like a text."""
 
-from __future__ import annotations
-
 import json
 import sys
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """Serves the public side, at a lower priority than any hub."""
 
-from __future__ import annotations
-
 import pickle
 import socket
 import sys

@@ -1,7 +1,5 @@
 """What a portal does that a hub has started: wait for a visitor, and outlive the hub a while."""
 
-from __future__ import annotations
-
 import os
 import select
 import stat

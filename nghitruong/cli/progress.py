@@ -1,7 +1,5 @@
 """Shows a command's progress on stderr: one redrawn line on a terminal, else a few plain lines."""
 
-from __future__ import annotations
-
 import os
 import sys
 from contextlib import contextmanager, suppress

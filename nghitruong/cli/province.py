@@ -1,7 +1,5 @@
 """The provincial technician's command. Most of it asks the running server."""
 
-from __future__ import annotations
-
 import sys
 from functools import partial
 from getpass import getpass

@@ -1,7 +1,5 @@
 """Serves a made-up province with three communes on this machine, behind an nginx of its own."""
 
-from __future__ import annotations
-
 import os
 from tempfile import TemporaryDirectory
 from threading import Thread

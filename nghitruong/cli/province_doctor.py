@@ -1,7 +1,5 @@
 """`nghitruong doctor` on a province's folder, whether or not its server runs."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """Print the state of a province's councils."""
 
-from __future__ import annotations
-
 import sys
 from typing import TYPE_CHECKING
 

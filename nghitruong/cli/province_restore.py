@@ -1,7 +1,5 @@
 """Restore a whole province: through its server if that runs, or else in this process."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import pwd

@@ -1,7 +1,5 @@
 """Writes questions and promises of a session as a file: for programs, or for a spreadsheet."""
 
-from __future__ import annotations
-
 import sqlite3
 import sys
 from typing import TYPE_CHECKING
@@ -93,7 +91,7 @@ def load_verdicts(data: Path, session: int, today: date, language: str) -> dict[
     try:
         with office.connect() as connection:
             judged = judged_promises(connection, today, session)
-    except (SQLAlchemyError, sqlite3.Error):
+    except SQLAlchemyError, sqlite3.Error:
         print(text(language, "cli.questions_no_verdicts"), file=sys.stderr)
         return {}
     finally:

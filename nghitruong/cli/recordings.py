@@ -1,7 +1,5 @@
 """Cuts recorded sittings into their speeches and votes, by the times of the journal."""
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 Every step can be repeated, so after a power cut the next start finishes the work.
 """
 
-from __future__ import annotations
-
 import shutil
 from contextlib import suppress
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Rehearses a whole sitting the night before, with faults, and prints whether the hall is ready."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import os

@@ -1,7 +1,5 @@
 """Lets an administrator who has lost their password or phone back in, from the server's shell."""
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Puts a backup back where the record belongs: into the data folder, or into the database."""
 
-from __future__ import annotations
-
 import os
 import sys
 from contextlib import contextmanager, suppress

@@ -1,7 +1,5 @@
 """Warns that a restored backup lacks what was exchanged with other bodies after it was made."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -1,7 +1,5 @@
 """`restore --keys-only`: bring lost keys back from a backup disk, and leave the record as it is."""
 
-from __future__ import annotations
-
 import json
 import os
 from contextlib import suppress

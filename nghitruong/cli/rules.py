@@ -1,7 +1,5 @@
 """Prints the rules in force: thresholds, what follows from ratings, settings, each with its law."""
 
-from __future__ import annotations
-
 import json
 import sys
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """Runs the server of a hub, an edge or the portal."""
 
-from __future__ import annotations
-
 import signal
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Searches the documents of all sessions, drafts too."""
 
-from __future__ import annotations
-
 import json
 import sys
 from typing import TYPE_CHECKING, Any

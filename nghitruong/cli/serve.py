@@ -1,7 +1,5 @@
 """Serves the sitting to all screens of the hall."""
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import logging

@@ -1,7 +1,5 @@
 """The arguments of `serve`. It opens its port before it loads the server, which takes a while."""
 
-from __future__ import annotations
-
 from contextlib import ExitStack
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Says who signed a PDF, and whether it has changed since."""
 
-from __future__ import annotations
-
 import sys
 from typing import TYPE_CHECKING
 

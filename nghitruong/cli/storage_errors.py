@@ -1,7 +1,5 @@
 """What to say, and how to end, where a record can't be read: the cause and the cure."""
 
-from __future__ import annotations
-
 import os
 from typing import TYPE_CHECKING
 

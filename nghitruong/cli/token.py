@@ -1,7 +1,5 @@
 """Runs the agent for a USB token on the signer's own PC."""
 
-from __future__ import annotations
-
 import re
 from contextlib import suppress
 from getpass import getpass

@@ -1,7 +1,5 @@
 """Proves that nothing in the record was changed and every result is right."""
 
-from __future__ import annotations
-
 import json
 import sys
 from getpass import getpass

@@ -1,7 +1,5 @@
 """Runs the office's jobs, at a lower priority than any hub."""
 
-from __future__ import annotations
-
 import gc
 import os
 import pickle

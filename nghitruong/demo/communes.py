@@ -1,7 +1,5 @@
 """A made-up commune's petitions and its consent, beside a provincial council."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """What the demonstration's council decides, as it was written down: figures, names, lists."""
 
-from __future__ import annotations
-
 import msgspec
 from msgspec import Struct
 

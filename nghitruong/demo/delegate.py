@@ -1,7 +1,5 @@
 """A simulated delegate: looks at a tablet's parts and, after a while, acts as people do."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING, Any
 
@@ -65,7 +63,7 @@ class SimulatedDelegate:
         self._done.add(about)
         try:
             await screen.ask(command)
-        except (Refusal, Unanswered):
+        except Refusal, Unanswered:
             return  # a person would see why, and let it be
 
     def wishes(self, parts: Parts) -> Iterator[Wish]:

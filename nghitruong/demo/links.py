@@ -1,7 +1,5 @@
 """The ways into a demonstration: links for its people and displays, cookies for the rest."""
 
-from __future__ import annotations
-
 from functools import cache, partial
 from typing import TYPE_CHECKING
 

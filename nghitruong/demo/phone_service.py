@@ -1,7 +1,5 @@
 """A strict simulator of VNPT SmartCA and Viettel MySign. It shares no code with our clients."""
 
-from __future__ import annotations
-
 import json
 import re
 import secrets
@@ -73,7 +71,7 @@ class PhoneService:
                 else:
                     _require(path.startswith(MYSIGN))
                     result = self._mysign(path.removeprefix(MYSIGN), body, authorization)
-        except (LookupError, TypeError, ValueError):
+        except LookupError, TypeError, ValueError:
             bad = (400, {"error": "58071", "error_description": "Invalid parameter"})
             result = _envelope(400, "BAD_REQUEST") if is_smartca else bad
         return result[0], json.dumps(result[1]).encode()

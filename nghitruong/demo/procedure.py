@@ -1,7 +1,5 @@
 """What the demonstration's council decides beside its resolutions: programme, people, lists."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

@@ -1,7 +1,5 @@
 """What was asked, answered and promised in the demonstration, and the questioning still to come."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """A screen without a picture: an ordinary client over a socket, for whoever acts by programme."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json
@@ -168,7 +166,7 @@ class SocketScreen:
         try:
             async for text in self._socket:
                 await self._take(json.loads(text))
-        except (OSError, EOFError, ConnectionClosed):
+        except OSError, EOFError, ConnectionClosed:
             pass
         finally:
             self.closed.set()

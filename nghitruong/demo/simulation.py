@@ -1,7 +1,5 @@
 """All simulated delegates of a demonstration: ordinary socket clients in a process of their own."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 import sys

@@ -1,7 +1,5 @@
 """What has happened in the demonstration before it starts: two days of a session, and a morning."""
 
-from __future__ import annotations
-
 import random
 from datetime import datetime, timedelta
 from importlib.resources import files

@@ -1,7 +1,5 @@
 """An edge hub while it is open: what it was told, and the screens it passes that on to."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import time

@@ -1,7 +1,5 @@
 """The web application of an edge: its live socket, its signs of health and the public page."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from contextlib import asynccontextmanager

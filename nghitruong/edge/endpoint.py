@@ -3,8 +3,6 @@
 Every socket that is turned away is told why by its closing code and, in one word, its reason.
 """
 
-from __future__ import annotations
-
 import logging
 import secrets
 from typing import TYPE_CHECKING, NamedTuple

@@ -1,7 +1,5 @@
 """An edge's figures for a scraper, which brings the token of the settings."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ The frames are passed on as they came and merged as a screen merges them, so tha
 later sees the same. What does not follow on is not shown: the whole is read first.
 """
 
-from __future__ import annotations
-
 import struct
 from collections import deque
 from functools import partial

@@ -1,7 +1,5 @@
 """Serves the portal the way a hub is served, and lets it hear the public feed."""
 
-from __future__ import annotations
-
 import asyncio
 from collections import Counter
 from contextlib import suppress

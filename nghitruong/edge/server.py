@@ -1,7 +1,5 @@
 """Serving an edge over HTTP and WebSockets, the same way a full hub is served."""
 
-from __future__ import annotations
-
 import logging
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The edge's ear on Redis: it listens and reads, and says nothing there."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import time

@@ -1,7 +1,5 @@
 """The forms with which a technician sets up an account, signs in and changes the password."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from starlette.concurrency import run_in_threadpool

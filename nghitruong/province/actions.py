@@ -1,7 +1,5 @@
 """The technician's requests, which the page and the command both send."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 from functools import partial

@@ -4,8 +4,6 @@ The process gets the socket as it would from systemd, and exits by itself when i
 Meanwhile the kernel queues connections, so none is lost between two runs.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import os

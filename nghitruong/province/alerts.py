@@ -1,7 +1,5 @@
 """Mail the technician about each failure once, and about several failures together."""
 
-from __future__ import annotations
-
 import logging
 from contextlib import suppress
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The province's own audit log: who did what on its page or command line, and its collector."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The command's end of the control socket."""
 
-from __future__ import annotations
-
 import errno
 import os
 import socket

@@ -1,7 +1,5 @@
 """Run the `nghitruong` command on one council's folder, with the settings that keep it apart."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Read the list of a province's communes, from a file or from typed lines."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 Only the server's own user can open it, so it needs no sign-in.
 """
 
-from __future__ import annotations
-
 from http import HTTPStatus
 from typing import TYPE_CHECKING, cast
 

@@ -1,7 +1,5 @@
 """Serve one council: its hub and portal on demand, its jobs while it sleeps, and its backups."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import os

@@ -1,7 +1,5 @@
 """Prepare a council's folder and report on it. This runs in a process of that council's own."""
 
-from __future__ import annotations
-
 from contextlib import ExitStack
 from typing import TYPE_CHECKING
 

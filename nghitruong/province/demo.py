@@ -1,7 +1,5 @@
 """The councils of the demonstration's province, prepared in this process."""
 
-from __future__ import annotations
-
 from contextlib import ExitStack
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The exchange for councils on their own PCs: our own protocol, over the province's folder."""
 
-from __future__ import annotations
-
 from hmac import compare_digest
 from tempfile import TemporaryFile
 from typing import IO, TYPE_CHECKING
@@ -56,7 +54,7 @@ class Gateway:
                 async for chunk in request.stream():
                     body.write(chunk)
                 return await run_in_threadpool(_perform, end, request, body)
-        except (msgspec.DecodeError, ClientDisconnect):
+        except msgspec.DecodeError, ClientDisconnect:
             return _json(Failure("Bad Request"), 400)
         except UserError as error:
             status = 422 if isinstance(error, Rejected) else 503

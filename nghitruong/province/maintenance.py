@@ -1,7 +1,5 @@
 """What the technician does to one council: prepare, suspend, upgrade or remove it."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

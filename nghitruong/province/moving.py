@@ -1,7 +1,5 @@
 """Move a council to its own PC, or serve it from a backup."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import shutil

@@ -1,7 +1,5 @@
 """nginx's configuration. It names no council, so adding one needs no reload."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

@@ -1,7 +1,5 @@
 """Work out a province's councils from their backups, where the disk lacks its own records."""
 
-from __future__ import annotations
-
 import logging
 from contextlib import suppress
 from itertools import count

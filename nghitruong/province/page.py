@@ -1,7 +1,5 @@
 """The technician's page. It shows how the councils are, and nothing that they hold."""
 
-from __future__ import annotations
-
 import shutil
 from collections import Counter
 from functools import partial, wraps

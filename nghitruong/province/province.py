@@ -1,7 +1,5 @@
 """All councils of a province, and the tasks that the technician has given them."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from collections import deque

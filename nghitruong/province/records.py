@@ -1,7 +1,5 @@
 """What the province's server knows about each council. None of it is the council's content."""
 
-from __future__ import annotations
-
 import logging
 import re
 from datetime import datetime

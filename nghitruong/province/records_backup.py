@@ -3,8 +3,6 @@
 All of it is sealed with the province's recovery code, in a folder named after that code's sheet.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from hashlib import sha256
 from typing import TYPE_CHECKING
@@ -79,7 +77,7 @@ def _read_copies(backups_dir: Path, code: str) -> list[Saved | None]:
         try:
             sealed = (folder_for(backups_dir, code) / name).read_bytes()
             copies.append(json.decode(recovery.code_key(code).unseal(sealed), type=Saved))
-        except (FileNotFoundError, ValueError):
+        except FileNotFoundError, ValueError:
             copies.append(None)
     return copies
 

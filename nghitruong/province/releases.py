@@ -1,7 +1,5 @@
 """The installed versions of the program. They stand side by side, and each council uses one."""
 
-from __future__ import annotations
-
 import re
 import sys
 from contextlib import suppress

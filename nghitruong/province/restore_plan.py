@@ -3,8 +3,6 @@
 Each council is left marked `must_restore`, so nothing serves it until `restoring` has its data.
 """
 
-from __future__ import annotations
-
 import asyncio
 import shutil
 from contextlib import suppress
@@ -240,7 +238,7 @@ def _restore_trays(plan: Plan) -> list[Notice]:
     for package in plan.saved.packages:
         try:
             content = records_backup.read_package(settings.backups_dir, plan.code, package)
-        except (OSError, ValueError):
+        except OSError, ValueError:
             notices.append(Notice("province.restore_package", name=package.name, to=package.tray))
         else:
             write_private(settings.exchange_dir / package.tray / package.name, content)

@@ -1,7 +1,5 @@
 """The second step of restoring a province: bring back one council's data."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import suppress
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The province's server process. No request of a council passes through it."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import signal

@@ -1,7 +1,5 @@
 """The settings of a province's server, from `province.toml` in its folder."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 from typing import Annotated, Literal

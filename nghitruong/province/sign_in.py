@@ -1,7 +1,5 @@
 """The technician signs in with a link from the command, so the page has no password to guess."""
 
-from __future__ import annotations
-
 from time import monotonic
 
 from hub.auth.keys import new_token, token_digest

@@ -1,7 +1,5 @@
 """How each council is, for the technician's page and command."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The technicians' personal accounts: a council's sign-in code on a database of its own."""
 
-from __future__ import annotations
-
 import re
 from threading import Lock
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The page to which nginx turns when a host name has no council that answers."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from starlette.applications import Starlette

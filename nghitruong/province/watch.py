@@ -1,7 +1,5 @@
 """What the server does unasked for the whole province: back up its records, and mail failures."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import suppress
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ Heavy jobs ask through `office.kit.jobs.slots`. Hubs ask another instance, throu
 `nghitruong.app.worker_place`, before they start a worker.
 """
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import suppress
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The report of a rehearsal on one sheet of A4: the verdict first, then what it rests on."""
 
-from __future__ import annotations
-
 from math import log10
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The council of a rehearsal: as many delegates as the real one, none of them real."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

@@ -1,7 +1,5 @@
 """The simulated delegates: each with a screen of its own that comes back whenever it is cut off."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 import secrets

@@ -1,7 +1,5 @@
 """What is broken on purpose while delegates vote, and how soon everything is whole again."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 import time

@@ -1,7 +1,5 @@
 """What the notes of a rehearsal amount to: latencies, capacity, weak tablets, and the verdict."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 from itertools import pairwise
 from typing import TYPE_CHECKING, Literal

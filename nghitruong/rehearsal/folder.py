@@ -1,7 +1,5 @@
 """The folder of a rehearsal: never one that holds, or will hold, the record of a real session."""
 
-from __future__ import annotations
-
 import os
 import shutil
 from typing import TYPE_CHECKING, NamedTuple
@@ -74,7 +72,7 @@ def real_council(data: Path, database: str = "") -> RealCouncil:
         return RealCouncil()
     try:
         *_, newest = _meetings(data, database)
-    except (ValueError, VerificationError, DBAPIError):
+    except ValueError, VerificationError, DBAPIError:
         return RealCouncil()
     return RealCouncil(newest.session.council, total_delegates(newest))
 

@@ -1,7 +1,5 @@
 """What a rehearsal writes down while it goes on; its report is computed from nothing else."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import TYPE_CHECKING, TypeVar
 

@@ -1,7 +1,5 @@
 """Everything a rehearsal needs before its hub starts: its session, sign-ins and links."""
 
-from __future__ import annotations
-
 import ssl
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, NamedTuple

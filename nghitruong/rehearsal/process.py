@@ -1,7 +1,5 @@
 """The rehearsed hub's process: started, killed, started again, stopped."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import sys

@@ -1,7 +1,5 @@
 """The page the technician takes along: what was found, put into words."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

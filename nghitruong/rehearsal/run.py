@@ -1,7 +1,5 @@
 """A rehearsal from its first delegate to its last sitting, bounded in time, stopped when told."""
 
-from __future__ import annotations
-
 import asyncio
 import signal
 import time

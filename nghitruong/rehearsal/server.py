@@ -1,7 +1,5 @@
 """The hub that is rehearsed: the real application, in a process that may be killed."""
 
-from __future__ import annotations
-
 import os
 import signal
 import sys

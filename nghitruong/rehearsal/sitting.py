@@ -1,7 +1,5 @@
 """One sitting of a rehearsal, from the first delegate at the door to the break, as a script."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 import time

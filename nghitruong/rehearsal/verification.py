@@ -1,7 +1,5 @@
 """After a rehearsal: is every acknowledged ballot in the record, and what did the tablets tell?"""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import os
@@ -60,7 +58,7 @@ async def _verified(data: Path) -> str:
         return ""
     try:
         return str(json.loads(said)["said"])
-    except (ValueError, KeyError):
+    except ValueError, KeyError:
         return said.decode(errors="replace").strip() or UNPROVEN
 
 

@@ -66,7 +66,7 @@ def build_file(files: list[tuple[str, bytes]], password: str, addresses: Address
         leaf = max(matching, key=lambda entry: entry.not_valid_after_utc)
         _check(leaf, key)
         hosts = _hosts(_names(leaf), addresses)
-    except (ValueError, UnsupportedAlgorithm, x509.DuplicateExtension, x509.InvalidVersion):
+    except ValueError, UnsupportedAlgorithm, x509.DuplicateExtension, x509.InvalidVersion:
         raise UserError("admin.certificate_unusable") from None
     parts = [
         f"hosts {' '.join(hosts)}\n".encode(),
@@ -180,6 +180,6 @@ def _issued(issuer: x509.Certificate, certificate: x509.Certificate) -> bool:
     """Return whether `issuer` has signed the certificate."""
     try:
         certificate.verify_directly_issued_by(issuer)
-    except (ValueError, TypeError, InvalidSignature, UnsupportedAlgorithm):
+    except ValueError, TypeError, InvalidSignature, UnsupportedAlgorithm:
         return False
     return True

@@ -4,8 +4,6 @@ A subject is the key of the business that an item stands for, such as `draft:12`
 item in each meeting. `wording` is a fingerprint of the title that the item was given.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import or_, select

@@ -6,8 +6,6 @@ database. A `change` is a transaction of that database. The notice is the one th
 session.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from hashlib import sha256
 from itertools import count

@@ -5,8 +5,6 @@ address on which the body answers without signing in, and a subject is the id of
 step is a reminder's distance in days from the deadline.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping, Sequence
 from datetime import date
 from typing import Any

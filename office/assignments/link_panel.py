@@ -4,8 +4,6 @@ A link is a secret web address on which a body answers without signing in. Its s
 what it opens, such as a task.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlencode

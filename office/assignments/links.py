@@ -4,8 +4,6 @@ A link is a row that lets one body open one subject, such as a task, without sig
 is given by its id. A key is the secret in the link's URL; a link may have several, and they expire.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from enum import StrEnum, auto
 from functools import partial

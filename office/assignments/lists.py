@@ -4,8 +4,6 @@ An item is one piece of owed work. Each kind of item, such as tasks or petitions
 `Worklist`. A view is a named filter of a list, such as "owed".
 """
 
-from __future__ import annotations
-
 from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple

@@ -5,8 +5,6 @@ the id of what it opens. A kind is a kind of work, such as tasks or petitions. A
 mail.
 """
 
-from __future__ import annotations
-
 from contextlib import ExitStack
 from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple

@@ -9,8 +9,6 @@ negative before it. A mark is the stored record of a sent reminder. To escalate 
 body's heads and whoever assigned the work.
 """
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from functools import cache
 from typing import TYPE_CHECKING, Any

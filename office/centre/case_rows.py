@@ -4,8 +4,6 @@ A case is one item of any kind of work, such as a petition, a letter or a task. 
 a list. The wall is the command centre's large screen.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, Any, NamedTuple
 

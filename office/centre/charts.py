@@ -3,8 +3,6 @@
 The command centre's page, its large screen and the periodic report all draw this chart.
 """
 
-from __future__ import annotations
-
 from itertools import count, takewhile
 from typing import TYPE_CHECKING, NamedTuple
 

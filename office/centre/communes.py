@@ -4,8 +4,6 @@ The totals are counts of sessions, resolutions, petitions and overdue work, whic
 council may choose to send to the province.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, NamedTuple
 

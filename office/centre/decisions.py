@@ -5,8 +5,6 @@ action that it waits for next. The wall is the command centre's large screen, wh
 all work.
 """
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from textwrap import shorten
 from typing import TYPE_CHECKING, NamedTuple

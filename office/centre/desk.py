@@ -5,8 +5,6 @@ Every figure links to the list of the cases that it counts. An unproven case was
 evidence. "Older" cases have been overdue since before the period.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -4,8 +4,6 @@ A case is one item of any kind of work, such as a petition, a letter or a task. 
 authority that is responsible for a case.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

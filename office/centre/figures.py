@@ -6,8 +6,6 @@ responsible for it. A scope is one commune, one body or the whole province. A sh
 SQL columns that describes one kind of work.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any

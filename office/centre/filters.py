@@ -4,8 +4,6 @@ A scope is the part of the work that the command centre counts: that of one comm
 responsible authority), or of the whole province.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -4,8 +4,6 @@ A case is one item of any kind of work, such as a petition, a letter or a task. 
 while it is the authority responsible for it. A hand-over is a change of that body.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import Integer, Text, case, cast, func, literal_column, select, true

@@ -5,8 +5,6 @@ authority that is responsible for a case. The filter `step` is the action that a
 `word` is its reporter's verdict: a rating, or reopening it.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING, Any

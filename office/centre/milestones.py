@@ -7,8 +7,6 @@ where `subject` is a table's name or a kind of session document, and `item` is a
 or a session's number.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 

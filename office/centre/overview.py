@@ -5,8 +5,6 @@ overdue cases of one body or commune. A body is the authority responsible for a 
 while it is overdue.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from itertools import dropwhile
 from typing import TYPE_CHECKING, NamedTuple

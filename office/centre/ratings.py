@@ -4,8 +4,6 @@ A reporter is a citizen who sent feedback, and who may rate its handling with on
 reopen it. A body is the authority that handled it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import func, literal_column

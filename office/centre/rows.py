@@ -5,8 +5,6 @@ authority that is responsible for a case. A shape is the set of SQL columns that
 of work.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import case, func, literal, select

@@ -77,7 +77,7 @@ class Count(NamedTuple):
         """The share done on time in thousandths, since reports have one decimal."""
         return self._share(1000)
 
-    def points_over(self, other: "Count") -> int | None:
+    def points_over(self, other: Count) -> int | None:
         """Return the gain in percentage points, from the rounded shares that a reader sees."""
         own, others = self.percent, other.percent
         return None if own is None or others is None else own - others
@@ -139,7 +139,7 @@ class StoredDeadline(NamedTuple):
     set_on: date | None = None
     done_on: date | None = None
 
-    def with_deadline(self, due: date | None, day: date) -> "StoredDeadline":
+    def with_deadline(self, due: date | None, day: date) -> StoredDeadline:
         """Return this record after its row got a deadline on a day.
 
         A deadline can be corrected on the day it is set. After that it can only come earlier.

@@ -5,8 +5,6 @@ authority that is responsible for a case. `held` is the period at whose end each
 taken. The filter `step` is the action that a case waits for, and `word` is its reporter's verdict.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, Any
 

@@ -6,8 +6,6 @@ and `prove` is supplying the evidence that a closed case was done. A shape is th
 that describes one kind of work.
 """
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from functools import lru_cache
 from typing import TYPE_CHECKING

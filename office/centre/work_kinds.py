@@ -6,8 +6,6 @@ if it was given more time. `stopped_on` is the day on which its deadline's clock
 `counted` says whether it enters the figures at all.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, NamedTuple
 

@@ -7,8 +7,6 @@ says where it went. A writer is the encrypted identity of a person in the regist
 the staff who screen reports.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

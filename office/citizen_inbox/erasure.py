@@ -6,8 +6,6 @@ it became: the sender's own, and those shared with other people. A track is a pr
 submissions.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -5,8 +5,6 @@ complaint or denunciation that it became. A writer is the letter's encrypted aut
 are texts kept encrypted with them.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -5,8 +5,6 @@ action: to make it a petition, a letter (complaint or denunciation), a report of
 a message to a delegate, or to reply or decline.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.citizen_inbox.operations import without_sender

@@ -5,8 +5,6 @@ does with it: enter it in a register, deliver it to a delegate, reply or decline
 protected: only a clerk with the permit may see who they are, and each look is logged.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

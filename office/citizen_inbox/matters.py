@@ -6,8 +6,6 @@ contact (`own`), their words and the matter's other senders. `decides` marks the
 alone says whether the case is solved.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select

@@ -8,8 +8,6 @@ A matter is a set of connected petitions, reports (cases) and submissions. A dec
 matter, `whose` says what that key refers to, and `fate` what an erasure does to the columns.
 """
 
-from __future__ import annotations
-
 import re
 from functools import partial
 from itertools import pairwise

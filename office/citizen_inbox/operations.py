@@ -6,8 +6,6 @@ identity in the register of letters. A report (case) is about a local problem, s
 seal is to encrypt.
 """
 
-from __future__ import annotations
-
 import secrets
 from io import BytesIO
 from typing import TYPE_CHECKING

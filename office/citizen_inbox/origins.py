@@ -4,8 +4,6 @@ A submission is what a citizen sent through the portal. A report (case) is about
 such as a pothole. A letter is a complaint or denunciation.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select

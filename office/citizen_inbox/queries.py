@@ -5,8 +5,6 @@ send. A writer is a person's encrypted identity in the register of letters. It i
 are a denouncer.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select

@@ -5,8 +5,6 @@ A sender follows their submission or report (case) on the portal with the code o
 published it, or has written it to this sender. The centre is the staff who screen reports.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Where and when a citizen can come in person, from what the council has published."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.catalogue import text

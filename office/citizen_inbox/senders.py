@@ -6,8 +6,6 @@ problems (cases) from which it was made, directly or through a petition. A track
 that handles a submission.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

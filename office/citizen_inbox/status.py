@@ -6,8 +6,6 @@ says in which registers a matter is now. A status's `subject` is its short descr
 matter. A text is `cleared` if it is public or was written to this sender.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace

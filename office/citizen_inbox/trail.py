@@ -5,8 +5,6 @@ a local problem, such as a pothole. A letter is a complaint or denunciation. A m
 citizen raised, in whichever register it is.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

@@ -5,8 +5,6 @@ send. A code is the look-up number on their receipt. A trail says in which regis
 now.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

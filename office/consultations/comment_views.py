@@ -5,8 +5,6 @@ whole. The drafter is the unit that wrote it and answers. A view is one of the l
 a submission is what a citizen sent through the portal.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ whole. A submission is what a citizen sent through the portal, which is stored e
 that came on paper has none.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import exists, select

@@ -4,8 +4,6 @@ A consultation invites public comments on a draft. A version is one revision of 
 document. A piece is a paragraph or table of its text, and a part is an article or annex.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -4,8 +4,6 @@ A consultation invites public comments on a draft resolution. The drafter is the
 and answers. A piece is a paragraph or table of the text, and a part is an article or annex.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, Any
 

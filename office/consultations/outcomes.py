@@ -5,8 +5,6 @@ pairs say which adopted part each part of the draft became, and a fate says whet
 changed or dropped. An edition is the session as it was published.
 """
 
-from __future__ import annotations
-
 from difflib import SequenceMatcher
 from functools import cached_property
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ The consulted text is the draft resolution on which the public commented. A part
 annex.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import UserError

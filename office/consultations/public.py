@@ -4,8 +4,6 @@ A consultation invites public comments on a draft resolution. A part is an artic
 whole draft. An event is a step such as its opening or the draft's adoption.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ is an article, an annex or the whole draft. The summary is the official paper of
 answers. `SHELF` joins documents with their versions and files.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

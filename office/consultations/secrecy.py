@@ -4,8 +4,6 @@ A consultation invites public comments on a draft resolution. Its summary is the
 the comments and their answers.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -1,7 +1,5 @@
 """Takes the names of those who commented out of comments and answers."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.meeting.sitting.names import fold

@@ -4,8 +4,6 @@ The comments are the public's on a draft resolution, each on one part: an articl
 whole. A verdict says whether the drafter accepted a comment.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING
 

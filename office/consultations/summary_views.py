@@ -3,8 +3,6 @@
 The summary is the official paper of the public's comments on a draft, and of their answers.
 """
 
-from __future__ import annotations
-
 from io import BytesIO
 from typing import TYPE_CHECKING
 

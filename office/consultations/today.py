@@ -5,8 +5,6 @@ if it has none. The summary is the official paper of comments and answers. Pairi
 adopted article each article of the draft became.
 """
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from functools import partial
 from typing import TYPE_CHECKING, Any

@@ -5,8 +5,6 @@ portal. A part is the article or annex that the comment is on, and the summary i
 of all comments and answers.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

@@ -4,8 +4,6 @@ A consultation invites public comments on a draft resolution. A part is an artic
 is a picture, equation or the like that could not be carried over from the draft's file.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from functools import partial
 from typing import TYPE_CHECKING

@@ -6,8 +6,6 @@ issued. An edition is the notice's entry in the register of outgoing papers, and
 is the key of what it is about, such as `convening:12`.
 """
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from typing import TYPE_CHECKING, Any
 

@@ -3,8 +3,6 @@
 An issue is a session's convening notice as it was last sent, and its `summons` is the content.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace

@@ -5,8 +5,6 @@ official paper addressed to all, while each delegate gets a copy with their name
 paper's entry in the outgoing register, where its subject is `convening:<session>`.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

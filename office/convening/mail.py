@@ -5,8 +5,6 @@ it was last sent. A letter is an e-mail; its occasion says why it is sent: a ver
 the signed file or a reminder. The worker is the process that runs queued jobs.
 """
 
-from __future__ import annotations
-
 import secrets
 from datetime import timedelta
 from typing import TYPE_CHECKING

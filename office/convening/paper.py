@@ -5,8 +5,6 @@
 the background worker or in a child process of `make_file`.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache, partial
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ The notice convenes a session's delegates. `Summons` is its content, and an issu
 it was last sent. A masked item shows only its number and sitting.
 """
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from itertools import chain
 from typing import TYPE_CHECKING, Any

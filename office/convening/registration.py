@@ -5,8 +5,6 @@ entries in the register, where the subject `convening:<session>` identifies it. 
 paper's full number as written.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -93,7 +93,7 @@ class Summons(Struct, frozen=True, kw_only=True):
     def blanks(self) -> list[str]:
         return blanks_in(self.venue, self.details.place, self.details.signer)
 
-    def masked(self, secret: Iterable[str | None]) -> "Summons":
+    def masked(self, secret: Iterable[str | None]) -> Summons:
         """Return the notice with these items masked.
 
         If that hides anything new, the clerk's wording is dropped too, since it may name them.

@@ -1,7 +1,5 @@
 """The deadlines before and after a plenary session, for its page and the clerk's to-dos."""
 
-from __future__ import annotations
-
 import re
 from datetime import date, timedelta
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ An issue is a session's convening notice as it was last sent to the delegates. A
 signed paper's entry in the outgoing register.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.outgoing.operations import State

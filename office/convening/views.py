@@ -4,8 +4,6 @@ The notice convenes a session's delegates. `Summons` is its content, and an issu
 it was last sent. A folder holds the documents of one agenda item.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 

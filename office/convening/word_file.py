@@ -3,8 +3,6 @@
 Slow to load: for the worker and for children of `make_file`.
 """
 
-from __future__ import annotations
-
 import io
 from copy import deepcopy
 from difflib import get_close_matches

@@ -6,8 +6,6 @@ deadlines that were already running keep their dates. A swapped day is a weekday
 makes a day off, or the weekend day that is worked in its place.
 """
 
-from __future__ import annotations
-
 from copy import copy
 from datetime import date
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """The note beside a deadline that falls on a day off."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

@@ -1,7 +1,5 @@
 """Saves and undoes the forms of limits and of days off."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.deadlines.tables import days, rules

@@ -4,8 +4,6 @@ A limit is a legal time limit, such as that for answering a petition. A rule is 
 it, either a default or entered by the council.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.clock import localtime

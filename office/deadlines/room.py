@@ -6,8 +6,6 @@ The live room is the part of the hub that runs a sitting. Its setting `days_off`
 dates, which can drift from the office's calendar of working days.
 """
 
-from __future__ import annotations
-
 import logging
 from datetime import date
 from typing import TYPE_CHECKING, NamedTuple

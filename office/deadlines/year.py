@@ -3,8 +3,6 @@
 A swapped day is a Saturday or Sunday that the government makes a working day.
 """
 
-from __future__ import annotations
-
 from calendar import Calendar
 from datetime import date
 from typing import TYPE_CHECKING, NamedTuple

@@ -4,8 +4,6 @@ A message is a submission that a voter sent to one delegate through the portal. 
 is set aside as a possible denunciation.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from hub.clock import localtime

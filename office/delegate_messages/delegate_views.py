@@ -3,8 +3,6 @@
 A protected message is set aside as a possible denunciation.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import case

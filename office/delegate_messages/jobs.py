@@ -1,7 +1,5 @@
 """Notifies delegates of new and overdue messages."""
 
-from __future__ import annotations
-
 from collections import Counter
 from datetime import timedelta
 from typing import TYPE_CHECKING

@@ -6,8 +6,6 @@ message up is to make it a petition, or a question for a session. A delegate's k
 their public page. To seal is to encrypt.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

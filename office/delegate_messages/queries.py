@@ -5,8 +5,6 @@ track is the procedure that handles it. A delegate's key is the id of their publ
 message is set aside as a possible denunciation. The switch says whether voters can write.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import func, select

@@ -4,8 +4,6 @@ The message is from a voter. A question form is a written question that is hande
 for a respondent (an office holder). Until then the question is a planned draft.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from hub.errors import UserError

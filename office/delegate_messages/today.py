@@ -4,8 +4,6 @@ The messages are from voters. A planned question is one that a delegate has draf
 and no session has received yet. A protected message is set aside as a possible denunciation.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from datetime import date
 from functools import partial

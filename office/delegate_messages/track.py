@@ -4,8 +4,6 @@ A message is a submission that a voter sent to one delegate through the portal. 
 procedure that handles a submission, and the code is the look-up number on the voter's receipt.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

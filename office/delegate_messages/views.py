@@ -5,8 +5,6 @@ is set aside as a possible denunciation. Only a clerk with the permit to see den
 back to a delegate.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

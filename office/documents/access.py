@@ -7,8 +7,6 @@ council's session. A version is withheld if its agenda item is a state secret or
 behind closed doors.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, Any
 

@@ -5,8 +5,6 @@ release it to its readers. A paper item is an agenda item whose documents are st
 exist on paper only.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A rendition is the PDF and the page pictures made from one uploaded file. A tile
 sharper picture of a page, and is stored under its digest.
 """
 
-from __future__ import annotations
-
 from itertools import groupby
 from typing import TYPE_CHECKING
 

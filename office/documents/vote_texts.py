@@ -4,8 +4,6 @@ To issue a version is to release it to its readers. An item's dossier is the doc
 that agenda item.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """Loads the original of a version that was handed in as a Word file."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -5,8 +5,6 @@ agenda item that is wanted. The imported programme is an agenda that was read fr
 name each item's drafting body and committee.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING
 

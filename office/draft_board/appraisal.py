@@ -5,8 +5,6 @@ document of the kind VERIFICATION. A task's subject, which says what it is about
 draft's id and the duty: handing in the file, or appraising it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

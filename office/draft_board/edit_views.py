@@ -5,8 +5,6 @@ session and agenda item, written `session:item`. A proposal is a planned resolut
 library of acts, which has no number yet.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 

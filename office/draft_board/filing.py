@@ -5,8 +5,6 @@ advice on its registration, its file of papers, or the committee's appraisal. A 
 body's answer to such a task, with the papers attached. It counts once the office has accepted it.
 """
 
-from __future__ import annotations
-
 import io
 from typing import TYPE_CHECKING
 

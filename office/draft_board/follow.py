@@ -5,8 +5,6 @@ committee's appraisal. Each is given as a task, whose lead is the body in charge
 documents filed under one agenda item. An outline is a session's dates and stage.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The forms for a draft, and for a decision about it."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from office.draft_board.rules import Kind

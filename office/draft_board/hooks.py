@@ -5,8 +5,6 @@ resolution's entry in the library of acts, which has no number yet. A notice is 
 Committee's paper that assigns a committee to each draft.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from functools import partial
 from typing import TYPE_CHECKING, Any

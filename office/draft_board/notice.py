@@ -5,8 +5,6 @@ outgoing papers, such as `appraisers:12-3` for the third of session 12. An editi
 or issued text of it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

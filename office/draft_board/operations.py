@@ -6,8 +6,6 @@ body owes for a draft: advice on its registration, its file of papers, or the co
 A proposal is a planned resolution's entry in the library of acts, which has no number yet.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

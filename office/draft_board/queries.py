@@ -6,8 +6,6 @@ is the task that asks for it. A dossier is the documents filed under one agenda 
 a planned resolution's entry in the library of acts, which has no number yet.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date
 from typing import TYPE_CHECKING, NamedTuple

@@ -4,8 +4,6 @@ To appraise a draft is to examine it and report to the council. A rendition is t
 pictures made from one uploaded file.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, NamedTuple
 

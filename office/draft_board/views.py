@@ -5,8 +5,6 @@ needs next. To assign a draft is to name the committee that appraises it, which 
 Committee does in a notice.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

@@ -5,8 +5,6 @@ connection to it, or a shared folder in its place. The directory is the council'
 of bodies. A body's code is its identifier on the axis.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING
 

@@ -7,8 +7,6 @@ The axis is the government's service that carries documents between bodies. The 
 council's own address book of bodies. A line is one entry in a paper's list of recipients.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select

@@ -4,8 +4,6 @@ The totals count its sessions, resolutions and petitions. They arrive in a packa
 document exchange, and a higher `revision` is newer.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import asdict

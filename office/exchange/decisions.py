@@ -5,8 +5,6 @@ coded message; `told` is the last code sent. A recall is the sender's request to
 back.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import case, select

@@ -9,8 +9,6 @@ A package is unconfirmed if it was posted and no answer came, so that it may or 
 arrived. Its `about` is the received document on which a status reports.
 """
 
-from __future__ import annotations
-
 from tempfile import TemporaryFile
 from typing import TYPE_CHECKING
 

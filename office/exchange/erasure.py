@@ -4,8 +4,6 @@ A package is one message that was exchanged with another body. A subject is the 
 paper: `document:12` for an incoming one, `outgoing:12` for an outgoing one.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

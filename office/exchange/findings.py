@@ -3,8 +3,6 @@
 A package is the message in which it came. A ground is a standard reason to refuse it.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -5,8 +5,6 @@ sent over it, and its envelope is its XML without the files. A copy is the row t
 paper at one body.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

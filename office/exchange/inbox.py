@@ -5,8 +5,6 @@ that reports on a document. A recall asks for a document back. A revoking docume
 but is a paper of its own.
 """
 
-from __future__ import annotations
-
 from hashlib import sha256
 from typing import TYPE_CHECKING
 

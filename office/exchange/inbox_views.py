@@ -5,8 +5,6 @@ that reports on a document. An enclosure is one of those files. A recall is the 
 have a document back.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select

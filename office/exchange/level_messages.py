@@ -3,8 +3,6 @@
 Each travels as an ordinary document with a readable text and a JSON file.
 """
 
-from __future__ import annotations
-
 import secrets
 from datetime import date
 from typing import TYPE_CHECKING, Annotated
@@ -144,6 +142,6 @@ def read_data(message: Message) -> LevelMessage | None:
         return None
     try:
         data: LevelMessage = msgspec.json.decode(raw, type=LevelMessage)
-    except (msgspec.DecodeError, UnicodeError, RecursionError):
+    except msgspec.DecodeError, UnicodeError, RecursionError:
         return None
     return data

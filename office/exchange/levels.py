@@ -4,8 +4,6 @@ That list comes from the axis, the government's service that carries documents b
 directory is the council's own address book of bodies.
 """
 
-from __future__ import annotations
-
 import re
 from enum import StrEnum, auto
 from typing import TYPE_CHECKING

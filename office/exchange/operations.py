@@ -6,8 +6,6 @@ message sent over it. A copy is the row that tracks a sent paper at one body. To
 to ask for it back; a later paper may also revoke it.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, Any
 

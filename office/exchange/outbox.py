@@ -5,8 +5,6 @@ that reports on a document. A round is one run of the job that fetches and posts
 is the connection to the axis, the government's service that carries them.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

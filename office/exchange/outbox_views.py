@@ -5,8 +5,6 @@ sent over it. A copy is the row that tracks a sent paper at one body. A paper's 
 deadline, its urgency and the documents that it answers, replaces or revokes.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, Any
 

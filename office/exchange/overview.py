@@ -6,8 +6,6 @@ document. A round is one run of the job that fetches and posts packages. A packa
 it was posted and no answer came.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -4,8 +4,6 @@ A package is one XML message exchanged with another body: a document with its fi
 that reports on a document.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import to_builtins

@@ -1,7 +1,5 @@
 """What the portal may read of the exchange: the addresses of the communes' portals."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select

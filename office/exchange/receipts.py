@@ -6,8 +6,6 @@ the register, and may mean several bodies. The axis is the government's service 
 documents between bodies.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import case, func, select

@@ -7,8 +7,6 @@ folder. A round is one run of this job: it fetches, reads and posts. To settle a
 the axis that it can take it off our list.
 """
 
-from __future__ import annotations
-
 import logging
 from datetime import timedelta
 from os import SEEK_END
@@ -159,7 +157,7 @@ def _fetch_all(job: Job, end: End) -> None:
         job.progress(done, len(waiting))
         try:
             end.settle(id, "done" if _fetch(job, end, id) else "fail")
-        except (Refused, Rejected):
+        except Refused, Rejected:
             pass  # it stays on the axis's list for the next round
         except Away:
             unanswered += 1

@@ -5,8 +5,6 @@ It is only shown. Trust in a document comes from the signatures of its PDFs.
 A package is the XML message in which a document arrives from another body.
 """
 
-from __future__ import annotations
-
 from enum import StrEnum, auto
 from typing import TYPE_CHECKING
 

@@ -6,8 +6,6 @@ several bodies. A copy's `recall` is "13" while we ask for the paper back, "15" 
 and "16" if it refused.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import TYPE_CHECKING, Any
 

@@ -3,8 +3,6 @@
 A package is the XML message in which a document arrives from another body.
 """
 
-from __future__ import annotations
-
 import asyncio
 import re
 from base64 import b64decode

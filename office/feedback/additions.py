@@ -9,8 +9,6 @@ answer, or withholds it. `decides` marks the first reporter, who alone says whet
 solved.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import exists, func, select

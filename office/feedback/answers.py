@@ -5,8 +5,6 @@ that must answer. The centre is the staff who screen reports and check the answe
 the reporter's word on whether it is solved.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

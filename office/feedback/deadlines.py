@@ -5,8 +5,6 @@ answer, and its kind is a category such as "road". A limit is a number of workin
 staff have set for a body, a kind or both.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -6,8 +6,6 @@ the reporter stops the clock: the wait is added to the deadlines. `first_due` is
 deadline, and `due` includes extensions.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

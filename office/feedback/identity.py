@@ -6,8 +6,6 @@ letters (complaints and denunciations). A reporter's `sender` refers to one. Zal
 app.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct, json, structs

@@ -5,8 +5,6 @@ the key that encrypts contacts. `decides` marks the first reporter, who alone sa
 is solved.
 """
 
-from __future__ import annotations
-
 import secrets
 from functools import cache, partial
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ A reporter is the citizen who reported a local problem (a case). Their phone hol
 the link's key is a signature of it, made with the server's key `seal`.
 """
 
-from __future__ import annotations
-
 from base64 import b32encode
 from hmac import compare_digest
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ A case is a citizen's report of a local problem, such as a pothole. The lead bod
 must answer it. A link is a secret URL that opens one case without an account.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

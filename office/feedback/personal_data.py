@@ -1,7 +1,5 @@
 """Erases what one reporter has sent, at their request."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import and_, select

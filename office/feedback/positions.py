@@ -4,8 +4,6 @@ A case is a citizen's report of a local problem, such as a pothole. The position
 reporter's home, so it is exact only if a clerk has confirmed that it is a public place.
 """
 
-from __future__ import annotations
-
 from math import cos, radians
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A pass is a signed token in a URL, for one case (a citizen's report). `seal` is 
 it.
 """
 
-from __future__ import annotations
-
 from hmac import compare_digest
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A case is a citizen's report of a local problem, such as a pothole. The centre i
 screen reports and check the answers. A mark is the status that is shown for a case.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from datetime import date
 from enum import StrEnum, auto

@@ -6,8 +6,6 @@ A case is a citizen's report of a local problem, such as a pothole. A step is an
 history. The centre is the staff who screen reports and check the answers.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

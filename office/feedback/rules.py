@@ -5,8 +5,6 @@ lead is the body (agency) that must answer. An answer is proven by an approved p
 reporter's confirmation.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 from enum import StrEnum, auto

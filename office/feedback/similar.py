@@ -6,8 +6,6 @@ A vector is a language model's encoding of a text. To screen a report is to give
 text that the staff approve.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ history. The centre is the staff who screen reports and check the answers. The l
 (agency) that must answer. A link is a secret URL that opens one case without an account.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from math import cos, radians
 from typing import TYPE_CHECKING, Any

@@ -3,8 +3,6 @@
 The portal accepts no report until `takes_reports` is switched on.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct, convert, structs

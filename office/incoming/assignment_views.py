@@ -1,7 +1,5 @@
 """The page that assigns a paper with a deadline, and the to-dos of the incoming register."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A serial (số đến) is the number that a paper gets on arrival, counted anew 
 whoever deals with it, by name, and the assignee is their account.
 """
 
-from __future__ import annotations
-
 from itertools import chain, count
 from string import ascii_lowercase
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """Types a paper into the incoming register, or corrects its entry."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """A year of the incoming register, on the screen and in print."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import Row, false

@@ -1,7 +1,5 @@
 """An incoming paper's own page, and what its clerk and its assignee do there."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from db.engine import write

@@ -1,7 +1,5 @@
 """Has the signatures of each attached PDF checked by a job, and reads what it found."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct, convert, to_builtins

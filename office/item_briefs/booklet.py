@@ -5,8 +5,6 @@ records. A line is one quotation or record. Its lead is the headings above it, a
 drafter's answer or the record's state.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ records. It has parts, which have lines. A place is a session with an agenda ite
 the headings above its quotation.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

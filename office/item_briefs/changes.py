@@ -4,8 +4,6 @@ The result is an extract: the chosen quotations, and the number of all changes. 
 sentence that introduces a list.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

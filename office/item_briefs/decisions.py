@@ -5,8 +5,6 @@ index in `KINDS` of what it sets, so 0 is the most important; -1 is an opening c
 what the draft is for. A lead-in is the sentence that introduces a list.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from typing import TYPE_CHECKING, NamedTuple

@@ -5,8 +5,6 @@ paper, or from its changes `against` an earlier version. A rendition is the PDF 
 pictures made from one uploaded file.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 import msgspec

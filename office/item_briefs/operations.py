@@ -5,8 +5,6 @@ which a committee asks something of the drafter. A clerk may also link voters' p
 officials' promises. A rendition is the PDF and the page pictures made from one uploaded file.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -6,8 +6,6 @@ is the stored choice of quotations from one version. An appraisal is a committee
 page pictures made from one uploaded file.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A lead-in is the sentence that introduces a list. A piece is what one page print
 break may have cut a real paragraph into several.
 """
 
-from __future__ import annotations
-
 import re
 from itertools import pairwise
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ A clause here is a paragraph with its list and with any conditions or exceptions
 lead-in introduces a list. A quotation's `lead` is the headings and lead-ins above it.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

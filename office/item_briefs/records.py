@@ -4,8 +4,6 @@ A brief is a one-page digest of an agenda item. Petitions come from voters, and 
 bodies that answer to the council. The ledger is the record that follows up those promises.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

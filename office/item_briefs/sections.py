@@ -4,8 +4,6 @@ An appraisal is a committee's report on a draft. The result is an extract: the c
 and the number of all clauses found. A lead-in is the sentence that introduces a list.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

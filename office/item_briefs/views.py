@@ -4,8 +4,6 @@ A brief is a one-page digest of an agenda item, made of quotations from its pape
 records. A line is one entry in it. The booklet is a PDF of all of a meeting's briefs.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 from urllib.parse import urlencode
 

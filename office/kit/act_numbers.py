@@ -55,7 +55,7 @@ class ActNumber(NamedTuple):
     def __str__(self) -> str:
         return self.separator.join(filter(None, (self.serial, self.year, self.code)))
 
-    def fits(self, other: "ActNumber") -> bool:
+    def fits(self, other: ActNumber) -> bool:
         """Return whether another number agrees with every part that this one has."""
         return (
             self.serial == other.serial

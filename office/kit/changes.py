@@ -11,8 +11,6 @@ A change is one such logged transaction, and a revision is what it did to one ro
 feature package of the office; its `changed` hook is called before each change commits.
 """
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 from functools import partial
 from typing import TYPE_CHECKING, Any

@@ -32,7 +32,7 @@ def serve_calls(idle_seconds: float = IDLE_SECONDS) -> None:
             while pipe.poll(idle_seconds):
                 function, args = pipe.recv()
                 pipe.send_bytes(function(*args))
-    except (EOFError, ConnectionError, KeyboardInterrupt):
+    except EOFError, ConnectionError, KeyboardInterrupt:
         return
     except Exception as error:
         # Log the traceback without the message, which may quote a PIN or a file.

@@ -6,8 +6,6 @@ words, `office/citizen_inbox/mentions.py` masks them. A logged table is one whos
 copied into the change log.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from enum import Enum, StrEnum, auto
 from typing import TYPE_CHECKING, Any, NamedTuple

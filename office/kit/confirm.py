@@ -4,8 +4,6 @@ A subject is the key of a row, such as `petition:12`. Its dependents are the ope
 pages that a change to that row would affect.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 

@@ -1,7 +1,5 @@
 """What the demonstration adds to a running office, which does not import it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 

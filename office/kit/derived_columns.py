@@ -4,8 +4,6 @@ SQLite has no Vietnamese collation, and PostgreSQL's depends on the installation
 digits sorts the same everywhere, and keeps the work in the database instead of the hub's process.
 """
 
-from __future__ import annotations
-
 import re
 from functools import partial
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """Ask before a form adds a person or thing that its list already has."""
 
-from __future__ import annotations
-
 from contextvars import ContextVar
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Stop a form from overwriting what was saved elsewhere after the form was opened."""
 
-from __future__ import annotations
-
 import re
 from contextvars import ContextVar
 from datetime import date

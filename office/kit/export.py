@@ -1,7 +1,5 @@
 """Export a table as XLSX or DOCX. Slow to import and run: use it in jobs and child processes."""
 
-from __future__ import annotations
-
 import io
 from copy import deepcopy
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 The fonts are bundled at build time, so output does not depend on what is installed.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from functools import cache

@@ -4,8 +4,6 @@ A slice is a feature package of the office. A subject is the key of the row that
 about, such as `petition:12`. A paper is an official document in the incoming or outgoing register.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from enum import Enum, IntEnum, StrEnum, auto
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeVar

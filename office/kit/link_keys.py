@@ -3,8 +3,6 @@
 A link is a row that grants somebody access. Its key is the secret at the end of the URL.
 """
 
-from __future__ import annotations
-
 import secrets
 from typing import TYPE_CHECKING
 

@@ -6,8 +6,6 @@ department or commune. A workspace is the body being worked for: the council or 
 Assembly delegation.
 """
 
-from __future__ import annotations
-
 import logging
 import re
 from functools import cache

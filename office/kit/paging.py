@@ -1,7 +1,5 @@
 """Split a list into pages. The macro `pager` of `office/parts.html` draws the links."""
 
-from __future__ import annotations
-
 from math import ceil
 from typing import TYPE_CHECKING, Any, TypeVar
 from urllib.parse import urlencode

@@ -5,8 +5,6 @@ Any hub can serve the next request, including one that started after the upload.
 The live database is the hub's own, not the office's. A session here is a user's sign-in.
 """
 
-from __future__ import annotations
-
 import secrets
 import zlib
 from typing import TYPE_CHECKING, Generic, TypeVar
@@ -79,7 +77,7 @@ class ParsedUploads(Generic[Content]):
         try:
             if row is not None:
                 return ParsedUpload(row.name, self._decode(zlib.decompress(row.read)))
-        except (msgspec.DecodeError, zlib.error):
+        except msgspec.DecodeError, zlib.error:
             pass  # written by a hub of another version
         raise UserError("office.upload_gone")
 

@@ -1,7 +1,5 @@
 """An A4 PDF with the bundled fonts, and helpers for measuring and writing text."""
 
-from __future__ import annotations
-
 import logging
 import re
 from typing import cast

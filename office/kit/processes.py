@@ -11,8 +11,6 @@ its arguments, which may be PINs, and printing must work even when the job queue
 Children import this module too, so it must not import the database or the web framework.
 """
 
-from __future__ import annotations
-
 import atexit
 import os
 import signal
@@ -239,7 +237,7 @@ def make_file(function: Callable[[*Arguments], bytes], *args: *Arguments) -> byt
         raise UserError("files.makers_busy") from None
     try:
         return child.call(POOL_CALL_SECONDS, call_with_profile, current_profile(), function, *args)
-    except (ChildTimeout, ChildCrashed):
+    except ChildTimeout, ChildCrashed:
         raise UserError("files.not_made") from None
     finally:
         _pool.put(child)

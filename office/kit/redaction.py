@@ -7,8 +7,6 @@ A change is one logged transaction. A revision is what it did to one row, stored
 JSON: the row before and after.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

@@ -1,7 +1,5 @@
 """Show a `UserError` that no handler has caught, with a link back to the user's work."""
 
-from __future__ import annotations
-
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ off. A withdrawn slice is one that `SLICES` no longer lists. A subject is the ke
 `petition:12`.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from importlib import import_module
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Render a feature package's (a slice's) template inside the office's page layout."""
 
-from __future__ import annotations
-
 from datetime import date, datetime
 from functools import cache, partial
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Responses for the browser's scripts: JSON, and the service worker of the typing pages."""
 
-from __future__ import annotations
-
 import gzip
 from functools import wraps
 from hashlib import sha256

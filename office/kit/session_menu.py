@@ -3,8 +3,6 @@
 A meeting is a session of the council or, if it is private, the meeting of a smaller body.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

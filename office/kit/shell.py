@@ -1,7 +1,5 @@
 """Build the context of the layout around every office page."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 from urllib.parse import quote, urlencode
 

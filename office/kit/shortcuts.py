@@ -1,7 +1,5 @@
 """Short answers for handlers: 404 for something missing, a redirect for a page that has moved."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, TypeVar
 from urllib.parse import parse_qsl, quote, urlencode, urlsplit
 

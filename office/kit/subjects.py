@@ -1,7 +1,5 @@
 """Parses the strings by which one module refers to a row of another, such as `document:12`."""
 
-from __future__ import annotations
-
 from typing import NamedTuple, Self
 
 from office.kit.formats import parse_id

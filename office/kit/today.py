@@ -1,7 +1,5 @@
 """The items that a feature package adds to the "today" page (Việc hôm nay)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import date, time
 

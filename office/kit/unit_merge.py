@@ -4,8 +4,6 @@ A unit is a body such as a department or commune. Rows name it by its id in `uni
 name in `body`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import or_, select

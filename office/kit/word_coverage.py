@@ -4,8 +4,6 @@ A parser marks the parts that its grammar knows as read. The text counts as unde
 word is left over; otherwise the leftover is quoted to the clerk as a question.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 

@@ -4,8 +4,6 @@ A promise is one that a body (agency) made during questioning. A passage is a pi
 which a clerk can give tasks.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace

@@ -6,8 +6,6 @@ Each of those is a step. A spoken thread has a question or a promise, and a lone
 whether a promise was kept.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import case, func, select, true

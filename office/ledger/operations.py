@@ -5,8 +5,6 @@ A link ties a question to a petition, or a promise to a resolution's article: "t
 "returned" sends a petition's answer back to its agency, and "reopened" a task.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

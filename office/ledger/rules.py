@@ -5,8 +5,6 @@ The last step is what the voters say: a `word`, which is done or not done. A ver
 promise was kept.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from datetime import date
 from enum import IntEnum, StrEnum, auto

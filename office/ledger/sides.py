@@ -4,8 +4,6 @@ A thread is one matter, followed from petition through question, promise and res
 voice is a commune's reply on whether a petition is done.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from datetime import date
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Proposes which petition a question takes up and which article records a promise."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -4,8 +4,6 @@ A supervision is the council's inquiry into a topic. Its conclusion is the paper
 from which tasks are given.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import TYPE_CHECKING, NamedTuple
 

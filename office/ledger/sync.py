@@ -5,8 +5,6 @@ far each was copied. A proposal is a suggested link from a question to a petitio
 to a resolution's article.
 """
 
-from __future__ import annotations
-
 from datetime import date, datetime, timedelta
 from typing import TYPE_CHECKING
 

@@ -6,8 +6,6 @@ the key of what a task was given for, such as `petition:12`. A passage is a piec
 a clerk can give tasks.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 from urllib.parse import urlencode
 

@@ -8,8 +8,6 @@ head is a petition into which others may have been merged. A subject is the key 
 given for, such as `petition:12`.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import TYPE_CHECKING
 

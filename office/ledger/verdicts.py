@@ -3,8 +3,6 @@
 A verdict says whether a promise made during questioning was kept, judged by its tasks.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -5,8 +5,6 @@ link ties a question to a petition, or a promise to a resolution's article. A pe
 disputed if it counts as done and voters deny that.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode

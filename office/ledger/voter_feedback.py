@@ -4,8 +4,6 @@ The body is the agency that has the task. A place is where the voters live, and 
 or not done. A task is disputed if it counts as done and voters deny that.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

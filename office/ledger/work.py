@@ -4,8 +4,6 @@ A subject is the key of what a task was given for, such as `petition:12`. `words
 feedback, whose `word` is done or not done.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@
 automatic check of an act's text, for example that it cites a repealed act.
 """
 
-from __future__ import annotations
-
 import logging
 from datetime import date, timedelta
 from time import monotonic
@@ -96,7 +94,7 @@ def _count_warnings(connection: Connection, act: Act) -> int | None:
     """Check an act and return its number of warnings, or None without a text or on an error."""
     try:
         report = check_act(connection, act, LANGUAGES[0])
-    except (ValueError, LookupError):  # one odd text must not hold up a thousand others
+    except ValueError, LookupError:  # one odd text must not hold up a thousand others
         log.exception("act %s could not be checked", act.key)
         return None
     return report.warnings if report else None

@@ -6,8 +6,6 @@ and a placement is where it stands on an agenda. A subject is the key that links
 `legal-finding:12`. The submission is the paper that puts the finding before the council.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select

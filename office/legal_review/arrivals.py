@@ -5,8 +5,6 @@ a row, such as `document:12`. A finding is a reviewing body's verdict on whether
 is lawful.
 """
 
-from __future__ import annotations
-
 from io import BytesIO
 from typing import TYPE_CHECKING, Any
 

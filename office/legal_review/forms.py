@@ -1,7 +1,5 @@
 """The form for a finding, a reviewing body's verdict on whether another body's act is lawful."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

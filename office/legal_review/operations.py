@@ -5,8 +5,6 @@ body that made the act, and must answer a finding of unlawfulness. A unit is a b
 list.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

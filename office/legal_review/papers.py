@@ -5,8 +5,6 @@ the act's issuer. The submission asks the council to annul or suspend the act. A
 the key of what it is about, such as `legal-finding:12`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from office.agenda.links import linked_subjects

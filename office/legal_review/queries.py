@@ -6,8 +6,6 @@ finding, such as `legal-finding:12`. An edition is one submitted or issued text 
 submission puts the finding before the council.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 

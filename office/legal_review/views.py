@@ -4,8 +4,6 @@ A finding is a reviewing body's verdict on whether another body's act is lawful.
 from the automatic check of an act's text. A view is a tab of the list.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select

@@ -6,8 +6,6 @@ when the paper is issued. `course` is all the steps of the letter, and `first` i
 behind any corrections of its paper.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, Any
 

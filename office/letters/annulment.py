@@ -6,8 +6,6 @@ withdrawn before it got a number. The letter then goes back to the state that it
 step.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 

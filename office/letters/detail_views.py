@@ -5,8 +5,6 @@ usually because they denounce somebody. A step is one recorded action on a citiz
 a transfer or a reminder. Some steps have a paper, an outgoing document that the clerk must number.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select

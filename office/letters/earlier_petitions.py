@@ -5,8 +5,6 @@ words of a denunciation must be erased from them. A petition may have been split
 merged into another person's petition on the same matter.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec import json

@@ -5,8 +5,6 @@ denunciation or mixed letter is `PROTECTED`: the writer's details and own words 
 ("sealed"), and staff write a neutral summary that is shown instead.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING, Any

@@ -4,8 +4,6 @@ A letter's class (`kind`) says whether it is a complaint, a denunciation, feedba
 outcome is what the Office first did with it, such as transferring it.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from datetime import date
 from functools import partial

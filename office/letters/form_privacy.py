@@ -5,8 +5,6 @@ When a form is refused, the page must not show the writer's name and details. Th
 to replace a person's name and details in a text with a placeholder.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A writer is the citizen who sent a letter. A step is one recorded action on a ci
 as a transfer or a reminder. A letter's `kind` is protected if it may be a denunciation.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import date
 from typing import TYPE_CHECKING, Any

@@ -4,8 +4,6 @@ A petition is a voter's request, which every delegate may read. A complaint or d
 among the letters instead, where its writer's details are encrypted ("sealed").
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

@@ -10,8 +10,6 @@ and they can be searched by marks, which are keyed digests of their name and num
 replace a person's name and details in a text with a placeholder.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, json, structs

@@ -5,8 +5,6 @@ usually because they denounce somebody. A look is a logged viewing of a protecte
 It needs a personal permit and a reason.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

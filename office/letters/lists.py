@@ -5,8 +5,6 @@ exported. A flag is a yes-or-no filter, such as "late". The backlog is the lette
 overdue when imported, and have had no step since.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import date
 from typing import TYPE_CHECKING, Any

@@ -5,8 +5,6 @@ the official document that the Office sends for it. The body is the authority th
 letter. A limit is a legal time limit, stored in the letter's `due` columns.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ is a logged viewing of a protected writer's details. Only somebody with a person
 one.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import TYPE_CHECKING, Any
 

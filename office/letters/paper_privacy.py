@@ -6,8 +6,6 @@ only on printing. To mask is to replace a person's name and details in a text wi
 protected writer is one whose identity is secret, usually because they denounce somebody.
 """
 
-from __future__ import annotations
-
 import re
 from functools import partial
 from typing import TYPE_CHECKING

@@ -6,8 +6,6 @@ the citizen's name is filled in on printing. A protected writer is one whose ide
 usually because they denounce somebody. They are named only in the copy that is addressed to them.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

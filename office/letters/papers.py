@@ -6,8 +6,6 @@ The body is the authority that must settle the letter. A paper's facts are the l
 the record; its text is the proposed wording below them.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import structs

@@ -5,8 +5,6 @@ if it did not come online. A filed letter is an official record, which the law k
 is feedback from the portal that became a letter; several people may have reported it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -5,8 +5,6 @@ the official document that the Office sends for it. A paper is void once it is a
 withdrawn before it got a number. A body is an authority to which the letter is sent.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, Any, NamedTuple
 

@@ -4,8 +4,6 @@ To seal is to encrypt. A protected scan belongs to a writer whose identity is se
 needs a permit and a reason, and is logged as a "look".
 """
 
-from __future__ import annotations
-
 from io import BytesIO
 from itertools import chain
 from typing import TYPE_CHECKING, Any, NamedTuple

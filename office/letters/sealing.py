@@ -7,8 +7,6 @@ or by an upgrade of the software; `seal` then does the work. A protected writer 
 identity is secret, usually because they denounce somebody.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

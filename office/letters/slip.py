@@ -3,8 +3,6 @@
 The slip may be lost, so it names nobody.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

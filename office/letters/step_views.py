@@ -5,8 +5,6 @@ its type, and its paper is the document that the Office sends for it. The body i
 must settle the letter.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

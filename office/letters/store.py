@@ -5,8 +5,6 @@ whose identity is secret, usually because they denounce somebody. A limit is a l
 stored in a letter's `due` columns.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING, Any

@@ -5,8 +5,6 @@ overdue when imported, and have had no step since. A neutral summary is one that
 it does not reveal a denouncer.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

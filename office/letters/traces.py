@@ -6,8 +6,6 @@ paper is an outgoing document about a letter: the program proposes its lines, an
 others.
 """
 
-from __future__ import annotations
-
 from functools import cache, partial
 from typing import TYPE_CHECKING, Any
 

@@ -5,8 +5,6 @@ until a clerk confirms it. A place is an article, a clause or a point of an act.
 `12` for a resolution of a session here, and `n12` for an entered act, which was typed or imported.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ different text that was imported under the number of a known act. It waits for a
 between the two. A `kept` act is a resolution that was adopted at a session here.
 """
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from enum import StrEnum, auto
 from hashlib import sha256

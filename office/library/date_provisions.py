@@ -6,8 +6,6 @@ A date provision says when an act, or a part of it, starts or stops applying. A 
 amendment to another act, which may change those days.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

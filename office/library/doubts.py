@@ -6,8 +6,6 @@ understand it. Its leftover words are those that the parser could not explain. A
 one act does to another, such as amending or repealing it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import convert, to_builtins

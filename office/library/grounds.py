@@ -5,8 +5,6 @@ article, a clause or a point of an act. A relation is what one act does to anoth
 or repealing it. A lapse is a related act's loss of force.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import cache, partial
 from typing import TYPE_CHECKING

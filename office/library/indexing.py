@@ -5,8 +5,6 @@ passages a vector for search by meaning. An entered act was typed or imported in
 adopted at a session here.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any

@@ -4,8 +4,6 @@ A passage is a stored piece of an act's text, at most one article long. A relati
 does to another, such as amending or repealing it.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, Any
 

@@ -4,8 +4,6 @@ The clerk keeps the current text, takes the other one, or keeps both as separate
 dated step in an act's life, such as taking effect or expiring.
 """
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from functools import partial
 from typing import TYPE_CHECKING, Any

@@ -4,8 +4,6 @@ An example is "Article 3 applies from 1 July". Each such day is a row of `links`
 relations between acts. Its passage is the sentence from which it was read.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -5,8 +5,6 @@ A relation is what one act does to another, such as amending or repealing it. It
 earlier reader is that of an older release.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import case, select

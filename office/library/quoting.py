@@ -4,8 +4,6 @@ A relation is what one act does to another, such as amending or repealing it. A 
 a clause or a point of an act. A wording is the new text that an amendment quotes.
 """
 
-from __future__ import annotations
-
 from itertools import takewhile
 from textwrap import shorten
 from typing import TYPE_CHECKING, NamedTuple

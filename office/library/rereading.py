@@ -5,8 +5,6 @@ provisions that order it. A doubt is a code, such as `no_number`, for something 
 check. A stage is a dated step in an act's life, such as taking effect.
 """
 
-from __future__ import annotations
-
 import logging
 from datetime import date
 from typing import TYPE_CHECKING, NamedTuple

@@ -6,8 +6,6 @@ are the acts that fit the citation. An entered act was typed or imported into th
 adopted at a session here.
 """
 
-from __future__ import annotations
-
 from textwrap import shorten
 from typing import TYPE_CHECKING, Any
 

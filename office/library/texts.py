@@ -5,8 +5,6 @@ under which it is indexed. `act` is an act's key: `12` for a resolution of a ses
 a typed or imported act.
 """
 
-from __future__ import annotations
-
 from itertools import groupby
 from textwrap import wrap
 from typing import TYPE_CHECKING, NamedTuple

@@ -5,8 +5,6 @@ has a secret link instead. A match is a submission or reporter that the search f
 a logged viewing of their identity.
 """
 
-from __future__ import annotations
-
 import secrets
 from typing import TYPE_CHECKING
 

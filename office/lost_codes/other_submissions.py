@@ -4,8 +4,6 @@ A subject is what a request about personal data concerns: a submission or a repo
 `submission:12`. A protected one belongs to a denouncer. A letter is a complaint or denunciation.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.citizen_inbox import queries

@@ -6,8 +6,6 @@ denouncer, and each look at them is logged. `decides` marks the first reporter, 
 whether the case is solved.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select

@@ -4,8 +4,6 @@ A code is the number with which a citizen looks up what they sent. Only a clerk 
 finds denouncers. A look is a logged viewing of a sender's identity.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -4,8 +4,6 @@ A ring is a closed line of positions; a commune's outline is one or more rings. 
 that is left out, with the reason.
 """
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -62,7 +60,7 @@ def _features(content: bytes) -> list[dict[str, Any]]:
         read = json.loads(content)
     except json.JSONDecodeError as broken:
         raise UserError("maps.not_json", line=broken.lineno) from None
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise UserError("maps.not_utf8") from None
     features = read.get("features") if isinstance(read, dict) else None
     if not (isinstance(features, list) and features):
@@ -105,7 +103,7 @@ def _rings(geometry: Any) -> tuple[Rings, str]:
         given = geometry["coordinates"]
         polygons = {"Polygon": [given], "MultiPolygon": given}[geometry["type"]]
         rings = [[_position(*entry) for entry in ring] for polygon in polygons for ring in polygon]
-    except (KeyError, TypeError, ValueError, OverflowError):
+    except KeyError, TypeError, ValueError, OverflowError:
         return [], "no_area"
     if not all(VIETNAM.holds(*entry) for ring in rings for entry in ring):
         swapped = all(VIETNAM.holds(lat, lon) for ring in rings for lon, lat in ring)

@@ -1,7 +1,5 @@
 """Looks up villages, outlines and the vector map for other modules."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

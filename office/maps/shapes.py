@@ -18,7 +18,7 @@ class Box(NamedTuple):
     def holds(self, lon: float, lat: float) -> bool:
         return self.west <= lon <= self.east and self.south <= lat <= self.north
 
-    def meets(self, other: "Box") -> bool:
+    def meets(self, other: Box) -> bool:
         across = self.west < other.east and other.west < self.east
         return across and self.south < other.north and other.south < self.north
 

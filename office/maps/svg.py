@@ -1,7 +1,5 @@
 """The communes as SVG: projected once when they arrive, drawn by `outline_map` of `parts.html`."""
 
-from __future__ import annotations
-
 from itertools import groupby, pairwise
 from math import cos, radians
 from typing import TYPE_CHECKING, NamedTuple

@@ -1,7 +1,5 @@
 """Checks a PMTiles archive and returns what the map must know of it."""
 
-from __future__ import annotations
-
 import re
 import zlib
 from contextlib import suppress

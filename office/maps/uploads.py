@@ -3,8 +3,6 @@
 The map is a PMTiles archive of streets. The outlines are the borders of the communes, as GeoJSON.
 """
 
-from __future__ import annotations
-
 from itertools import chain
 from typing import IO, TYPE_CHECKING, Any
 

@@ -1,7 +1,5 @@
 """The page on which the office uploads its map and outlines, and sees what they lack."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

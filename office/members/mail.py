@@ -5,8 +5,6 @@ occasion tells the letters about one matter apart, such as `reminder 2026-07-01`
 letters that one job sends. Zalo is a messaging app.
 """
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date

@@ -1,7 +1,5 @@
 """A model as one ZIP file, which can be carried to a PC without the Internet."""
 
-from __future__ import annotations
-
 import zlib
 from io import RawIOBase
 from pathlib import Path, PurePosixPath
@@ -63,7 +61,7 @@ def unpack(
             members = _model_members(archive, name)
             require_space(settings, sum(info.file_size for info in members.values()))
             _extract(archive, members, folder, progress)
-    except (BadZipFile, EOFError, ValueError, zlib.error):
+    except BadZipFile, EOFError, ValueError, zlib.error:
         raise UserError("ml_models.damaged", file=name) from None
     except RuntimeError:  # a password, or a compression method that Python lacks
         raise UserError("ml_models.zip_unsupported", file=name) from None

@@ -1,7 +1,5 @@
 """Downloads a model's files from Hugging Face, continuing where an earlier attempt stopped."""
 
-from __future__ import annotations
-
 import hashlib
 import re
 from contextlib import contextmanager

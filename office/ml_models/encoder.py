@@ -1,7 +1,5 @@
 """Turns texts into vectors that are close when their meanings are."""
 
-from __future__ import annotations
-
 import unicodedata
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A purpose is what a model is used for: "speech" or "similarity". Published files
 Face; converted ones are in CTranslate2's format.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import shutil
@@ -87,7 +85,7 @@ def _read_model_type(file: Path) -> str:
         with file.open("rb") as content:
             value = json.loads(content.read(MAX_JSON_BYTES))
         return str(value.get("model_type", "")) if file.name == "config.json" else ""
-    except (ValueError, AttributeError, RecursionError):
+    except ValueError, AttributeError, RecursionError:
         raise UserError("ml_models.damaged", file=file.name) from None
 
 

@@ -33,7 +33,7 @@ def processor_is_too_old() -> bool:
             time_limit(child, TRIAL_SECONDS),
         ):
             return child.process.wait() in (REFUSED, -signal.SIGILL)
-    except (ChildTimeout, OSError):  # a busy machine says nothing about its processor
+    except ChildTimeout, OSError:  # a busy machine says nothing about its processor
         return False
 
 

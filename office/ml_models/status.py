@@ -3,8 +3,6 @@
 A purpose is what a model is used for: "speech" or "similarity".
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from importlib.util import find_spec
 from typing import TYPE_CHECKING

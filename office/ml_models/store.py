@@ -6,8 +6,6 @@ Readers need no lock. Whoever writes holds `locked`.
 A purpose is what a model is used for: "speech" or "similarity".
 """
 
-from __future__ import annotations
-
 import fcntl
 import hashlib
 import shutil
@@ -65,7 +63,7 @@ def installed_folder(settings: Settings, purpose: str) -> Path | None:
     try:
         name = (parent / CURRENT).read_text(encoding="utf-8").strip()
         return parent / name if name and (parent / name).is_dir() else None
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
 
 
@@ -73,7 +71,7 @@ def read_manifest(folder: Path) -> Manifest | None:
     """Return a model's manifest, or None if it is missing or damaged."""
     try:
         return json.decode((folder / MANIFEST).read_bytes(), type=Manifest)
-    except (OSError, DecodeError, UnicodeError):
+    except OSError, DecodeError, UnicodeError:
         return None
 
 

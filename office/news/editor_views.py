@@ -3,8 +3,6 @@
 The editor writes news articles and the portal's standing pages, such as the one on complaints.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

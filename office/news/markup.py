@@ -1,7 +1,5 @@
 """The HTML of an article: what it may hold, and how it is shown."""
 
-from __future__ import annotations
-
 import re
 from html import escape
 from typing import TYPE_CHECKING

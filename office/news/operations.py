@@ -5,8 +5,6 @@ edition: an unchangeable version that the portal shows. A ready page is a standi
 drafted from the office's data.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -3,8 +3,6 @@
 A list stays a list if a browser would number it the same. Otherwise its labels become text.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -3,8 +3,6 @@
 This is tidying. Safety comes from `markup.sanitize`, which runs afterwards.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Who writes articles, and who approves them."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.auth import accounts

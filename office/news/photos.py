@@ -1,7 +1,5 @@
 """Photos of articles. Only redrawn copies are kept, without what the camera noted."""
 
-from __future__ import annotations
-
 import io
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A standing page is a permanent one, such as that on how to complain. An edition 
 unchangeable version of something published on the portal. A slug is the last part of its address.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import datetime
 from textwrap import shorten

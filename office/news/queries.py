@@ -5,8 +5,6 @@ unchangeable version of something published on the portal. A ready page is a sta
 drafted from the office's data.
 """
 
-from __future__ import annotations
-
 import re
 from functools import partial
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Drafts of the standing pages that every council needs, filled from the office's data."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.clock import localtime

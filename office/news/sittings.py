@@ -4,8 +4,6 @@ A working copy is an article's editable draft. A result is overturned if it was 
 by a later vote.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from html import escape
 from typing import TYPE_CHECKING

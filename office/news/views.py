@@ -3,8 +3,6 @@
 A working copy is the editable draft of a news article or of a standing (permanent) page.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -41,7 +41,7 @@ class HourField(Field):
     def parse(self, raw_value: str) -> str:
         try:
             return f"{time.fromisoformat(to_iso_datetime('1/1/2000', raw_value)[11:]):%H:%M}"
-        except (UserError, ValueError):
+        except UserError, ValueError:
             raise Invalid(self, "office.hour_unreadable", typed=raw_value[:40]) from None
 
 

@@ -4,8 +4,6 @@ A paper's blocks hold the addressees in one paragraph, `Kính gửi: A; B`. The 
 of them on a line each.
 """
 
-from __future__ import annotations
-
 import re
 from itertools import chain, takewhile
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """What an official paper is made of; PDF, DOCX and the pages draw the same parts."""
 
-from __future__ import annotations
-
 from enum import StrEnum, auto
 from typing import TYPE_CHECKING, Literal, NamedTuple
 

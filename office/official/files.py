@@ -5,8 +5,6 @@ block is a paragraph, a table or a picture. A key is a paragraph's id, by which 
 an edited Word file.
 """
 
-from __future__ import annotations
-
 from office.kit.processes import apart
 from office.official.document import MAKER, Block, Official, ReturnedBody
 from office.official.texts import place_of

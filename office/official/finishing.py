@@ -4,8 +4,6 @@ A block is a paragraph, a table or a picture. A part is a section headed by a Ro
 subject is the line that says what a paper is about.
 """
 
-from __future__ import annotations
-
 import re
 from itertools import pairwise
 from typing import TYPE_CHECKING

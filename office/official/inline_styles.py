@@ -4,8 +4,6 @@ A run is some text with its look, a string of the letters "b", "i" and "u". A pa
 table or picture that is drawn in its place.
 """
 
-from __future__ import annotations
-
 from difflib import SequenceMatcher
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple

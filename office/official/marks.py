@@ -4,8 +4,6 @@ A checksum is called a mark here. Comparing them shows which parts were edited. 
 paragraph, a table or a picture.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.fingerprints import fingerprint_of

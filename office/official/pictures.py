@@ -1,7 +1,5 @@
 """Pictures in a paper: the one form in which a paper takes them."""
 
-from __future__ import annotations
-
 import io
 from functools import reduce
 

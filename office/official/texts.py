@@ -4,8 +4,6 @@ The decree is Decree 30/2020, which prescribes the form of such papers. A rule i
 line.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from datetime import date

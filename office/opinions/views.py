@@ -4,8 +4,6 @@ A form is an opinion form (an `Inquiry`): a question that the office sends to al
 deadline. Its roster lists the delegates who were asked.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

@@ -1,7 +1,5 @@
 """The minutes ("record") that say why an outgoing paper's number was annulled, to be signed."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A series is one issuing body's yearly run of numbers for one type of paper. A no
 as it is printed, such as `25/NQ-HĐND`.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

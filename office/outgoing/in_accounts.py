@@ -4,8 +4,6 @@
 An addressee is the set of people of one body, or one person alone.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, NamedTuple
 

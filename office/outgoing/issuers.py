@@ -4,8 +4,6 @@ An issuer's key is its kind, such as `council` or `office`, or for a committee o
 unit's id: `committee:3`. A series is a run of paper numbers.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

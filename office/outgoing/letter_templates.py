@@ -1,7 +1,5 @@
 """Templates of letters that the office can reword, with placeholders in square brackets."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct

@@ -5,8 +5,6 @@ one issuing body's yearly run of numbers for one type of paper. A notation is th
 printed, such as `25/NQ-HĐND`.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date
 from typing import TYPE_CHECKING, Any

@@ -4,8 +4,6 @@ A series is one issuing body's yearly run of numbers for one type of paper. A no
 as it is printed, such as `25/NQ-HĐND`. A code is the abbreviation of the body in it.
 """
 
-from __future__ import annotations
-
 import re
 from functools import partial
 from typing import TYPE_CHECKING

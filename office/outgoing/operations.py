@@ -6,8 +6,6 @@ An `Allotment` is the next free number of a series. A slice is a package of the 
 register hooks for these steps.
 """
 
-from __future__ import annotations
-
 from enum import StrEnum, auto
 from typing import TYPE_CHECKING, Any
 

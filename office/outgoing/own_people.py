@@ -4,8 +4,6 @@
 without diacritics.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from typing import TYPE_CHECKING

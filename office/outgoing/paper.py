@@ -4,8 +4,6 @@ An entered paper was written elsewhere and only typed into the register. A submi
 here and sent for signing.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A paper's subject is the key of what it was written for, such as `minutes:3`. A 
 it goes to one recipient. The channel is the electronic exchange of documents with other bodies.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace

@@ -4,8 +4,6 @@
 to one of them. A dossier is the set of documents that delegates get for a session.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 A dossier is the set of documents for a session.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

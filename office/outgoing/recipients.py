@@ -4,8 +4,6 @@
 of them.
 """
 
-from __future__ import annotations
-
 import re
 from enum import StrEnum, auto
 from typing import TYPE_CHECKING, Any

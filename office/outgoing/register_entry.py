@@ -5,8 +5,6 @@ will reach each recipient. A paper signed in ink is numbered first, and issued o
 uploaded.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, NamedTuple

@@ -6,8 +6,6 @@ An upload's `finding` is what `_screen` returned for it. A dossier is the set of
 delegates get for a session; it may hold a copy of the scan as a document's version.
 """
 
-from __future__ import annotations
-
 from enum import StrEnum, auto
 from functools import lru_cache
 from typing import IO, TYPE_CHECKING

@@ -4,8 +4,6 @@ The clerk ticks the ways of sending on the upload form. "Nơi nhận" is the lis
 foot of a paper. The channel is the electronic exchange of documents with other bodies.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from office.kit.registry import delivery_channel

@@ -5,8 +5,6 @@ as it is printed, such as `25/NQ-HĐND`. A code is the abbreviation of the body 
 is one that another module has recorded for a paper issued outside the register.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import date
 from itertools import count

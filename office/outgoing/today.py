@@ -1,7 +1,5 @@
 """The outgoing register's to-dos for a clerk. `office.signing` adds those for signed papers."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

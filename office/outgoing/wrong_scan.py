@@ -1,7 +1,5 @@
 """Detects from its first page that a scan plainly belongs to another paper."""
 
-from __future__ import annotations
-
 import re
 from io import BytesIO
 from itertools import pairwise

@@ -8,8 +8,6 @@ The record is the office's stored data from which a paper is worded. A module is
 owns that data. A paper's subject is the key of what it is about, such as `bill:12`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple, Self
 
 import msgspec

@@ -6,8 +6,6 @@ before the paper is submitted: from nothing (`WORDING`) to restoring the record'
 Keys are a line's words in normal form.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from dataclasses import dataclass

@@ -6,8 +6,6 @@ The module that owns the first paper keeps referring to that one, so its hooks n
 correction.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -6,8 +6,6 @@ about, such as `bill:12`. An edition is one version of a paper that was submitte
 sealed person is one whose name may not be stored in a paper.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from datetime import date
 from functools import partial

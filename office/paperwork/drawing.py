@@ -1,7 +1,5 @@
 """What the macros of `parts.html` need to draw a paper's blocks and their changes."""
 
-from __future__ import annotations
-
 from base64 import b64encode
 from itertools import groupby
 from typing import TYPE_CHECKING

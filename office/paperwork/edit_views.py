@@ -9,8 +9,6 @@ An answer may ask for the record to change. `paper.recorded` is then the draft a
 is, and `paper.draft` the draft with those changes. `paper.stored` holds the clerk's own edits.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import TYPE_CHECKING
 

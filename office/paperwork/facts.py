@@ -8,8 +8,6 @@ The record is the office's stored data, and a fact is a run of words taken from 
 holds the software's standard sentences, with placeholders. A token is one word or figure.
 """
 
-from __future__ import annotations
-
 import re
 from enum import IntEnum, auto
 from functools import lru_cache

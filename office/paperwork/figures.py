@@ -1,7 +1,5 @@
 """Checks on the figures and blanks of a paper's text."""
 
-from __future__ import annotations
-
 import re
 from difflib import SequenceMatcher
 from typing import TYPE_CHECKING

@@ -7,8 +7,6 @@ The origin is a note inside a downloaded file, with a fingerprint (mark) of each
 format at that time. A line is a paragraph, table or picture.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from difflib import SequenceMatcher
 from enum import StrEnum, auto

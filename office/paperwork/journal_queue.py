@@ -8,8 +8,6 @@ requests of one edition (a submitted version of a paper). The journal is the mee
 events, and a hub is the server process that runs meetings.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

@@ -6,8 +6,6 @@ version of a paper). The journal is the meeting's log of events. Only a hub, the
 runs meetings, writes to it, by carrying out commands.
 """
 
-from __future__ import annotations
-
 from hashlib import sha256
 from itertools import groupby
 from operator import attrgetter

@@ -3,8 +3,6 @@
 A paper's subject is its key, such as `bill:12`. A step is the last part of its address.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Literal
 from urllib.parse import urlencode
 

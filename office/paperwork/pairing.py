@@ -1,7 +1,5 @@
 """Pairs the lines of two versions of a text that are neither equal nor wholly new."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 from typing import TYPE_CHECKING
 

@@ -8,8 +8,6 @@ paper went out without an edition. An `entered` one names a protected person, so
 it a number but keeps no file.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, replace
 from functools import cached_property

@@ -1,7 +1,5 @@
 """Finds the bodies that a paper's words name, to propose them as its recipients."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

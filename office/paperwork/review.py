@@ -6,8 +6,6 @@ request asks that a field of the record change once the paper is issued. An offe
 the form proposes for such a request.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from functools import cached_property, partial

@@ -5,8 +5,6 @@ taken from it. A token is one word or figure, and its key is its normal form. A 
 figure, a name or a negation.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from difflib import SequenceMatcher

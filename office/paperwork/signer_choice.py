@@ -5,8 +5,6 @@ its head, "TL." by order and "TUQ." by authorisation. To sign in ink is to sign 
 screen. An edition is one version of a paper that was submitted for signature.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, NamedTuple
 

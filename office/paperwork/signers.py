@@ -8,8 +8,6 @@ A capacity is the title printed above a signature, and a field is one place for 
 one version of a paper that was submitted for signature.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

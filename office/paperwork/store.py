@@ -5,8 +5,6 @@ each time that it was submitted for signature. A correction is a later paper tha
 edition.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

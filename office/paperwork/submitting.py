@@ -4,8 +4,6 @@ The register lists all outgoing papers, with one edition for each submission. A 
 the key of what it is about, such as `bill:12`. A series is a sequence in which papers are numbered.
 """
 
-from __future__ import annotations
-
 import io
 import operator
 from contextlib import contextmanager

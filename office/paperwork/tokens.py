@@ -1,7 +1,5 @@
 """Cuts a line into words and figures, so that two spellings of the same thing are equal."""
 
-from __future__ import annotations
-
 import re
 from itertools import takewhile
 from typing import TYPE_CHECKING, NamedTuple

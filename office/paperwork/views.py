@@ -6,8 +6,6 @@ paper that was submitted for signature. A paper is withheld if it mentions a sta
 if it names a protected person, so that no file is kept.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 

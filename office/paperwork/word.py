@@ -8,8 +8,6 @@ read then. So each change has a source: the file, the office since the download 
 which is a clash.
 """
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from typing import TYPE_CHECKING, NamedTuple
 

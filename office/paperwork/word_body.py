@@ -6,8 +6,6 @@ The record is the office's stored data, and the proposed body is the paper as wo
 follow the record is to take over its later changes.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

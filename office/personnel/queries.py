@@ -6,8 +6,6 @@ authority. The roster is the office's list of delegates and their posts. A perso
 papers that the law requires for such a vote, and the dossier is an item's stored documents.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -4,8 +4,6 @@ A relief is a vote that removes somebody from a post. To ratify is for a higher 
 a decision. The desk is the chair's console in the hall.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import date
 from enum import StrEnum, auto

@@ -4,8 +4,6 @@ A body is an agency that answers petitions. The template calls the petition whos
 `fate`, and the linked petitions `kin`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -5,8 +5,6 @@ area, such as transport. A unit is an entry in the office's list of organization
 name normalized for comparison.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 Its state and its result are changed on other pages.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from office.kit.acts import run_idempotent, submission_key

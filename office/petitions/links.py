@@ -4,8 +4,6 @@ A petition is counted unless it was merged, split or moved to the register of le
 petition that was made by splitting another.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 

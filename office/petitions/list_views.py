@@ -1,7 +1,5 @@
 """The list of petitions, its export, and what is done with chosen rows."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A round is the series of meetings with voters before or after one session. A pet
 unless it was merged, split or moved to the register of letters.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import date
 from typing import TYPE_CHECKING, Any

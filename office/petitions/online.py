@@ -1,7 +1,5 @@
 """Enters a petition that a citizen has sent through the portal."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.forms import Form, LongTextField, TextField

@@ -1,7 +1,5 @@
 """Erases or masks a petition's words where the stored text of a report or letter quotes them."""
 
-from __future__ import annotations
-
 import re
 from itertools import pairwise
 from typing import TYPE_CHECKING

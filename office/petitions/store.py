@@ -6,8 +6,6 @@ nobody is chased for it. A workspace holds the work of either the council or the
 delegation.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select

@@ -3,8 +3,6 @@
 Each has keywords, the body that usually answers its petitions, and a supervising committee.
 """
 
-from __future__ import annotations
-
 import csv
 from functools import cache
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Reads the place, day and hour of a meeting or a visit as people write them."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 from difflib import get_close_matches

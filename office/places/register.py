@@ -3,8 +3,6 @@
 A successor is the commune into which a former one was merged or renamed.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, cast
 
 from sqlalchemy import select

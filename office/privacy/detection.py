@@ -5,8 +5,6 @@ To flag a part of a text is to mark it as likely personal data, and to mask it i
 in `vocabulary.toml`.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, NamedTuple
 from unicodedata import normalize

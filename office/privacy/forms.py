@@ -4,8 +4,6 @@ A part of a text is flagged if it looks like personal data. The tick is the chec
 writer confirms those parts.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text

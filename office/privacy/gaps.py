@@ -5,8 +5,6 @@ name. Its neighbours may then give the name away. A sender's original is their u
 is an agency. A quoted name such as "compounds" is a word list.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cache
 from itertools import pairwise

@@ -5,8 +5,6 @@ word's letters and its accents, apart. A name's first word is the family name an
 name. For a `protected` person (a denouncer), the family name alone counts too.
 """
 
-from __future__ import annotations
-
 from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple
 

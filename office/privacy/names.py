@@ -5,8 +5,6 @@ A clause is a run of words without punctuation, and `at` is the index of one. `c
 parts of a name), "titles" (`ông`, `bà`) or "ordinary" (compounds that only look like names).
 """
 
-from __future__ import annotations
-
 import re
 from itertools import takewhile
 from typing import TYPE_CHECKING

@@ -5,8 +5,6 @@ A `Writer` holds a person's name and contacts, and a matter is what several citi
 about.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Sequence
 

@@ -8,8 +8,6 @@ two syllables. `sentence.has`, `follows` and `precedes` look words up in a named
 "families", "middles" and "given" (the three parts of a name) or "speech" (verbs of saying).
 """
 
-from __future__ import annotations
-
 from enum import Enum, auto
 
 from office.privacy.proper_names import proper_names

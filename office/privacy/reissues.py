@@ -4,8 +4,6 @@ A code is the number with which a citizen looks up what they sent. A subject is 
 such as `submission:12`.
 """
 
-from __future__ import annotations
-
 from enum import StrEnum, auto
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@
 lists are those of `vocabulary.py`.
 """
 
-from __future__ import annotations
-
 import re
 from itertools import pairwise
 from typing import TYPE_CHECKING

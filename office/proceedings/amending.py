@@ -6,8 +6,6 @@ promise as one submitted edition of a paper states it. The duties say how each n
 since they are what was signed. A duty's subject is the key that links it to its tasks.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 import msgspec

@@ -4,8 +4,6 @@ The profile is the council's name, places and level: a province's council or a c
 example.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

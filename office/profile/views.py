@@ -4,8 +4,6 @@ The profile is the council's name, level and places. A module is a part of the o
 can switch off, such as petitions.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

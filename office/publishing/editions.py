@@ -10,8 +10,6 @@ publish(tx, "promises", "3-120", EditionDraft(title=title, day=day, content=prom
 found = one(connection, "promises", "3-120", now, Promise)  # `found.content` is a Promise
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from datetime import date
 from enum import StrEnum, auto

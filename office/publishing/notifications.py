@@ -1,7 +1,5 @@
 """Tells the clerk that the portal is silent about the current session."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import Stage

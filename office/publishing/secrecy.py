@@ -5,8 +5,6 @@ agenda items and on renditions, which are uploaded documents as converted for re
 transaction of the office's database.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

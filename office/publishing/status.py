@@ -5,8 +5,6 @@ An edition is one version that was published, and a head is its row without the 
 "waiting" if it is set to appear at a later time.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.database.records import fetch_all, fetch_first

@@ -1,7 +1,5 @@
 """Describes the latest about something public in a title and a line, for feeds and digests."""
 
-from __future__ import annotations
-
 from datetime import date, datetime, time, timedelta
 from functools import lru_cache
 from textwrap import shorten

@@ -5,8 +5,6 @@ stored as a new public version (an edition). Free texts are the parts that peopl
 flagged if they may hold personal data.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ An opinion form is a question that the office sends to all delegates. The first 
 topics for a session's questioning of office holders, and the second to choose among those.
 """
 
-from __future__ import annotations
-
 from datetime import date, datetime, time, timedelta
 from typing import TYPE_CHECKING
 

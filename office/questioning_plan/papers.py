@@ -5,8 +5,6 @@ session. A paper's subject is the key of what it is about, such as `topics_call:
 fills in `blank`, the draft with what all four papers share.
 """
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from functools import partial
 from typing import TYPE_CHECKING

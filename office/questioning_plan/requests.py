@@ -6,8 +6,6 @@ task that asks one body (its lead) for that; the task's subject holds its `Reque
 the set of documents for an agenda item.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING, NamedTuple, Self
 

@@ -5,8 +5,6 @@ the clerk's own text for the first article. A dossier is the set of documents fo
 The ledger is the office's list of promises to follow up.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import StrEnum, auto
 from typing import TYPE_CHECKING

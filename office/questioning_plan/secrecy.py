@@ -5,8 +5,6 @@ office holders (respondents) at a session. A rendition is an uploaded file as co
 pages for reading. A subject is the key of a paper or task, such as `topics_reports:4`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

@@ -4,8 +4,6 @@ The topics are those on which delegates will question office holders. The plan i
 a session to the opinion forms on which delegates propose and choose them.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import Struct, convert

@@ -6,8 +6,6 @@ its opinion, or a respondent (an office holder) for a report. A form is an opini
 to the delegates.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.meeting.conditions import has_begun

@@ -4,8 +4,6 @@ A topic is a group of issues on which delegates will question office holders (re
 session. The code calls it a group. A promise is a commitment that a respondent made in answering.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from functools import cached_property
 from typing import TYPE_CHECKING

@@ -5,8 +5,6 @@ the steps that prepare it. A proposal is a suggested topic, and a group is a top
 entered in the session.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

@@ -6,8 +6,6 @@ The journal is the session's log of numbered events, and the export is its summa
 An item is an entry on the agenda. A result stands until it is annulled or replaced by a later vote.
 """
 
-from __future__ import annotations
-
 from datetime import datetime
 from enum import StrEnum, auto
 from functools import cached_property

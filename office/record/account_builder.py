@@ -6,8 +6,6 @@ item (a state secret), an account tells only its position on the agenda and its 
 `visible_events` are the numbers of the journal events that may be disclosed.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from msgspec.structs import replace

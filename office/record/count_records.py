@@ -3,8 +3,6 @@
 A sheet is a ballot on persons, such as an election.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import LANGUAGES

@@ -6,8 +6,6 @@ server process that runs live meetings; replaying a journal there would stall th
 child process.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 

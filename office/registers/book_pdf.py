@@ -1,7 +1,5 @@
 """Draws a register on landscape A4 pages. It is slow to import and to run, so only jobs use it."""
 
-from __future__ import annotations
-
 from functools import cache
 from typing import TYPE_CHECKING
 

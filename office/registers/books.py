@@ -3,8 +3,6 @@
 There are two registers, or books: that of incoming papers and that of outgoing ones.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 

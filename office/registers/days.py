@@ -1,7 +1,5 @@
 """Keeps a wrong clock out of the registers, where a date cannot be taken back."""
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 

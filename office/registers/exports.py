@@ -1,7 +1,5 @@
 """A year of a register with the decree's columns, as PDF or XLSX, made by a job."""
 
-from __future__ import annotations
-
 import io
 from dataclasses import dataclass
 from functools import partial

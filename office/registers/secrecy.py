@@ -5,8 +5,6 @@ A file with a stamp of secrecy is refused. An entry that proves secret later is 
 `whole` is the complete uploaded file, and `type` its format, such as "pdf".
 """
 
-from __future__ import annotations
-
 import shutil
 from contextlib import suppress
 from tempfile import TemporaryFile

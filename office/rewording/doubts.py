@@ -6,8 +6,6 @@ A protected writer is a denouncer. An entry puts a text on the clerk's list for 
 doubt, for such a word, or as a gap, for a mask (`[…]`) whose neighbours reveal the hidden word.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -9,8 +9,6 @@ visit, petition, report or comment that a text is about. A writer is the encrypt
 letter's author, and an edition is a version published on the portal.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

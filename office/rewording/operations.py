@@ -6,8 +6,6 @@ telling if its neighbours reveal the hidden word. `store.notice()` stands in for
 sentence.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -4,8 +4,6 @@ A letter is a complaint or denunciation. A writer is a person's encrypted identi
 of letters. A report (case) is about a local problem, such as a pothole.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from msgspec import structs

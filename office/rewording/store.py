@@ -5,8 +5,6 @@ was taken out of the text and is kept sealed (encrypted). An entry is settled on
 reworded or accepted its text.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

@@ -4,8 +4,6 @@ A protected writer is a denouncer. Only a clerk with the permit to see denouncer
 pages. A workspace holds the work of either the council or the National Assembly delegation.
 """
 
-from __future__ import annotations
-
 from itertools import pairwise
 from typing import TYPE_CHECKING
 

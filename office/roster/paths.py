@@ -17,7 +17,7 @@ HANDOVER = f"{PATH}/handover"
 def parse_day(raw_value: str) -> date | None:
     try:
         day = date.fromisoformat(to_iso_date(raw_value))
-    except (ValueError, UserError):
+    except ValueError, UserError:
         return None
     return day if 1900 <= day.year <= 2100 else None
 

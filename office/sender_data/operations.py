@@ -6,8 +6,6 @@ denunciations). A denouncer is protected: only a clerk with the permit may see w
 each look is logged. `decides` marks the first reporter, who alone says whether the case is solved.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import structs

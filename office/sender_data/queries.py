@@ -6,8 +6,6 @@ is the encrypted identity of a person in the register of letters (complaints and
 is protected if they are a denouncer. Sealed means encrypted.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -6,8 +6,6 @@ A sender is a citizen who sent a submission or a report. They may request a copy
 their personal data, or object to its use. A look is a viewing of their identity.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A journal is a session's log of events; a command asks to add to it. The guard i
 that runs before every page.
 """
 
-from __future__ import annotations
-
 import re
 from hashlib import sha256
 from typing import TYPE_CHECKING

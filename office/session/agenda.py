@@ -1,7 +1,5 @@
 """Lists a meeting's agenda items, and closes the gaps that dropped ones leave in their numbers."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace

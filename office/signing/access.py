@@ -5,8 +5,6 @@ an agent: a small program on the signer's PC. The plug-in is the Government Ciph
 program for the same job.
 """
 
-from __future__ import annotations
-
 from base64 import b64decode
 from functools import partial
 from typing import TYPE_CHECKING

@@ -6,8 +6,6 @@ token or a phone. A series is one sequence of numbers. An edition is a paper's P
 it, known by its digest.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

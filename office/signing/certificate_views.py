@@ -1,7 +1,5 @@
 """The signers' certificates: the clerk confirms or removes one, a signer sees their own."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select

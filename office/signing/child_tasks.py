@@ -5,8 +5,6 @@ sign. Signing takes two steps: `prepare_signature` returns the bytes that the ke
 `complete_signature` embeds the result.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

@@ -1,7 +1,5 @@
 """The remote signing service and the time stamp server, as the administrator's connections."""
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A paper is an outgoing official document. To issue it is to add its number, date
 signed digitally, or in ink on a printed copy. Each submission of the same matter is a new edition.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any

@@ -6,8 +6,6 @@ three. A stamp is what one signature field shows. An allotment is the number and
 gets when it is issued. `pdf`, where it is a string, is the digest of a stored file.
 """
 
-from __future__ import annotations
-
 from io import BytesIO
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Takes the signatures of an uploaded paper that was signed in another program."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

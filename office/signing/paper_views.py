@@ -4,8 +4,6 @@ A paper is an outgoing official document. Its drafting page belongs to the modul
 matter it is about. An edition is one submitted version of it.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit

@@ -5,8 +5,6 @@ paper's subject is the key of the row that it is about; `proceedings:…` is the
 meeting. A withheld paper is one that is kept secret.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

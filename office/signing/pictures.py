@@ -1,7 +1,5 @@
 """The page for the picture of a signer's handwriting, and for a clerk those of the seals."""
 
-from __future__ import annotations
-
 from base64 import b64encode
 from typing import TYPE_CHECKING
 

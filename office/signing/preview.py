@@ -1,7 +1,5 @@
 """Finds and draws the part of a paper on which it is signed. The functions run in a child."""
 
-from __future__ import annotations
-
 from msgspec import Struct
 
 from office.official.document import SEAL_FIELD

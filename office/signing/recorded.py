@@ -4,8 +4,6 @@ A signer "presents" a certificate by trying to sign with it. It is doubtful if i
 somebody else, if they have another on record, or if another account has their name.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import or_, select

@@ -1,7 +1,5 @@
 """What a check found in a PDF, and the plain words for it."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from enum import StrEnum, auto
 

@@ -4,8 +4,6 @@ A stamp is the visible content of a field: a person's signature, or a paper's nu
 An allotment is the number and date that a paper gets when it is issued.
 """
 
-from __future__ import annotations
-
 import unicodedata
 from datetime import date
 from enum import StrEnum, auto

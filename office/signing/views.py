@@ -3,8 +3,6 @@
 A paper is an outgoing official document. Its owner is the person who submitted it.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The child process that holds the model, so that a hub neither loads it nor waits long for it."""
 
-from __future__ import annotations
-
 import atexit
 import logging
 import os

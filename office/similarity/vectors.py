@@ -4,8 +4,6 @@ A vector is a list of numbers: a text's meaning as a language model encodes it, 
 for each topic (a subject area that is recognized by its phrases).
 """
 
-from __future__ import annotations
-
 import os
 from contextlib import suppress
 from functools import lru_cache
@@ -73,7 +71,7 @@ class Vectorizer:
         try:
             stored = np.frombuffer(self._topics_file.read_bytes(), "<f4")
             return dict(enumerate(stored.reshape(len(TOPICS), self._encoder.dimensions)))
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return {}
 
     def _topic_meaning(self, number: int) -> Vectors:

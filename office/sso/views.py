@@ -4,8 +4,6 @@ The provider is the OpenID Connect service that checks who a member of staff is.
 sign-in in progress, found by the `state` in the URL.
 """
 
-from __future__ import annotations
-
 import re
 from contextlib import contextmanager
 from functools import partial

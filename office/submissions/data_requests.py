@@ -5,8 +5,6 @@ A subject is what a request about personal data concerns: a submission or a repo
 own deadline.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from enum import StrEnum, auto
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ A subject is what a request about personal data concerns: a submission or a repo
 `submission:12`.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING
 

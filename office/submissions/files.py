@@ -3,8 +3,6 @@
 A submission is what a citizen sent through the portal. Sealed means encrypted.
 """
 
-from __future__ import annotations
-
 import io
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A sender is a citizen who sent a submission through the portal. A queued mail's 
 submission's id, and its `key` is the catalogue key of its subject line.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

@@ -5,8 +5,6 @@ any merges. A status's `subject` is its short description of the matter. `edits`
 rewordings for the public. A petition is disputable if the sender may say that it is not done.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A submission is what a citizen sent through the portal, stored sealed (encrypted
 procedure that handles it, and sets how long it is kept once closed.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

@@ -6,8 +6,6 @@ letters (complaints and denunciations). A submission's `sender` refers to one. A
 a denouncer.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Protocol
 

@@ -5,8 +5,6 @@ is the procedure that handles it. A report (case) is about a local problem, such
 Several reporters may share one.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from datetime import date

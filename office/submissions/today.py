@@ -1,7 +1,5 @@
 """The requests about personal data that wait, on today's page and in the navigation."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select

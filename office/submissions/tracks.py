@@ -1,7 +1,5 @@
 """A track is a kind of submission. A slice declares its own as `Slice.submission_tracks`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from datetime import date
 from functools import cache

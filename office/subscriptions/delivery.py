@@ -7,8 +7,6 @@ A digest is one message with the news on what a citizen follows; it covers a ran
 events. A channel is e-mail or Zalo, a messaging app.
 """
 
-from __future__ import annotations
-
 from time import monotonic
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ commune or a field of policy. An event is sent once for each `key`, so whatever 
 makes it news again when it changes.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from datetime import timedelta
 from functools import cache, partial

@@ -4,8 +4,6 @@ That message is the invitation. It goes by e-mail or by Zalo, a messaging app; t
 channels.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

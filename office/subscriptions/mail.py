@@ -3,8 +3,6 @@
 `key` decrypts their addresses and signs their private links.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 from urllib.parse import quote

@@ -4,8 +4,6 @@ A digest is one message with the news on what a citizen follows. Each piece of n
 a rising number, and a subscriber's `last_event` is the highest that is dealt with.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ An invitation asks an address to confirm its subscriptions, and a digest is its 
 news. A channel is e-mail or Zalo, a messaging app.
 """
 
-from __future__ import annotations
-
 from math import ceil
 from typing import TYPE_CHECKING
 

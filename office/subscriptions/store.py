@@ -5,8 +5,6 @@ is pending until its owner confirms it by the link in an invitation. A channel i
 messaging app.
 """
 
-from __future__ import annotations
-
 import hmac
 from collections import defaultdict
 from collections.abc import Sequence

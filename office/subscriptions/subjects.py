@@ -4,8 +4,6 @@ A subject is something that a citizen follows on the portal. A draft is one that
 comments, a field is an area of policy, and a category is one of the news.
 """
 
-from __future__ import annotations
-
 from enum import StrEnum, auto
 from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple

@@ -6,8 +6,6 @@ An event is one piece of news. A subject is what a subscriber follows, such as a
 words, and a subscription's `since` is the last event before it was confirmed.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from functools import cache

@@ -5,8 +5,6 @@ supervision to the supervised bodies. Its annex, the outline, says what they mus
 locked while it is being signed and once it is issued.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

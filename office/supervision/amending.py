@@ -6,8 +6,6 @@ draft of either may carry requests to change these fields; they take effect at i
 `Dossier` is a supervision with its team, its supervised bodies and its papers.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, Any
 

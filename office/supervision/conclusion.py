@@ -6,8 +6,6 @@ report on. `key` is the supervision's id. A subject is the key of a paper or of 
 such as `conclusion:3`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

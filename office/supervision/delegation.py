@@ -3,8 +3,6 @@
 Its head, deputies and members are chosen by their accounts, and its guests are typed by name.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, Any, NamedTuple
 

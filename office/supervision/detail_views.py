@@ -1,7 +1,5 @@
 """The page of one supervision."""
 
-from __future__ import annotations
-
 from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING

@@ -6,8 +6,6 @@ topic, bodies, team and days. Only the plan and the notice have them. A paper ha
 it was issued outside this system. Its subject is the key under which its text is stored.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date

@@ -5,8 +5,6 @@ its delegation. The notice is the paper that announces a supervision to the supe
 annex, the outline, says what they must report on.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ outline, says what they must report on. Issuing the notice gives each body the t
 report. A supervision's delegation is the team that carries it out.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import asdict

@@ -4,8 +4,6 @@ A series is an issuing body's run of paper numbers. An issuer is given by its ke
 `committee:3`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.tables.words import normalize_text

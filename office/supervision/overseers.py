@@ -4,8 +4,6 @@ A form names one by a key: `council`, `standing` (the Standing Committee), the i
 group, or `delegate:<person>`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

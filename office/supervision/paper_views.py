@@ -5,8 +5,6 @@ announces a supervision to the supervised bodies. Its annex, the outline, says w
 on. A `Dossier` is a supervision with its team, its supervised bodies and its papers.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

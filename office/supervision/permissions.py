@@ -5,8 +5,6 @@ Those who `KEEP` it plan it: the Office, the leaders, and the committee or group
 `DELEGATION_STAFF` is something else: the staff of the National Assembly delegation.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import Select, select

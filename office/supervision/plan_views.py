@@ -5,8 +5,6 @@ must report (`answers_due`). It is locked while it is being signed and once it i
 overseer is whoever carries the supervision out.
 """
 
-from __future__ import annotations
-
 from textwrap import shorten
 from typing import TYPE_CHECKING, Any
 

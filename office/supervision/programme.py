@@ -1,7 +1,5 @@
 """The page of a year's programme of supervisions, as twelve months or as a list."""
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ bodies, they report by its outline, visits are made, the team reports, the concl
 that is split into tasks.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.catalogue import text

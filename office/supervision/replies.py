@@ -4,8 +4,6 @@ The reply has its own deadline, however long a body has to carry the recommendat
 asked for as a task (a `Request`), whose key begins with `reply:<supervision id>:`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select

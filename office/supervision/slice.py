@@ -1,7 +1,5 @@
 """Registers the programme of supervision and the pages of each."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

@@ -6,8 +6,6 @@ for the bodies' reports, and `conclusion:<id>` for the demands of the final pape
 typed number if it was issued elsewhere.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from datetime import date
 from typing import TYPE_CHECKING, Any

@@ -5,8 +5,6 @@ the day by which they must report. The council, its Standing Committee and its c
 through a team; groups and single delegates do not.
 """
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 

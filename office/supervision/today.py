@@ -1,7 +1,5 @@
 """Supervisions on the user's page of to-dos ("Việc hôm nay") and in the search."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 

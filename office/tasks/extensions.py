@@ -5,8 +5,6 @@ who assigned it. Granting a request moves the task's `due`, and never its origin
 `first_due`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

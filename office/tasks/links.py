@@ -3,8 +3,6 @@
 It also defines "on time" and "extended", so that a figure and its list count the same tasks.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode

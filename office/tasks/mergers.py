@@ -4,8 +4,6 @@ Tasks that have ended and reports that were judged keep the old body's name. A t
 body (an agency or committee) that answers for it; helpers are bodies that co-operate.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import ColumnElement, select

@@ -5,8 +5,6 @@ who assigned it. `key` names the notice's text in the catalogue, and `more` fill
 secret web addresses, mailed to a body, that open the task without signing in.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

@@ -4,8 +4,6 @@ A task's lead is the body (an agency or committee) that answers for it, and its 
 who assigned it. Its origin is the source that it comes from, such as an article of a resolution.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ who assigned it. A referred request is a request for more time that was passed u
 leaders.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace

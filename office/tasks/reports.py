@@ -5,8 +5,6 @@ a letter, and the office typed it in for the body. A task's lead is the body (an
 committee) that answers for it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec import structs

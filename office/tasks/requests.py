@@ -7,8 +7,6 @@ A procedure is another part of the office, such as supervision. It chooses each 
 the task's `subject` is `request:<key>`. The lead is the body that owes the work.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 

@@ -1,7 +1,5 @@
 """Loads and amends tasks, and expresses the rules of `rules.py` as SQL conditions."""
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, Any
 

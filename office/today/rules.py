@@ -1,7 +1,5 @@
 """Where a to-do stands on the page, in which order, and how its time is said."""
 
-from __future__ import annotations
-
 from datetime import date, datetime, time, timedelta
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -4,8 +4,6 @@ An office may serve both the council and the National Assembly delegation. A wor
 of one of the two.
 """
 
-from __future__ import annotations
-
 import logging
 from functools import partial
 from typing import TYPE_CHECKING

@@ -3,8 +3,6 @@
 It is all one change. Each slice (a module of the office) moves its own work in its hook `merged`.
 """
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from datetime import timedelta

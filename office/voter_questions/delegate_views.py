@@ -4,8 +4,6 @@ They come from voters. A group is a set of questions that are handled as one. Th
 console from which the chair runs a sitting.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from starlette.responses import JSONResponse

@@ -5,8 +5,6 @@ question has the id of its submission, which holds what the voter sent. The subm
 the procedure that handles it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import json, structs

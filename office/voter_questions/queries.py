@@ -4,8 +4,6 @@ The questions come from voters. A submission is what a citizen sent through the 
 sealed (encrypted). Its track is the procedure that handles it. `seal` is the key that decrypts it.
 """
 
-from __future__ import annotations
-
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -3,8 +3,6 @@
 A group is a set of voters' questions that the secretariat handles as one, under one wording.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

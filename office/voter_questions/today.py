@@ -4,8 +4,6 @@ The secretariat gets them for unread questions and owed written answers, and a d
 questions passed to them.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

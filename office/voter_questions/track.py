@@ -5,8 +5,6 @@ procedure that handles one, here as a question. `cleared` marks a text that the 
 for the voter to read.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

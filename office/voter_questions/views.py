@@ -4,8 +4,6 @@ The queue holds voters' questions for a session. A group is a set of voters' que
 secretariat handles as one, under one wording. A view is a tab of the queue.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

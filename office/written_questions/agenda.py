@@ -8,8 +8,6 @@ ruling sends it to a meeting or session. A matter is an agenda item to be placed
 key, and a placement says which meeting has it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.errors import UserError

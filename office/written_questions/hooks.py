@@ -6,8 +6,6 @@ key of the row that a paper is about, such as `question-letter:12`. A merged bod
 that it went into.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

@@ -5,8 +5,6 @@ If the delegate objects to the answer, the Standing Committee makes a ruling. A 
 of the row that a paper is about, such as `question-letter:12`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import asdict, replace

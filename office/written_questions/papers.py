@@ -6,8 +6,6 @@ about, such as `question-letter:12`. The recipient gets the answer: the asker, o
 the asker's mandate has ended.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

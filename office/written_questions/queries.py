@@ -5,8 +5,6 @@ journal is a meeting's log of events. An answer that was requested through a tas
 task's report.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from datetime import date
 from typing import TYPE_CHECKING, Any

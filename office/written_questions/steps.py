@@ -6,8 +6,6 @@ answer or "object", and "rule" records the Standing Committee's decision on an o
 "recipient" names who gets the answer once the asker's mandate has ended.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from hub.errors import UserError

@@ -6,8 +6,6 @@ sends it to a meeting. Its recipient gets the answer: the asker, or whoever took
 asker's mandate ended.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

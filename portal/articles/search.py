@@ -1,7 +1,5 @@
 """Offers the news and the permanent information pages to the search."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.news.public import articles, standing_pages

@@ -1,7 +1,5 @@
 """Tells search engines which pages there are."""
 
-from __future__ import annotations
-
 from html import escape
 from typing import TYPE_CHECKING
 from urllib.parse import quote

@@ -1,7 +1,5 @@
 """The latest news, for the home page."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.news.public import articles

@@ -3,8 +3,6 @@
 A standing page is a permanent information page, as opposed to dated news.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from starlette.responses import RedirectResponse, Response

@@ -1,7 +1,5 @@
 """The home page's invitation to send a question for a questioning session."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.voter_questions.queries import open_session

@@ -1,7 +1,5 @@
 """A voter sends a question for the questioning session."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import UserError

@@ -4,8 +4,6 @@ A seat is one of the limited places in the audience. The shelf is the folder in 
 hall's server) leaves the segments, with a listing of them. A run is one unbroken broadcast.
 """
 
-from __future__ import annotations
-
 from math import ceil
 from time import monotonic
 from typing import TYPE_CHECKING

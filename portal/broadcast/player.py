@@ -1,7 +1,5 @@
 """Decides whether a page offers the player for the live broadcast."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from portal.broadcast.storage import MODES, Shelf

@@ -4,8 +4,6 @@ A seat is one viewer's place, which lasts as long as their player keeps making r
 is the number of segments that it may still fetch at once.
 """
 
-from __future__ import annotations
-
 import secrets
 from collections import Counter, OrderedDict
 from threading import Lock

@@ -4,8 +4,6 @@ The hub writes the segments and a listing of them, which counts for LEASE_SECOND
 touches a file to say that somebody is watching. A run is one unbroken broadcast.
 """
 
-from __future__ import annotations
-
 import fcntl
 import time
 from contextlib import contextmanager, suppress

@@ -1,7 +1,5 @@
 """The page on which a citizen finds their commune's portal."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import NotFound

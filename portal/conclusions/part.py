@@ -1,7 +1,5 @@
 """The published conclusions of the council's supervisions: the list, and one with its tasks."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.formats import parse_id

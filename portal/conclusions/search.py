@@ -1,7 +1,5 @@
 """Offers the published conclusions of the council's supervisions to the search."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.publishing.conclusions.public import conclusions

@@ -4,8 +4,6 @@ A submission is what a citizen sends with one of them. Its track is the kind of 
 which it is stored and followed.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

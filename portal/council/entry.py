@@ -40,11 +40,11 @@ class Entry(Struct, frozen=True):
     article: str = ""
     annex: int = 0
     clause: str = ""  # "khoản 2 Điều 3", if `status` is not the whole article's
-    changes: tuple[tuple[str, "Entry"], ...] = ()  # each kind of change, with its public act
+    changes: tuple[tuple[str, Entry], ...] = ()  # each kind of change, with its public act
     # The number of another act that it has ended or amends, and what has become of that.
     fates: tuple[tuple[str, str, str], ...] = ()  # number, catalogue key, number of the cause
     in_library: bool = False  # the library may be searched for its text
-    parts: tuple["Entry", ...] = ()  # its articles, if its edition holds their wording
+    parts: tuple[Entry, ...] = ()  # its articles, if its edition holds their wording
 
     @property
     def page(self) -> str:

@@ -1,7 +1,5 @@
 """Render error pages in the layout of the section that was requested."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING
 

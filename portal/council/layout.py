@@ -3,8 +3,6 @@
 The look is the council's name, emblem and contact details as the office has set them.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 from weakref import WeakKeyDictionary

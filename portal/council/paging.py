@@ -1,7 +1,5 @@
 """Paginate lists and build their URLs."""
 
-from __future__ import annotations
-
 from math import ceil
 from typing import TYPE_CHECKING, Generic, TypeVar
 from urllib.parse import parse_qsl, urlencode

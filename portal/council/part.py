@@ -1,7 +1,5 @@
 """The council's emblem and its statement of accessibility."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from starlette.responses import Response

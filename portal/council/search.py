@@ -1,7 +1,5 @@
 """Offers the portal's own pages to the search, by their names in the menu and footer."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.search.sources import joined

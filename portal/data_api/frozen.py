@@ -3,8 +3,6 @@
 A frozen report is a copy of a period's figures that the office has saved, and that never changes.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

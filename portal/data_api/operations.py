@@ -1,7 +1,5 @@
 """The API's operations, from which both its routes and its OpenAPI file are made."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from portal.data_api import frozen, queries, shapes

@@ -4,8 +4,6 @@ A work is a kind of work, such as petitions or tasks, and a case is one item of 
 count of cases, such as those received or overdue. The scope is the province, a commune or a body.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, Any, TypeVar
 

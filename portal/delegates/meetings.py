@@ -1,7 +1,5 @@
 """When and where delegates can be met."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.web.download import file_response

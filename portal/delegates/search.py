@@ -1,7 +1,5 @@
 """What the search finds of delegates and meetings."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.search.sources import joined

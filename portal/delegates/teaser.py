@@ -1,7 +1,5 @@
 """The next meetings with delegates, for the home page."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from portal.delegates.meetings import upcoming_meetings

@@ -4,8 +4,6 @@ A term is the council's term of office. Its record has the term's published sess
 delegate's attendance, votes and speeches.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.delegate_messages.queries import takes_messages

@@ -1,7 +1,5 @@
 """Offers the drafts that were put out for comment to the search."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.consultations.public import listed

@@ -1,7 +1,5 @@
 """The drafts that take comments now, for the home page."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.consultations.public import open_on

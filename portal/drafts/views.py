@@ -5,8 +5,6 @@ articles or annexes. The outcome is the resolution as adopted. A part's fate say
 kept, renumbered, changed or dropped there.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

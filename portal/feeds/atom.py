@@ -1,7 +1,5 @@
 """News as an Atom feed (RFC 4287)."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 from html import escape
 from typing import TYPE_CHECKING

@@ -3,8 +3,6 @@
 Publishing a new version of a session or meeting updates the same events.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

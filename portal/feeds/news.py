@@ -3,8 +3,6 @@
 A promise is a commitment that a body has made to the council. A case is a citizen's report.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The commune that a feed is about. A subscription outlives the merger of its commune."""
 
-from __future__ import annotations
-
 from functools import cache
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ terms are its indexed words. An exact match has all the words; a ranked one is o
 them. An act is a legal act, and a provision is a passage of it with its legal status.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from itertools import pairwise, takewhile
 from threading import BoundedSemaphore

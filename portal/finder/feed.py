@@ -1,7 +1,5 @@
 """A search's results as an Atom feed, so that a reader hears of new ones."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, time
 from typing import TYPE_CHECKING
 from urllib.parse import quote

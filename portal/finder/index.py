@@ -5,8 +5,6 @@ diacritics; its `term` is the council's term of office. A part is a subpackage o
 offers entries in its `search.py`.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import date
 from itertools import islice

@@ -1,7 +1,5 @@
 """The search page, whose results can be narrowed by kind, year and term of office."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from functools import partial

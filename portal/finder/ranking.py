@@ -5,8 +5,6 @@ terms are its indexed words. An act is a legal act, the library is the office's 
 texts, and a paper is a published document of a session.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from heapq import nlargest
 from typing import TYPE_CHECKING, NamedTuple

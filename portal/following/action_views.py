@@ -5,8 +5,6 @@ proves who they are. It is posted, so that it stands in no address and no cache.
 reporter `decides` whether the case is solved; others have only joined it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

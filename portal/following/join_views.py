@@ -3,8 +3,6 @@
 The page is not cached, because it holds a new secret key for that person.
 """
 
-from __future__ import annotations
-
 import secrets
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 The form is posted, since a link holds the reporter's secret key.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import UserError

@@ -3,8 +3,6 @@
 A case is a problem that a citizen has reported, and its mark is the status shown for it.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode

@@ -5,8 +5,6 @@ key is secret. Only the first reporter `decides` whether it is solved. A pass is
 short-lived token in a photo's address, which shows it before the case is public.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.clock import localtime

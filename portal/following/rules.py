@@ -1,7 +1,5 @@
 """Reads a report's code as people type it, and a position as a phone gives it."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from typing import TYPE_CHECKING

@@ -6,8 +6,6 @@ A report is stored as a case. Its terms are its words as the search compares the
 erasure of personal data from a row and from the log.
 """
 
-from __future__ import annotations
-
 from threading import Lock
 from typing import TYPE_CHECKING
 from weakref import WeakKeyDictionary

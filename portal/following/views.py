@@ -4,8 +4,6 @@ A pass is a signed, short-lived token that shows a case to its reporter or a cle
 public.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

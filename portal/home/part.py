@@ -1,7 +1,5 @@
 """The home page. Each part of the portal that has a `teaser.py` adds a short section to it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from portal.council.layout import render_page

@@ -1,7 +1,5 @@
 """The portal's ASGI application."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import suppress
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ The hub is the server that runs the sitting in the hall. A bulletin is the compl
 sends to the portal. It is stale once the hub has been silent for `SILENT_SECONDS`.
 """
 
-from __future__ import annotations
-
 from math import inf
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -1,7 +1,5 @@
 """An in-memory cache of public responses, compressed and ready to send."""
 
-from __future__ import annotations
-
 import gzip
 from collections import OrderedDict, deque
 from hashlib import blake2b

@@ -1,7 +1,5 @@
 """Reads the fields that all citizens' forms share. `kit/form.html` draws them."""
 
-from __future__ import annotations
-
 import io
 import re
 import secrets

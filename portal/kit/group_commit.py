@@ -1,7 +1,5 @@
 """Group commit: writes from many threads share statements, a transaction and one disk sync."""
 
-from __future__ import annotations
-
 import time
 from concurrent.futures import Future, wait
 from threading import Lock, Thread

@@ -1,7 +1,5 @@
 """Parse requests, run handlers in thread pools, and turn errors into responses."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from concurrent.futures import ThreadPoolExecutor
@@ -148,7 +146,7 @@ async def handle_post(
                 return await _run_form(pool, page.post, sent)
     except HTTPException:
         raise UserError("kit.too_large", megabytes=MAX_PHOTO_FORM_BYTES >> 20) from None
-    except (MultiPartException, FormParserError):
+    except MultiPartException, FormParserError:
         raise UserError("kit.unreadable") from None
 
 

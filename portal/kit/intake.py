@@ -5,8 +5,6 @@ anything else, such as a petition, and its track is its kind. The key is a rando
 identifies one form, so that a repeat is stored once. Sealed means encrypted.
 """
 
-from __future__ import annotations
-
 import io
 from contextlib import ExitStack
 from contextvars import Context, copy_context

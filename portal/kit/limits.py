@@ -1,7 +1,5 @@
 """Hourly rate limits by address or device. They are held in memory, so a restart resets them."""
 
-from __future__ import annotations
-
 from hub.auth.limits import RateLimit
 from hub.errors import UserError
 from hub.meeting.base import SECOND

@@ -3,8 +3,6 @@
 A module is a group of features that a council can switch off in its profile.
 """
 
-from __future__ import annotations
-
 from threading import Lock
 from typing import TYPE_CHECKING
 

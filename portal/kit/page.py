@@ -1,7 +1,5 @@
 """The route declaration of a portal page."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

@@ -1,7 +1,5 @@
 """The state that all requests to one portal process share."""
 
-from __future__ import annotations
-
 from time import monotonic
 from typing import TYPE_CHECKING
 

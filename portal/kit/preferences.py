@@ -4,8 +4,6 @@ Browsers don't separate cookies by port, so the portal also receives the hub's. 
 own, and passes a handler only those of `Page.cookies`.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

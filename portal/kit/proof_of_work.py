@@ -4,8 +4,6 @@ There is no server challenge, so a phone can compute it offline. It cannot be re
 creates only one case. Several short rounds take a more predictable time than one long one.
 """
 
-from __future__ import annotations
-
 import re
 from hashlib import sha256
 

@@ -1,7 +1,5 @@
 """Render templates and error responses."""
 
-from __future__ import annotations
-
 from functools import cache, partial
 from typing import TYPE_CHECKING
 

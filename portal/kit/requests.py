@@ -1,7 +1,5 @@
 """The request object that portal handlers receive."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 

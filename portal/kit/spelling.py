@@ -6,8 +6,6 @@ both terms and query on top of them, so the office's stored index needs no chang
 A text's terms are its words as the index stores them. A question is a parsed search.
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Serve `portal/NAME/static/FILE` as `/static/NAME/FILE`."""
 
-from __future__ import annotations
-
 import mimetypes
 import re
 from functools import cache

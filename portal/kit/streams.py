@@ -4,8 +4,6 @@ A region is a piece of a page's HTML, named by its element's id. A bulletin is t
 as the hall's server (the hub) sends it.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import random
@@ -77,7 +75,7 @@ class Channel:
                     due = monotonic() + REFRESH_SECONDS
                     self._publish(await _render_regions(render))
                 await asyncio.sleep(POLL_SECONDS)
-        except (UserError, TimeoutError):
+        except UserError, TimeoutError:
             log.warning("open pages can't be drawn in time")
 
     def _publish(self, regions: dict[str, str]) -> None:

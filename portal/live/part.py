@@ -3,8 +3,6 @@
 A region is a piece of either that changes, such as the speaker or the last result.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

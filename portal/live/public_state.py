@@ -5,8 +5,6 @@ business is what is going on: the item, the speaker, the vote and the results. `
 suspended, closed (to the public) or none. `under` lists the agenda items that something belongs to.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

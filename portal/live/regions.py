@@ -1,7 +1,5 @@
 """The pieces of a page that change, each drawn by its macro in `regions.html`."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The live section (the band) on the home page while the council sits. It has the page's h1."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from portal.broadcast.player import mode_of

@@ -1,7 +1,5 @@
 """One petition's events as an Atom feed."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, time, timedelta
 from hashlib import sha256
 from typing import TYPE_CHECKING

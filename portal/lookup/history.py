@@ -4,8 +4,6 @@
 comes with an answer.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, NamedTuple
 

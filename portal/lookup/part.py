@@ -4,8 +4,6 @@ A letter is a citizen's complaint or denunciation, a submission is something sen
 portal, and a case is a reported problem on site. A petition's course is its current progress.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from starlette.responses import RedirectResponse, Response

@@ -1,7 +1,5 @@
 """Offers the public petitions to the search."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.publishing.petitions.public import petitions

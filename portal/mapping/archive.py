@@ -3,8 +3,6 @@
 If files are stored in a bucket or a database, the archive is copied to the disk once.
 """
 
-from __future__ import annotations
-
 import secrets
 from threading import Lock
 from typing import TYPE_CHECKING

@@ -3,8 +3,6 @@
 The inset is the small drawing of Vietnam's archipelagos. The archive is the file of map tiles.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from starlette.responses import FileResponse, JSONResponse, Response

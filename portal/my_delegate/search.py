@@ -1,7 +1,5 @@
 """Puts the form for writing to a delegate in the portal's search, while it takes messages."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.delegate_messages.queries import takes_messages

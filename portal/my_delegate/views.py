@@ -1,7 +1,5 @@
 """A voter finds their delegate and writes to them."""
 
-from __future__ import annotations
-
 from itertools import groupby
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """One answer as JSON or XML, and errors as the standard has them."""
 
-from __future__ import annotations
-
 import re
 from itertools import starmap
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Builds the SQL for the reports (cases) that an Open311 request asks for."""
 
-from __future__ import annotations
-
 import re
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any

@@ -4,8 +4,6 @@ Everything shown comes from `office.feedback.public`. A case's mark is its displ
 main case is the one that it was merged into.
 """
 
-from __future__ import annotations
-
 from datetime import datetime, time
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Discovery, and the kinds of report as services."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import UserError

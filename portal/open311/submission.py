@@ -1,7 +1,5 @@
 """Takes a report from an app. A `media_url` is kept as text and never fetched."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 from zlib import crc32
 

@@ -1,7 +1,5 @@
 """Keeps whole datasets ready to send. They are too large for the cache of pages."""
 
-from __future__ import annotations
-
 from threading import Lock
 from typing import TYPE_CHECKING
 from weakref import WeakKeyDictionary

@@ -3,8 +3,6 @@
 Each term of another vocabulary is given its class, so that a validator needs no network.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 from urllib.parse import quote
 

@@ -1,7 +1,5 @@
 """The one list of datasets and their files. Routes, page and catalogue are all made from it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct, json

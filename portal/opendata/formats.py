@@ -1,7 +1,5 @@
 """Records as CSV, files as one archive, and the type of each file."""
 
-from __future__ import annotations
-
 from datetime import date
 from hashlib import sha256
 from io import BytesIO

@@ -4,8 +4,6 @@ A record is a dictionary for the open data files. A promise is a commitment that
 the council. Feedback is citizens' reports of problems on site, each of which is a case.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The addresses of open data."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Persons, posts and votes in Popolo, which parliamentary monitoring sites read."""
 
-from __future__ import annotations
-
 from hashlib import sha256
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """What is public at the moment of one request. Each kind is read once, when it is first needed."""
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 from functools import cached_property
 from typing import TYPE_CHECKING, Protocol

@@ -1,7 +1,5 @@
 """Serves a small file from the cache of pages, to programs on any site."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from portal.kit.page import Page

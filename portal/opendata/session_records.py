@@ -5,8 +5,6 @@ present delegate's vote is missing, such as a lost connection. The `_ADDED` colu
 releases, and follow `url`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import LANGUAGES

@@ -3,8 +3,6 @@
 Each has its page's path with `/data` before it and a file ending after it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import json

@@ -1,7 +1,5 @@
 """Published debates and resolutions in Akoma Ntoso, and the words of a sitting as WebVTT."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from html import escape
 from itertools import groupby

@@ -1,7 +1,5 @@
 """The page that lists the datasets and the feeds."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import json

@@ -5,8 +5,6 @@ secret that identifies the report, so that a repeat is stored once. Only a case'
 `decides` whether it is solved.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from starlette.responses import JSONResponse

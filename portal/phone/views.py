@@ -4,8 +4,6 @@ With JavaScript, it is one cached page with all steps. Without, it is a plain fo
 cached, because it holds the secret key of the new report.
 """
 
-from __future__ import annotations
-
 import json
 import secrets
 from typing import TYPE_CHECKING

@@ -3,8 +3,6 @@
 A verdict says whether a promise was kept. An outcome is more detailed, and says why it was not.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from datetime import date
 from typing import TYPE_CHECKING

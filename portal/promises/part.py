@@ -1,7 +1,5 @@
 """The list of promises that bodies have made to the council, and one with its evidence."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import NotFound

@@ -1,7 +1,5 @@
 """Offers the public promises to the search."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.publishing.promises.public import promises

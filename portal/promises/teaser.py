@@ -1,7 +1,5 @@
 """The promises that need watching most, for the home page."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.publishing.promises.public import promises

@@ -4,8 +4,6 @@ The code is a secret that a citizen got for something they sent. The subject is 
 a submission, or one reporter's share in a reported problem (a case).
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

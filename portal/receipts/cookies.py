@@ -6,8 +6,6 @@ A report is about a problem on site, and a submission is anything else sent thro
 form's key is the random value that identifies it.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -4,8 +4,6 @@ A citizen proves who they are with the code of something they sent. The subject 
 or report. A track is a kind of submission, with its own retention period.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import UserError

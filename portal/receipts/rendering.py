@@ -3,8 +3,6 @@
 A submission is something that a citizen sent through the portal, and its track is its kind.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

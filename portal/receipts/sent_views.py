@@ -5,8 +5,6 @@ submission is anything else, and its track is its kind. Confidential ones, such 
 became a complaint (a letter), are left out unless the sender chose to list the submission.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

@@ -6,8 +6,6 @@ is the number that begins one. A relation is a link to an act that amends this o
 amends.
 """
 
-from __future__ import annotations
-
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -3,8 +3,6 @@
 A facet is one group of checkboxes: the legal status (`force`), the field or the year.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple

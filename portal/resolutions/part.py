@@ -5,8 +5,6 @@ portal's publications of it. Its force is its legal status, and the grounds are 
 that. The act is its entry in the office's library of legal acts.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import NotFound

@@ -4,8 +4,6 @@ The library is the office's collection of legal acts, and a passage is a part of
 found.
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from typing import TYPE_CHECKING

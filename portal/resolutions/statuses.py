@@ -4,8 +4,6 @@ Each is shown in place, because a link may open the text far below the whole act
 is an article, clause or point. A part is an article or annex, and a passage one of its paragraphs.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.documents.compare.clauses import Place

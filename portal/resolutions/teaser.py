@@ -1,7 +1,5 @@
 """The newest resolutions, for the home page."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.publishing.resolutions.public import resolutions

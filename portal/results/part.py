@@ -1,7 +1,5 @@
 """Serves a file of evidence for reported work, for as long as something public refers to it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import NotFound

@@ -3,8 +3,6 @@
 A version is one publication of the session. Earlier ones stay readable with `?version=`.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode

@@ -1,7 +1,5 @@
 """Finds delegates by the commune or the name that a visitor types."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Hands out the documents and recordings that a published session names, and no others."""
 
-from __future__ import annotations
-
 from io import BytesIO
 from typing import IO, TYPE_CHECKING
 from zipfile import ZipFile, ZipInfo

@@ -1,7 +1,5 @@
 """Estimates when the agenda items that have not begun will begin."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 

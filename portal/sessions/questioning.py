@@ -4,8 +4,6 @@ In a questioning session, delegates put questions to officials, who may promise 
 one group of issues.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

@@ -1,7 +1,5 @@
 """What the search finds of sessions."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """The next and the last session, for the home page while the council is not sitting."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING
 

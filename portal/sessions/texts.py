@@ -1,7 +1,5 @@
 """Formats days, durations and the names of delegates' groups for the pages of sessions."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from office.kit.files.attachments import AttachmentPanel

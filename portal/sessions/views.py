@@ -4,8 +4,6 @@ The pages show a published copy of the session (an edition). What is happening j
 the hub, the server that runs the sitting.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from itertools import groupby
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """One vote: its verdict, its figures and, where they are public, its names."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import Form

@@ -5,8 +5,6 @@ subjects up. An address is an e-mail address or a phone number. The answer is th
 address, so it does not reveal who has subscribed.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from db.engine import write

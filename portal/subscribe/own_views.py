@@ -4,8 +4,6 @@ A GET changes nothing, because mail scanners open links. A digest is one message
 news about what the subscriber follows.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 from weakref import WeakKeyDictionary
 

@@ -1,7 +1,5 @@
 """Offers the lines of the published weekly schedules to the search."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.search.sources import joined

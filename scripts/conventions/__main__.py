@@ -1,7 +1,5 @@
 """Runs every check for `make check`; `--write` rewrites the generated files instead."""
 
-from __future__ import annotations
-
 import sys
 from itertools import chain
 from pathlib import Path

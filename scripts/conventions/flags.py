@@ -1,7 +1,5 @@
 """No browser is started with a flag that relaxes its rules: users' browsers keep them."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

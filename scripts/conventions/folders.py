@@ -1,7 +1,5 @@
 """A new folder of code is given its place among the others before it is used."""
 
-from __future__ import annotations
-
 import re
 import tomllib
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Files made from the code are what the code makes of them today."""
 
-from __future__ import annotations
-
 import tomllib
 from importlib import import_module
 from typing import TYPE_CHECKING

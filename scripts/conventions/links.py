@@ -1,7 +1,5 @@
 """Every link of our pages leads to a file and a heading, and every page and picture is linked."""
 
-from __future__ import annotations
-
 import os
 import re
 from pathlib import PurePath

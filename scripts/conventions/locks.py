@@ -1,7 +1,5 @@
 """What is installed is named to the last digest, and never with the place it comes from."""
 
-from __future__ import annotations
-
 import json
 import re
 import tomllib

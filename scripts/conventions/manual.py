@@ -1,7 +1,5 @@
 """The manual says the same in both languages, and what it prints in bold stands on a screen."""
 
-from __future__ import annotations
-
 import re
 from functools import cache
 from typing import TYPE_CHECKING

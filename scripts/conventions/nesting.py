@@ -1,7 +1,5 @@
 """No Python function nests its blocks more than three deep."""
 
-from __future__ import annotations
-
 import ast
 from typing import TYPE_CHECKING
 

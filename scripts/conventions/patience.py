@@ -1,7 +1,5 @@
 """Every HTTP client names its time limit: a busy machine exceeds the default of five seconds."""
 
-from __future__ import annotations
-
 import ast
 import re
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Find English texts that would say "1 items", "1 are" or "item(s)"."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

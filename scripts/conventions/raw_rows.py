@@ -1,7 +1,5 @@
 """The office and the portal pass typed records. The number of raw rows may fall, and never rise."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

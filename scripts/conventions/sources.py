@@ -1,7 +1,5 @@
 """Which files belong to the project."""
 
-from __future__ import annotations
-
 import subprocess
 from typing import TYPE_CHECKING
 

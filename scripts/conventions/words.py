@@ -1,7 +1,5 @@
 """Every word that is shown stands in both languages, and no word is asked for that is not there."""
 
-from __future__ import annotations
-
 import ast
 import json
 import re

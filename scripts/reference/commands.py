@@ -1,7 +1,5 @@
 """Makes docs/operate/commands.md from the parser, the exit statuses, deploy/ and the Makefile."""
 
-from __future__ import annotations
-
 import os
 import re
 from argparse import SUPPRESS, _AppendAction, _HelpAction, _SubParsersAction

@@ -1,7 +1,5 @@
 """A reference page in one language. Vietnamese that no catalogue has is in vietnamese.toml."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Makes docs/glossary.md: the words from the catalogue, each name in the code imported."""
 
-from __future__ import annotations
-
 from pkgutil import resolve_name
 
 from msgspec import Struct, convert

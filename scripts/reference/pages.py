@@ -1,7 +1,5 @@
 """What the reference pages share: a mould to fill, tables, and meanings that must be complete."""
 
-from __future__ import annotations
-
 import tomllib
 from pathlib import Path
 from typing import TYPE_CHECKING, Any

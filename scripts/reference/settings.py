@@ -1,7 +1,5 @@
 """Makes docs/operate/settings.md from the types of the settings and the council's table."""
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING
 

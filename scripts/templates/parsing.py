@@ -1,7 +1,5 @@
 """Read a template as a tree of HTML elements and Jinja statements."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 

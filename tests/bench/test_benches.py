@@ -1,7 +1,5 @@
 """Each bench runs, in small, against a real hub, and its figures are those of what happened."""
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING, Any
 

@@ -1,7 +1,5 @@
 """The bench of what is made of a recording, on sittings of a few minutes."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """The bench of imports reaches the preview with both files; its times are not judged here."""
 
-from __future__ import annotations
-
 import math
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The bench of sound and picture runs, in small, against a real process and a real relay."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """The bench of a hybrid sitting asks what the pages ask, and blames whoever is at their limit."""
 
-from __future__ import annotations
-
 import pytest
 
 from bench.hybrid_crowd import PLACES

@@ -1,7 +1,5 @@
 """The plot is a picture a browser can read, with a point for every size."""
 
-from __future__ import annotations
-
 from xml.etree import ElementTree
 
 import pytest

@@ -1,7 +1,5 @@
 """The arithmetic of rounds: who comes first, what is left out, when figures say nothing."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

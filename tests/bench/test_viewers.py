@@ -1,7 +1,5 @@
 """The simulation of very many viewers follows from what it is fed with, and is repeatable."""
 
-from __future__ import annotations
-
 import random
 from typing import TYPE_CHECKING
 

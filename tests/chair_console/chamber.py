@@ -1,7 +1,5 @@
 """A council of 85 served by a real process, and desks of it in a real browser."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 from typing import TYPE_CHECKING, Any

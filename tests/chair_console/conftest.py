@@ -1,7 +1,5 @@
 """A chamber with its hub and browser for each test; what the pages complain of fails it."""
 
-from __future__ import annotations
-
 from contextlib import AsyncExitStack
 from pathlib import Path
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The desk as its user sees it: its gold key, its edge, its panels, and what nobody should see."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from tests.browsing import grave, pictured

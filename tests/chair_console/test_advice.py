@@ -1,7 +1,5 @@
 """Advice in a real browser: another matter, an annulment, a step back, persons, the closing."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """The agenda at the desk: reordered by keyboard and pointer, items put in and dropped."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

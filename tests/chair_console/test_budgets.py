@@ -1,7 +1,5 @@
 """The desk stays calm in every phase: low bars that never wrap, few controls, a long agenda."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

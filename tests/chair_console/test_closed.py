@@ -1,7 +1,5 @@
 """In and after a closed time the desk shows the wall as it is, and warns before it tells more."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

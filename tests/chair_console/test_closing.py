@@ -1,7 +1,5 @@
 """What the desk says is left before a sitting ends."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

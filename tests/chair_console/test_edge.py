@@ -1,7 +1,5 @@
 """The desk's frame: keys that stay put, Enter, other acts, and what it says of people."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """The technician's panel starts sending on one press, and says truly who gets the hall."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

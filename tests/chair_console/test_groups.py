@@ -1,7 +1,5 @@
 """Group discussions: the desk of a group's room, the overview in the hall, and what comes back."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

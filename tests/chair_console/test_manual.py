@@ -1,7 +1,5 @@
 """The menu in the desk's header opens the manual over it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

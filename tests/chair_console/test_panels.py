@@ -1,7 +1,5 @@
 """The panels of the right column: microphones, speaking times, devices, results, this screen."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from typing import TYPE_CHECKING

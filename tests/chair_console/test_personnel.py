@@ -1,7 +1,5 @@
 """Personnel ballots from the desk: a rating from list to result, an election from its posts."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

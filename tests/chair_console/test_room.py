@@ -1,7 +1,5 @@
 """There is room for everything: the longest titles and names, and 125 delegates."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """Votes that belong together, from the desk: issues, the whole, a common list, amendments."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

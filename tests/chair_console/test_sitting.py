@@ -1,7 +1,5 @@
 """A sitting chaired from the desk, from the opening to the close, over the real hub."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

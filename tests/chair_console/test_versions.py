@@ -1,7 +1,5 @@
 """The programme is adopted by vote, changed by another one, and every version can be looked at."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """A vote at the chair's desk: its list, its lost quorum, its paper figures, its sentence."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

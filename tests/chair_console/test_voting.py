@@ -1,7 +1,5 @@
 """Votes taken from the desk: ready roll, ballots, result; hands, secret ballots, failures."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The administrator of the attack: reads every file of the record, at any moment, and remembers."""
 
-from __future__ import annotations
-
 import secrets
 import shutil
 import sqlite3

@@ -1,7 +1,5 @@
 """Records that tests open are closed after them: from 3.13 on Python warns of one left open."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

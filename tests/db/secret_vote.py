@@ -1,7 +1,5 @@
 """The vocabulary of the box's tests: 85 delegates, what each chose, and the record it makes."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from db import journal

@@ -1,7 +1,5 @@
 """The vocabulary of the box's tests with whole sheets: 85 delegates rate thirty persons."""
 
-from __future__ import annotations
-
 import random
 import secrets
 from typing import TYPE_CHECKING

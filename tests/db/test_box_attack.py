@@ -4,8 +4,6 @@ Every attack is tried on a careless box too, which writes choices as they come: 
 85. An attack that has gone blind fails here as well.
 """
 
-from __future__ import annotations
-
 import logging
 from typing import TYPE_CHECKING, NamedTuple
 

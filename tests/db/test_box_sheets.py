@@ -4,8 +4,6 @@ Thirty persons in three levels make 3^30 patterns: an agreed one would be a sign
 reads everything on the disk finds no whole ballot anywhere, and can rebuild none.
 """
 
-from __future__ import annotations
-
 import sqlite3
 from contextlib import closing
 from typing import TYPE_CHECKING, NamedTuple

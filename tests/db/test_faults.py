@@ -1,7 +1,5 @@
 """What keeps a record from being written is told apart by what the system itself says."""
 
-from __future__ import annotations
-
 import errno
 import os
 import sqlite3

@@ -1,7 +1,5 @@
 """A tablet whose browser can be closed and started again, and what it has stored."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import time

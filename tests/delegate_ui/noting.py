@@ -1,7 +1,5 @@
 """What a delegate does with their notes."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from playwright.async_api import expect

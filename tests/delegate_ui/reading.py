@@ -1,7 +1,5 @@
 """A sitting with documents, and what a reader does with its fingers."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import asynccontextmanager
 from typing import TYPE_CHECKING, Any

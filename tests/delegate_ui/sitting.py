@@ -1,7 +1,5 @@
 """A council of 85 with invented people and long titles, as these tests let it sit."""
 
-from __future__ import annotations
-
 from math import cos, pi, sin
 
 from hub.meeting.kinds import ItemKind

@@ -1,7 +1,5 @@
 """A delegate proposes an amendment at the tablet; it is kept while written, and taken back."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 import pytest

@@ -1,7 +1,5 @@
 """An item's brief on the tablet: its page, its opening beside the debate, and its copy."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import asynccontextmanager
 from typing import TYPE_CHECKING

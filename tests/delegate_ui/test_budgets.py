@@ -1,7 +1,5 @@
 """In every phase the tablet has one header line and one bottom row: in the hall and from afar."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

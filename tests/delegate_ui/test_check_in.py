@@ -1,7 +1,5 @@
 """A delegate comes: one gold key, and from then on the edge always says how they are recorded."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """A delegate nominates at the tablet and takes it back; a closed list is only read."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Asking to speak, waiting, speaking, and what the chair says to it; opinions in writing."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """A tablet goes into its group's room while that discusses, comes back, and reads the summaries."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """As in a real hall: over HTTPS, with the hub's own certificate, a secret ballot and all."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """What a delegate must not lose from sight: the ballot, the result, an open microphone."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The link breaks, the page loads anew, another device signs in: no screen lies about my ballot."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

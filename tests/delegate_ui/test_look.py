@@ -1,7 +1,5 @@
 """The tablet fits every size, both languages and themes, and axe finds nothing grave."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """A tablet's menu opens the manual within the sitting."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """Nominating fits every tablet, in both themes and languages, and axe finds nothing grave."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

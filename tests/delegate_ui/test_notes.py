@@ -1,7 +1,5 @@
 """A delegate's notes in a real browser: through votes, outages, reloads and other devices."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from contextlib import asynccontextmanager

@@ -1,7 +1,5 @@
 """Documents on a tablet whose hub is really off."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import os

@@ -1,7 +1,5 @@
 """Each way in which copies of documents leave a tablet."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

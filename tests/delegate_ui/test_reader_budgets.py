@@ -1,7 +1,5 @@
 """The page gets three quarters of every tablet's screen, under one header line and one toolbar."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Reading documents on the tablet: the lists, the pages, fingers, search and the voice."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """What the reader does when something happens in the sitting."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """A paper's text is reflowed on a phone and on request; what is no text keeps its picture."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """A delegate has a draft taken out of a common list, and sees what the vote is on."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """Thirty persons on one ballot: marked, looked back on, sent once, then nowhere on the tablet."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

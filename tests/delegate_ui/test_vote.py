@@ -1,7 +1,5 @@
 """The vote covers the screen, and what is certain about my ballot is always told."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Desk, ballot and wall name the version voted on, and the ballot leads to its changes."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

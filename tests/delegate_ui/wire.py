@@ -1,7 +1,5 @@
 """The cable between a tablet and the hub: it can be cut, go silent, and be mended."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from typing import Self

@@ -1,7 +1,5 @@
 """The files of configuration that the guides show, as whoever follows them writes them."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Read all that a province keeps, to compare it across an upgrade or a restore."""
 
-from __future__ import annotations
-
 import json
 import sqlite3
 from contextlib import closing

@@ -1,7 +1,5 @@
 """`deploy/autoplay` allows the hub's address alone, and keeps what others have set."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

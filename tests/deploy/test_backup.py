@@ -1,7 +1,5 @@
 """A copy of the database is proven, opens no ballot, and can be served again."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import os

@@ -1,7 +1,5 @@
 """docs/operate/backup.md, typed on a PC whose hub is a service, by root as by mistake."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """The jail of the conversion starts under what the hubs' units forbid."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

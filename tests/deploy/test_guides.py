@@ -1,7 +1,5 @@
 """What the guides tell people to write into their files works as it stands there."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 import socket

@@ -1,7 +1,5 @@
 """Real nginx logs neither a secret link nor its sender while nothing answers behind it."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 from typing import TYPE_CHECKING

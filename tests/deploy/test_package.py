@@ -1,7 +1,5 @@
 """The package on a clean Debian with its own systemd, and no way to the Internet."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import re

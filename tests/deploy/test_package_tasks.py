@@ -1,7 +1,5 @@
 """What the package asks of the installed program: who is in a sitting, and backups."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """Root comes to a database as the hubs' user only where that user can reach it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

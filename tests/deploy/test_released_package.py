@@ -1,7 +1,5 @@
 """From the packages of earlier releases to today's, on clean Debians with their own systemd."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import re

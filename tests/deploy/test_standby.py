@@ -1,7 +1,5 @@
 """Two small PCs: every step of docs/operate/standby.md by its scripts, on two real servers."""
 
-from __future__ import annotations
-
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -93,7 +91,7 @@ async def pressed_at_last(screen: SocketScreen, vote: str, choice: Choice) -> in
         while True:
             try:
                 return await press(screen, vote, choice)
-            except (Refusal, Unanswered):
+            except Refusal, Unanswered:
                 await screen.change(0.1)
 
 

@@ -1,7 +1,5 @@
 """The desk while a machine of the record is missing: what it says, and the key that goes on."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """docs/operate/standby.md, typed word by word on two PCs as Debian sets them up."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

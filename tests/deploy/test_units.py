@@ -1,7 +1,5 @@
 """The files for systemd and nginx are understood by them, and tell an edge nothing secret."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import subprocess

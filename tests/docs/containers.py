@@ -3,8 +3,6 @@
 The stand-ins have the names of the official images and do what deploy/compose.yaml asks of those.
 """
 
-from __future__ import annotations
-
 # Before anything is installed, the machine's own files are the Debian of all stand-ins.
 # It is a container itself: its disk is an overlay, which cannot carry another, and it may make no
 # control groups. A build sees the real machine's network, so it must not make one of its own.

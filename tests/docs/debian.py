@@ -4,8 +4,6 @@ A machine has systemd, mounts and a network of its own, on which there is nobody
 command that brings packages sees this machine's network, to reach the registries as it does.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

@@ -5,8 +5,6 @@ A block without a word beside its fence is typed line by line. Every other says 
 follows the name of a file of configuration is written into that file.
 """
 
-from __future__ import annotations
-
 import re
 from textwrap import dedent
 from typing import TYPE_CHECKING, NamedTuple

@@ -1,7 +1,5 @@
 """A reader who types our pages, command by command, and notes what went wrong."""
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

@@ -3,8 +3,6 @@
 `LEFT_OUT` names every command that is not run, and why. It only ever gets shorter.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from tests.docs import containers

@@ -3,8 +3,6 @@
 `make soak ARGS="tests/docs -k rules"` types one page.
 """
 
-from __future__ import annotations
-
 import re
 import tempfile
 from pathlib import Path

@@ -1,7 +1,5 @@
 """What our pages call a command in the middle of a sentence is one."""
 
-from __future__ import annotations
-
 import re
 from argparse import ArgumentParser, _SubParsersAction
 from importlib.util import find_spec

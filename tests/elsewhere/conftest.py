@@ -1,7 +1,5 @@
 """The wheel, and its command as each Python installs it beside the lock."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """Browsers with the rights that any has, and people who come in by the doors that all use."""
 
-from __future__ import annotations
-
 import os
 import re
 import ssl

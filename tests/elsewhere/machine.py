@@ -1,7 +1,5 @@
 """A PC as it comes out of the cupboard: set to UTC, without a language, without a network."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

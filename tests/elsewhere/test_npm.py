@@ -1,7 +1,5 @@
 """The screens are built from what their lock names, whatever has been released since."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import io

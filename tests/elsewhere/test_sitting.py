@@ -1,7 +1,5 @@
 """From a session's file to its export: in UTC, by a wrong clock, on a network that comes late."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import re

@@ -1,7 +1,5 @@
 """The wheel holds what pages load, and neither their sources nor a word of where those are."""
 
-from __future__ import annotations
-
 import zipfile
 from typing import TYPE_CHECKING
 

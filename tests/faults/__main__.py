@@ -1,7 +1,5 @@
 """`python -m tests.faults --faults N --seed S`: plays faults and prints what came of each."""
 
-from __future__ import annotations
-
 import argparse
 import asyncio
 import json

@@ -3,8 +3,6 @@
 It knows the published protocol (docs/integrate/protocol.md) and the journal's table.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections import Counter, defaultdict

@@ -4,8 +4,6 @@ A clock that can be set is given to a process that begins, so whoever is to have
 good order before, and once more afterwards.
 """
 
-from __future__ import annotations
-
 import asyncio
 import time
 import urllib.request

@@ -1,7 +1,5 @@
 """The faults: each does its worst for a while, then heals what it did."""
 
-from __future__ import annotations
-
 import asyncio
 import signal
 from typing import TYPE_CHECKING

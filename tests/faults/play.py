@@ -1,7 +1,5 @@
 """The play: vote after vote, in each of them a fault, and after each all screens agree again."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 import time

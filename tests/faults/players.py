@@ -1,7 +1,5 @@
 """Those who take part while everything fails: each keeps a log of all that was said to them."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import secrets

@@ -1,7 +1,5 @@
 """Faults of the two machines that keep the record: either is lost, cut off, or comes back."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

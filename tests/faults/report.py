@@ -1,7 +1,5 @@
 """`python -m tests.faults.report FILE`: a play's table for docs/contribute/reliability.md."""
 
-from __future__ import annotations
-
 import json
 import sys
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """What all faults have in common: what one is, and how long it lasts."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

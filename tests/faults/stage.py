@@ -1,7 +1,5 @@
 """The stage: two PostgreSQLs, Redis, three hubs, and a wire wherever a link can fail."""
 
-from __future__ import annotations
-
 import asyncio
 import secrets
 from typing import TYPE_CHECKING, Self

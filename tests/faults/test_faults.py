@@ -3,8 +3,6 @@
 The short form plays what happens most; `make soak` plays every kind again and again.
 """
 
-from __future__ import annotations
-
 import os
 from statistics import median
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """A wire between two processes that can be cut, go silent, grow slow, or break at one word."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import suppress
 from typing import TYPE_CHECKING

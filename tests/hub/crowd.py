@@ -1,7 +1,5 @@
 """Many people at once: a hub with a vote prepared or open, and a screen for everybody."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import AsyncExitStack, asynccontextmanager
 from typing import TYPE_CHECKING, Any

@@ -3,8 +3,6 @@
 Loading it takes a new interpreter about two seconds, which is more than most tests need in all.
 """
 
-from __future__ import annotations
-
 import asyncio
 import multiprocessing
 import os

@@ -3,8 +3,6 @@
 It replaces three private names of coverage.
 """
 
-from __future__ import annotations
-
 import sys
 from contextlib import contextmanager
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Sessions a council has held, by the hundred: made once by real commands, then copied."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import text

@@ -1,7 +1,5 @@
 """A real hub on a machine of its own, as far as the network goes."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """The people of the real session, each at a screen of their own, and what they do at a sitting."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from contextlib import AsyncExitStack

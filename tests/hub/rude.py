@@ -1,7 +1,5 @@
 """Clients without manners: they speak over a real socket as they please, or stop listening."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import socket

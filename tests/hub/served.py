@@ -1,7 +1,5 @@
 """A real hub for tests: its own process, its own data folder, ordinary clients over sockets."""
 
-from __future__ import annotations
-
 import os
 import signal
 import socket

@@ -1,7 +1,5 @@
 """Links lead to what tablets reach, and what was known once goes on being answered."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

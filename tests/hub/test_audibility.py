@@ -1,7 +1,5 @@
 """The verdict on a voice from afar, second by second, and what it does to floor and clock."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, Self
 
 import pytest

@@ -1,7 +1,5 @@
 """Captions reach walls and the public while the doors are open, and only then."""
 
-from __future__ import annotations
-
 import asyncio
 import shutil
 from array import array

@@ -1,7 +1,5 @@
 """The words of the hall are found in the language asked for."""
 
-from __future__ import annotations
-
 import re
 from unittest.mock import Mock
 

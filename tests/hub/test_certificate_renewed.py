@@ -1,7 +1,5 @@
 """A certificate never ends while the hub serves, and a clock that is put right is soon believed."""
 
-from __future__ import annotations
-
 import os
 import ssl
 import subprocess

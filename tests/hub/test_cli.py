@@ -1,7 +1,5 @@
 """A command that can't go on says so in the reader's language."""
 
-from __future__ import annotations
-
 import pytest
 
 from nghitruong.cli import CommandError, terminal_language

@@ -1,7 +1,5 @@
 """A hub whose machine's clock is wrong, or is set while it serves: what lasts is right."""
 
-from __future__ import annotations
-
 import asyncio
 import subprocess
 import sys

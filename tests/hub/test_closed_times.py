@@ -1,7 +1,5 @@
 """Random sittings go in and out of private: no screen outside and no public export ever tells."""
 
-from __future__ import annotations
-
 import random
 from collections import Counter
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Several hubs are one: whatever is asked of one is known to all, with the bus and without it."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """The disk takes no more in mid-sitting: everybody is told so, without a flicker, until it does."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import secrets

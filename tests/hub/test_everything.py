@@ -1,7 +1,5 @@
 """Random people do random things: screens then show just what they may, and the record holds."""
 
-from __future__ import annotations
-
 import json
 import random
 from collections import Counter

@@ -1,7 +1,5 @@
 """What the hub counts of its own work, as a scraper and the technician are told."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import re

@@ -1,7 +1,5 @@
 """Clients that send what no screen sends get a clear word or are cut off; nobody else notices."""
 
-from __future__ import annotations
-
 import json
 import secrets
 from typing import TYPE_CHECKING, Any

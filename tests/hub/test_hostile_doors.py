@@ -1,7 +1,5 @@
 """Who may not come in does not, who may not stay is shown out, and nobody blocks the way in."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Which sessions a hub serves."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The hub is killed again and again in a vote: no acknowledged ballot is lost or doubled."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 import secrets

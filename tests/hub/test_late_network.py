@@ -1,7 +1,5 @@
 """The network comes later than the hub, and changes while it serves: nobody restarts anything."""
 
-from __future__ import annotations
-
 import socket
 import ssl
 from contextlib import contextmanager, suppress

@@ -1,7 +1,5 @@
 """Live screens over real sockets: snapshots, patches, refusals, and a hub killed in mid-sitting."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

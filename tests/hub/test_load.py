@@ -1,7 +1,5 @@
 """A full house: a thousand displays that all show the same, and everybody voting at once."""
 
-from __future__ import annotations
-
 from collections import Counter
 from functools import cached_property
 from typing import TYPE_CHECKING, Any

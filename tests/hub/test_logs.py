@@ -1,7 +1,5 @@
 """The hub's log: lines a machine reads, and nothing in them of what people chose or know."""
 
-from __future__ import annotations
-
 import io
 import json
 import logging

@@ -1,7 +1,5 @@
 """The mark of a recording stands on the screens while the media process says that it records."""
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING
 

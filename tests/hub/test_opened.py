@@ -1,7 +1,5 @@
 """Which sessions a hub has open: what comes first, what is looked at, and never too many."""
 
-from __future__ import annotations
-
 import asyncio
 import gc
 import threading

@@ -1,7 +1,5 @@
 """What a council has held in decades costs a hub nothing, and is there when somebody opens it."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The processor answers after the commit, once for each command, and never loses its way."""
 
-from __future__ import annotations
-
 import asyncio
 import sqlite3
 from contextlib import asynccontextmanager

@@ -1,7 +1,5 @@
 """A whole round of questioning over real sockets, with every delegate registering at once."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import AsyncExitStack
 from typing import TYPE_CHECKING, Any

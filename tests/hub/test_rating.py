@@ -1,7 +1,5 @@
 """A whole council rates thirty persons over real sockets, and nothing but counts comes out."""
 
-from __future__ import annotations
-
 import random
 from typing import TYPE_CHECKING, Any
 

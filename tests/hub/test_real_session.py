@@ -1,7 +1,5 @@
 """The real session, with all its items and votes, held by scripted clients over sockets."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from collections import Counter

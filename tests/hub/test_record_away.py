@@ -1,7 +1,5 @@
 """The database goes away in mid-sitting: told at once, shown as old, and all goes on by itself."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from typing import TYPE_CHECKING

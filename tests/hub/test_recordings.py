@@ -1,7 +1,5 @@
 """The hub has recorded sittings cut by a process of its own, and says when that can't be done."""
 
-from __future__ import annotations
-
 import asyncio
 import fcntl
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Screens that never read: they are left behind and dropped, and the room goes on as before."""
 
-from __future__ import annotations
-
 import time
 from contextlib import AsyncExitStack, ExitStack, asynccontextmanager
 from statistics import median

@@ -1,7 +1,5 @@
 """A hub stops in good order, whatever its screens are about to do."""
 
-from __future__ import annotations
-
 import os
 import signal
 import socket

@@ -1,7 +1,5 @@
 """What keeps the record's disk from taking more is found out once, and held until there is room."""
 
-from __future__ import annotations
-
 import asyncio
 import errno
 from threading import Event

@@ -1,7 +1,5 @@
 """Whoever is inside stays inside until the doors say otherwise, and of nobody else."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from db.engine import write

@@ -1,7 +1,5 @@
 """The technician's page in a real browser, with a real hub behind it that comes and goes."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import AsyncExitStack, asynccontextmanager
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """What a hub keeps of its looks, and how other hubs' reports stand beside its own."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import suppress
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """One technician's page for several hubs: each tells the others how it fares."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 import pytest

@@ -1,7 +1,5 @@
 """What a hub loads or makes at its first page, workbook or paper: here once, not in each."""
 
-from __future__ import annotations
-
 import encodings.idna  # noqa: F401
 import gc
 

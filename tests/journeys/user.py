@@ -33,7 +33,7 @@ class User:
         page.on("requestfailed", self._on_failure)
 
     @classmethod
-    async def at(cls, context: BrowserContext) -> "User":
+    async def at(cls, context: BrowserContext) -> User:
         context.set_default_timeout(PATIENCE_MS)
         await context.add_init_script(RAISE_FAULTS + BE_PATIENT)
         return cls(await context.new_page())

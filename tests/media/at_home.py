@@ -1,7 +1,5 @@
 """What somebody at home presses, and what must hold of their screen at every size."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import TYPE_CHECKING
 

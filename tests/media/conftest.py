@@ -1,7 +1,5 @@
 """An engine for each test, and devices that find their way to it without a network."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

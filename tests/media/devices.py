@@ -1,7 +1,5 @@
 """Devices of participants, with sound and pictures one can tell apart, and a hub with orders."""
 
-from __future__ import annotations
-
 import asyncio
 import math
 import time

@@ -1,7 +1,5 @@
 """A discussion under way that one delegate follows by themselves, from afar."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

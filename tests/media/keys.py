@@ -1,7 +1,5 @@
 """Two ends with real keys, and slots whose packets can be read at the other end."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import asynccontextmanager
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """Devices that do no more than a connection takes: cheap enough for thousands of them."""
 
-from __future__ import annotations
-
 from collections import Counter
 from itertools import count
 from struct import pack

@@ -1,7 +1,5 @@
 """Somebody's own computer: a browser under its ordinary rules, a camera, and a sound card."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import tempfile

@@ -1,7 +1,5 @@
 """Networks that change and lose packets: a device in a place of its own, two ways from the hub."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import time

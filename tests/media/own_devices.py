@@ -1,7 +1,5 @@
 """A delegate before their own computer, and what their page tells the hub of its microphone."""
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Packets as browsers send them, made by hand."""
 
-from __future__ import annotations
-
 from struct import pack
 
 LEVEL_ID = 1

@@ -1,7 +1,5 @@
 """Real browsers as devices: what they send is told apart by tone and colour."""
 
-from __future__ import annotations
-
 from contextlib import asynccontextmanager
 from typing import TYPE_CHECKING, Any
 

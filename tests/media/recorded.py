@@ -1,7 +1,5 @@
 """What lies in a recording's folder, read by programs that know nothing of how it was written."""
 
-from __future__ import annotations
-
 import json
 from array import array
 from fractions import Fraction

@@ -1,7 +1,5 @@
 """A real Janus for the tests that run against both engines, started once for a whole module."""
 
-from __future__ import annotations
-
 import secrets
 import socket
 import subprocess

@@ -1,7 +1,5 @@
 """A machine's sound, by a PulseAudio of its own: devices come and go, loudspeakers are heard."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import wave

@@ -1,7 +1,5 @@
 """An engine whose sittings are recorded into a folder of its own, with devices before it."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from array import array

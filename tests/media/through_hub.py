@@ -1,7 +1,5 @@
 """Participants who are seen and heard through a real hub and the media process it looks after."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import os

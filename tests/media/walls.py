@@ -1,7 +1,5 @@
 """A wall that is watched without being touched, and what it tells the hub of its sound."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """The command line answers in the reader's language and fails with a clear word."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

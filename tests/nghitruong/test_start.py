@@ -1,7 +1,5 @@
 """A hub that was killed is back before anybody asks where it is."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

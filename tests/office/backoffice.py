@@ -24,7 +24,7 @@ from tests.hub.auth.hall import CLERK, THE_HUB
 from tests.hub.web.guests import House, log_server_error
 from tests.office.secretariat import Visitor
 
-_open: list["BackOffice"] = []
+_open: list[BackOffice] = []
 _office_time = SimpleNamespace(
     **vars(time) | {"time_ns": lambda: max(office.now for office in _open) * 1000}
 )

@@ -1,7 +1,5 @@
 """A form as a browser would send it: every field with what stands in it."""
 
-from __future__ import annotations
-
 from html.parser import HTMLParser
 
 from tests.tracing import untraced

@@ -1,7 +1,5 @@
 """The vocabulary of the office's tests: a real hub, its people and browsers, its record."""
 
-from __future__ import annotations
-
 import io
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """Behind a balancer each request goes to another hub, and one may have been started meanwhile."""
 
-from __future__ import annotations
-
 import secrets
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack

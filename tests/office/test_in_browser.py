@@ -1,7 +1,5 @@
 """The office's pages in a real browser: desktop and phone, light and dark, both languages."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import TYPE_CHECKING
 

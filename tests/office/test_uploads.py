@@ -1,7 +1,5 @@
 """What is handed in is kept for a while and within bounds, at whichever hub it is asked for."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

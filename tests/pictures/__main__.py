@@ -1,7 +1,5 @@
 """Takes the manual's pictures anew: all of them, or those that are named."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 import sys

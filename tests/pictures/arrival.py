@@ -1,7 +1,5 @@
 """The first morning: delegates check in, those afar wait in the lobby, the chair is to open."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

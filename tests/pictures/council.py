@@ -1,7 +1,5 @@
 """The demonstration's council as a real one, served by `nghitruong serve` on this machine alone."""
 
-from __future__ import annotations
-
 import os
 import random
 import socket

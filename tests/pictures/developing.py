@@ -1,7 +1,5 @@
 """Screenshots become small files whose letters stay sharp."""
 
-from __future__ import annotations
-
 import io
 from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The afternoon before the session: the office prepares, and the hall's devices are set up."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from playwright.async_api import FilePayload

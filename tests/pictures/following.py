@@ -1,7 +1,5 @@
 """The form on which a citizen subscribes, on a phone."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from db.engine import write

@@ -1,7 +1,5 @@
 """The same morning, without paper: the office's documents, a reader's tablet and the presenter."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Plays one scene: a hub in a temporary folder, a browser, and the pictures that are wanted."""
 
-from __future__ import annotations
-
 import asyncio
 import sys
 from contextlib import AsyncExitStack

@@ -1,7 +1,5 @@
 """Which pictures there are, and in which scene each is taken."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The last morning: a draft is discussed and adopted, hands are counted, the council rests."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

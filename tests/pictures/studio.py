@@ -1,7 +1,5 @@
 """Screens in both languages, people without a browser, and the taking of a picture."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import suppress
 from typing import TYPE_CHECKING, NamedTuple

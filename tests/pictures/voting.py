@@ -1,7 +1,5 @@
 """The votes of the last morning: one on the tablets, and one by a show of hands."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -1,7 +1,5 @@
 """The demonstration's drawn delegate and her voice, as the browser's camera and microphone."""
 
-from __future__ import annotations
-
 import wave
 from typing import TYPE_CHECKING
 

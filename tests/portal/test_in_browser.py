@@ -1,7 +1,5 @@
 """A citizen reads along on a phone, through a lost edge and a closed sitting."""
 
-from __future__ import annotations
-
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING

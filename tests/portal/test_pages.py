@@ -1,7 +1,5 @@
 """The public page is there only where it is switched on, and brings all its files."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

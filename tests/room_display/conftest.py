@@ -1,7 +1,5 @@
 """A sitting served by a real process, its desk over a socket, and walls in a real browser."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import AsyncExitStack
 from pathlib import Path

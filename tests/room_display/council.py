@@ -1,7 +1,5 @@
 """Councils of any size with invented people and long titles, before the walls of these tests."""
 
-from __future__ import annotations
-
 from math import cos, sin
 
 from msgspec.structs import replace

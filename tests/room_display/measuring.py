@@ -1,7 +1,5 @@
 """What a wall really shows: the height of its letters, their strength, and what is cut."""
 
-from __future__ import annotations
-
 from itertools import combinations
 from typing import TYPE_CHECKING, NamedTuple
 

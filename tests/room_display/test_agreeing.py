@@ -1,7 +1,5 @@
 """Desk, preview, tablet and wall say the same of every vote, and what they say is what happened."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 import re

@@ -1,7 +1,5 @@
 """The wall shows captions below its scene, says who wrote them, and drops them with the doors."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The wall shows what a group brings back, when the desk wishes it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """While the disk is full the wall says that no ballots come in, and its clock stands."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The last row reads every scene, with the longest names and titles, and nothing is cut."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

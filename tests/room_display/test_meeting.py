@@ -1,7 +1,5 @@
 """The wall follows the meeting or the desk, and shows nothing that is not for the hall."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """The last row reads a rating and an election too: every name, every figure, and what followed."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 import pytest

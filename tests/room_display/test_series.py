@@ -1,7 +1,5 @@
 """The wall says which of several votes one is, and which drafts are voted on together."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """A wall looks after itself: calm while the hub is away, soon back, renewed when nobody looks."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import time

@@ -1,7 +1,5 @@
 """The checks of the project's conventions find what they are for, and nothing else."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Flags that relax a browser's rules are found; those that only give it a device are not."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

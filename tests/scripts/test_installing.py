@@ -1,7 +1,5 @@
 """What a lock names can be installed on any day, with pip or uv, from wherever pip is set to."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import shutil

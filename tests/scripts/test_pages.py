@@ -1,7 +1,5 @@
 """The checks of links and of the manual find what they are for, and nothing else."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """A request without a time limit of its own is found."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

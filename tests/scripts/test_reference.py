@@ -1,7 +1,5 @@
 """The reference pages say what the code does, and refuse to be made with a gap in them."""
 
-from __future__ import annotations
-
 import re
 from argparse import ArgumentParser
 

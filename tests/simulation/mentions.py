@@ -1,7 +1,5 @@
 """A receipt shows no other sender's name, even if staff have typed it into an answer."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from tests.form_walk import Page

@@ -1,7 +1,5 @@
 """Checks that a form that was drawn for one person is never sent as another."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 

@@ -1,7 +1,5 @@
 """The shapes of what the desk is advised, and of what a sitting has still before it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from hub.meeting.kinds import StepKind

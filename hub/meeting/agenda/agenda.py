@@ -1,7 +1,5 @@
 """The agenda: what is under way, how long it takes, and how the adopted programme is altered."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """Changes of the programme that are put to the vote: what they would do, and what differs then."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

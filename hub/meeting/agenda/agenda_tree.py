@@ -1,7 +1,5 @@
 """The agenda as a tree: what lies under what, where something may be put, whose it is."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """The programme is the council's decision: adopted and changed by vote, every version kept."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

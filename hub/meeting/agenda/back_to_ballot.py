@@ -1,7 +1,5 @@
 """A verifiable vote that made way for the choice of its committee is put again as it was."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -3,8 +3,6 @@
 The programme may have an item for that resolution. Otherwise it is put under the election's own.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -1,7 +1,5 @@
 """The time budget of a sitting: planned against used, how far behind, and when it will end."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.meeting.agenda.agenda_tree import headings

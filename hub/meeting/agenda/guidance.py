@@ -4,8 +4,6 @@ An item is talked about as its kind says (`USUAL`), then decided as its purpose 
 The desk offers the first step that it was not told to pass over. None is one the rules refuse.
 """
 
-from __future__ import annotations
-
 from itertools import islice
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Adds an item to the programme."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, ClassVar
 

@@ -4,8 +4,6 @@ After an item out of order the sitting goes back to the earliest that waits. Wha
 good, what earlier sittings left, and what lacks its vote comes before the minutes and the closing.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

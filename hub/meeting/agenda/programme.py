@@ -1,7 +1,5 @@
 """The programme: items moved, dropped and changed; once adopted, only with a reason."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

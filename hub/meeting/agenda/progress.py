@@ -1,7 +1,5 @@
 """Which items still owe their vote, and which are decided, wherever that happened."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

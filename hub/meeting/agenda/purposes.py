@@ -3,8 +3,6 @@
 It only shapes advice: whoever presides can put anything to the vote under any item.
 """
 
-from __future__ import annotations
-
 import re
 from enum import Enum, auto
 from functools import lru_cache

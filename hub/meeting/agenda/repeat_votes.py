@@ -1,7 +1,5 @@
 """Advice to vote again: after an annulment, a rejected programme or a reopening."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.agenda.progress import THE_PROGRAMME, failed_programme

@@ -4,8 +4,6 @@ They are kept apart from the floor's acts (`undoable.py`): in older journals a c
 after a vote was prepared.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

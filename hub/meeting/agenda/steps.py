@@ -1,7 +1,5 @@
 """A usual next step, and the place somebody presides at when it is offered."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 if TYPE_CHECKING:

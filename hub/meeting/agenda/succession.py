@@ -1,7 +1,5 @@
 """Who takes the chair once the council has elected its own (model regulations, Art. 14(1))."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.agenda.confirmations import confirmations

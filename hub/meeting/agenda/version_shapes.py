@@ -1,7 +1,5 @@
 """The shapes of the programme's versions, as screens see them."""
 
-from __future__ import annotations
-
 from hub.meeting.kinds import Outcome
 from hub.meeting.shape import Shape
 

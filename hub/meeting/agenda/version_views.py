@@ -1,7 +1,5 @@
 """The programme's versions for the screens: adopted by which vote, and what is proposed."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.agenda import version_shapes as shapes

@@ -4,8 +4,6 @@ Whether it is them is seen by somebody who knows them. Whom the secretary has le
 the sitting, whatever becomes of their connection.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """What the journal lets the public hear and see. No setting opens a closed sitting to it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.base import HALL

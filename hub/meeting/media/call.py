@@ -1,7 +1,5 @@
 """The call of an online meeting: joining, microphones, hands, guests, recording and its end."""
 
-from __future__ import annotations
-
 import unicodedata
 from typing import TYPE_CHECKING, ClassVar
 

@@ -1,7 +1,5 @@
 """What a sitting's recording is cut into: each speech and each vote, by the journal's times."""
 
-from __future__ import annotations
-
 import re
 from enum import StrEnum
 from typing import TYPE_CHECKING

@@ -7,8 +7,6 @@ on their screen. What is opened here follows from the journal alone, so every hu
 the same number. In an online meeting, each caller's own switches open the gates instead.
 """
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import TYPE_CHECKING
 

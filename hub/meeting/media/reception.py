@@ -1,7 +1,5 @@
 """As whom somebody sends sound and picture, and what a screen is to show and let hear."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import UserError

@@ -1,7 +1,5 @@
 """Which sitting is being recorded just now, and whom its film shows."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

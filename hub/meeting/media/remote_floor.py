@@ -1,7 +1,5 @@
 """What the hub itself does for a speaker afar: time unheard is not counted, who left is done."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """Whom a room looks at: who speaks, who is asked beside who asks, and otherwise who presides."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.conditions import business_room

@@ -1,7 +1,5 @@
 """Who follows a sitting in sound and picture without sending: observers, and guests in a room."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.people import Role

@@ -1,7 +1,5 @@
 """Declaring an open vote closes the list of candidates, or forms the committee, that it adopts."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """What follows for a person from low ratings or a lack of confidence."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """An election's ballots: the first round, and those that follow a tie or a lack of majority."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """What becomes of an election: ballot by ballot who is elected, and then who is approved."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """The shapes of elections: their posts, who stands, and how it ended for whom."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.personnel.sheets import SheetStyle

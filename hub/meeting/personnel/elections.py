@@ -1,7 +1,5 @@
 """Elections: posts, who stands for them, and the list that the council closes by an open vote."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

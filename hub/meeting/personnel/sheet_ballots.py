@@ -1,7 +1,5 @@
 """A whole sheet goes into the secret box at once; what comes out is counted person by person."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from hub.errors import UserError

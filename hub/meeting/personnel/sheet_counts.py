@@ -1,7 +1,5 @@
 """Paper sheets are counted twice: two people enter the figures, neither sees the other's before."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar, NamedTuple
 
 from hub.errors import UserError

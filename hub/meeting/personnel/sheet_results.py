@@ -1,7 +1,5 @@
 """What a counted sheet has decided for every person on it."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import TYPE_CHECKING
 

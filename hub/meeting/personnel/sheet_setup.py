@@ -1,7 +1,5 @@
 """Office-holders are put on a sheet, to be rated or to have their confidence voted on."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from hub.errors import UserError

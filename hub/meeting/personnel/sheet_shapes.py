@@ -1,7 +1,5 @@
 """The shapes of a personnel ballot: its sheet, every person's counts, and what follows."""
 
-from __future__ import annotations
-
 from hub.meeting.kinds import Base
 from hub.meeting.personnel.sheets import PercentBase, SheetKind, SheetMark, SheetStyle
 from hub.meeting.shape import Shape

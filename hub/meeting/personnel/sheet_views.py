@@ -1,7 +1,5 @@
 """A personnel ballot as screens show it: who stands on it, and what was counted for each."""
 
-from __future__ import annotations
-
 from collections import Counter
 from itertools import takewhile
 from typing import TYPE_CHECKING

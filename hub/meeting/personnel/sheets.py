@@ -1,7 +1,5 @@
 """A ballot sheet: persons on lines, and what may be marked at each; judged whole, counted apart."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 from msgspec import Struct

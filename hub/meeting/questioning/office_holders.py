@@ -1,7 +1,5 @@
 """Who can be questioned: the office-holders on the council's list, each with office and body."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from hub.errors import UserError

@@ -1,7 +1,5 @@
 """Answering: the chair calls an office-holder to answer, question by question."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """Promises (lời hứa) made in an answer: who owes what until when, and where in the record it is."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

@@ -4,8 +4,6 @@ The council decides on the groups and on who answers for them: the decision is a
 session, or it is recorded how it was taken. Only what was adopted can be questioned on.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """Who can be questioned on what, as the office prepared it with the session's plan."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

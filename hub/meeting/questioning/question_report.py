@@ -1,7 +1,5 @@
 """The report of a session's questioning: what was asked, answered, is owed, and was promised."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

@@ -1,7 +1,5 @@
 """Registering to question in the sitting, and asking again when the answer does not satisfy."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 from unicodedata import normalize
 

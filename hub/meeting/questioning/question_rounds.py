@@ -4,8 +4,6 @@ Nobody asks twice in a round, and all of a round ask the same office-holder. Who
 the order of registering; the chair may choose otherwise, as long as somebody has not asked yet.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """The shapes of questioning: who answers for what, who asks whom, what is owed and promised."""
 
-from __future__ import annotations
-
 from hub.meeting.shape import Shape
 from hub.meeting.state.question_state import GroupStage, InWriting, QuestionStage
 

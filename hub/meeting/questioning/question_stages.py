@@ -1,7 +1,5 @@
 """Where a question stands, told from the requests and speeches there have been about it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """How questioning looks to screens: to everybody seated, to the desk, and to oneself."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.conditions import business_room

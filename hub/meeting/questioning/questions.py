@@ -1,7 +1,5 @@
 """Question forms (phiếu chất vấn): handed in before or during the session, sorted into groups."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING, ClassVar
 

@@ -4,8 +4,6 @@ Resolution 114/2025 says so of questions asked in the sitting (Art. 25(1)(c), 31
 question forms (Art. 25(6)).
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import ItemStage, Stage

@@ -1,7 +1,5 @@
 """Answers in writing: owed until a day that is counted, and noted when they come."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """Where a rule or a setting is laid down, as the council words it, each version with its day."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Counting days as the law does: a limit that ends on a day off may end on the next workday."""
 
-from __future__ import annotations
-
 import re
 from datetime import date, datetime, timedelta, timezone
 

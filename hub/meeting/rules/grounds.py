@@ -6,8 +6,6 @@ A council puts its own citation before that (`citations.py`). Refusals without a
 there is to say by themselves: nothing but the state of the thing asked for stands behind them.
 """
 
-from __future__ import annotations
-
 from hub.meeting.rules import laws
 
 _LOCAL_GOVERNMENT_2025 = laws.LOCAL_GOVERNMENT.since

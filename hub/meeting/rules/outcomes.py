@@ -4,8 +4,6 @@ Pure sums for whoever holds counts already: the rules of a ballot, the what-if p
 line. Percentages are hundredths of a per cent, half up; decisions are made in whole numbers only.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

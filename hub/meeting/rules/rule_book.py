@@ -1,7 +1,5 @@
 """The council's own rules for when a vote passes, beside the law's and put before them."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """All rules of a session in one table: thresholds, consequences, settings, and their law."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

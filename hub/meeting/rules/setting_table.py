@@ -1,7 +1,5 @@
 """The settings as a table: what each may be, what it is by default, and where that is laid down."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec import Struct, field

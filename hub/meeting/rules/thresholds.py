@@ -1,7 +1,5 @@
 """When a vote passes: the rules of the law and of the council, in whole numbers only."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

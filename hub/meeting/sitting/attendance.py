@@ -1,7 +1,5 @@
 """Attendance of a sitting: who came, how and when, and whether that makes the quorum."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

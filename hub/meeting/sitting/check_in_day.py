@@ -1,7 +1,5 @@
 """Until a sitting opens, a check-in is not taken before its day, and lasts only for that day."""
 
-from __future__ import annotations
-
 from datetime import datetime, time, timedelta
 from typing import TYPE_CHECKING
 

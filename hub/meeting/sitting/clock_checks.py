@@ -6,8 +6,6 @@ can tell, and the machine's may have been wrong once, or be wrong now: here it i
 is believed.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.meeting.base import SECOND

@@ -1,7 +1,5 @@
 """The closed sitting (họp kín): decided and recorded; it stops whom the settings say."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

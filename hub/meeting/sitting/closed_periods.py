@@ -1,7 +1,5 @@
 """Notes of each event whether it belongs to a closed time, and what it brings before the room."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

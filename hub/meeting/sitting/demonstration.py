@@ -1,7 +1,5 @@
 """The demonstration: simulated delegates fill the empty seats until the desk switches them off."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

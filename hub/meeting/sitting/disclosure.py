@@ -4,8 +4,6 @@ An item that is begun or spoken on, a question that is put, whatever an opened v
 what is put on the wall. Whoever is let in again has to read these to take part.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.agenda.agenda import ItemStarted

@@ -1,7 +1,5 @@
 """Groups discuss one item side by side, each in its room; who belongs where, and who has ended."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """Whoever presides in the hall ends the groups' discussions, also those held without a desk."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from hub.errors import UserError

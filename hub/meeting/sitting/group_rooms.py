@@ -1,7 +1,5 @@
 """Who discusses in which group's room: rooms renamed or given up, the delegates shared out."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec import Struct

@@ -1,7 +1,5 @@
 """The shapes of the groups' rooms and of what they bring back, as screens see them."""
 
-from __future__ import annotations
-
 from hub.meeting.shape import Shape
 
 

@@ -1,7 +1,5 @@
 """The groups' rooms as screens see them: who discusses, who speaks, and what came back."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING
 

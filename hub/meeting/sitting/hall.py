@@ -1,7 +1,5 @@
 """The hall displays: following the meeting by themselves, or fixed by the desk on one scene."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from hub.errors import UserError

@@ -1,7 +1,5 @@
 """Somebody falls ill or is kept away and attends from home, or comes back into the hall."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

@@ -3,8 +3,6 @@
 Screens, papers and exports read it from here, so that they say the same for ever.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

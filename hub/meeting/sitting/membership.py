@@ -1,7 +1,5 @@
 """Who takes part: people added late, changed, and delegates whose mandate begins or ends."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """People's names: listed by given name as in Viet Nam, and found without diacritics."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from functools import lru_cache

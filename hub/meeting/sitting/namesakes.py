@@ -1,7 +1,5 @@
 """Two people of one name are told apart, by the same words on every screen and paper."""
 
-from __future__ import annotations
-
 import unicodedata
 from collections import defaultdict
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Build the `notes` part, which only a body's meeting has."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.people import Role

@@ -1,7 +1,5 @@
 """Notes, conclusions and promises, written during a body's meeting or after it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """Calls from the tablets to secretary and technician, and messages from the desk."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

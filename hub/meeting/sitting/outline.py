@@ -1,7 +1,5 @@
 """A session in a few lines, for lists: what it is called, when it sits, and how far it is."""
 
-from __future__ import annotations
-
 from functools import cache
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """What is wrong with a prepared session: everything in it is checked before anything is stored."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

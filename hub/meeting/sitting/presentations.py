@@ -4,8 +4,6 @@ The rules know no documents. The hub begins a presentation once the office has v
 version, and stops it when the version is no longer issued to all.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

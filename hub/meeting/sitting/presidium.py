@@ -1,7 +1,5 @@
 """Who joins and leaves the presidium when the chair passes on, or an election is annulled."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

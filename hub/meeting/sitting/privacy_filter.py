@@ -1,7 +1,5 @@
 """Takes out of any collection of a meeting what was put in or changed behind some veils."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, TypeVar
 
 from msgspec import Struct

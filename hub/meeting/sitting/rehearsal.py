@@ -1,7 +1,5 @@
 """The rehearsal: a tablet tells which message it has shown, and how long its way to the hub is."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from hub.errors import UserError

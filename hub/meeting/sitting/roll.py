@@ -1,7 +1,5 @@
 """The roll of a sitting as screens show it, and from which room everybody takes part."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """What the hub itself does to a roll: it enters excuses, and clears entries that no longer hold."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

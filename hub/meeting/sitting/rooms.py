@@ -1,7 +1,5 @@
 """The rooms, who presides over them, and the seats of the hall."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

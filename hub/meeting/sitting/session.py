@@ -1,7 +1,5 @@
 """The session and its sittings: planned, opened, suspended, closed by whoever presides."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec import Struct

@@ -1,7 +1,5 @@
 """Corrects a session's details and a sitting's hours, or deletes a session that never opened."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import TYPE_CHECKING, ClassVar
 

@@ -1,7 +1,5 @@
 """Sittings suspended, resumed and closed, the session closed at its end, another sitting added."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import TYPE_CHECKING, ClassVar
 

@@ -1,7 +1,5 @@
 """The copies of the record: on two machines' disks, or on one alone because somebody decided so."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """What a group's discussion came to comes back to the plenary: written down by its secretary."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

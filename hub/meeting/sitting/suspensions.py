@@ -1,7 +1,5 @@
 """A suspended delegate keeps the mandate and the seat, but has none of a delegate's rights."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """What the wall knows once there has been a closed time: the desk's preview must not know more."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.agenda.agenda import agenda_part

@@ -1,7 +1,5 @@
 """Who is there to be called: nobody is advised to give the floor to an empty seat."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.sitting.attendance import ATTENDING

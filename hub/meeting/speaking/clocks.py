@@ -4,8 +4,6 @@ Nothing happens by itself when time is up: the clock shows by how much it is ove
 presides ends the speech, so no time-up is recorded and the hub has no deadline to watch here.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

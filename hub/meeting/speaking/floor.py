@@ -1,7 +1,5 @@
 """Who has the floor: whoever presides gives it and takes it back, to one speaker at a time."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

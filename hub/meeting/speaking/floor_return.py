@@ -1,7 +1,5 @@
 """A speaker gives the floor back: for good, or to speak later with the time that is left."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

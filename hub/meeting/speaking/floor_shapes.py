@@ -1,7 +1,5 @@
 """How the floor looks to screens: speaker, queue, one's own place, and who has spoken how long."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.agenda.step_back import step_back

@@ -6,8 +6,6 @@ the others follow by themselves in their order; or everybody opens their own, up
 Whoever presides may always open their own.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

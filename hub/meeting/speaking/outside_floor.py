@@ -1,7 +1,5 @@
 """Who asked, spoke and was questioned, as those know it whom closed times have shut out."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """The desk's hand on the list of speakers: move, refuse, pass over, put back."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """The chair opens and closes the registration of speakers, and opens debate."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

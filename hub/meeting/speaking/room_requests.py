@@ -1,7 +1,5 @@
 """A remote room's operator enters who raises a hand there to speak, and who lowers it again."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from hub.errors import UserError

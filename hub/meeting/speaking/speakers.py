@@ -1,7 +1,5 @@
 """Who asks to speak, and in which order: points of order, debate once opened, then by time."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

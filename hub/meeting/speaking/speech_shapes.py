@@ -1,7 +1,5 @@
 """The shapes of the floor: who speaks, who waits, who may be heard."""
 
-from __future__ import annotations
-
 from hub.meeting.kinds import MicrophoneMode, RequestKind, RequestStage
 from hub.meeting.shape import Shape
 

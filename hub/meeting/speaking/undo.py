@@ -5,8 +5,6 @@ with the time the clock showed when it was taken, whoever was called waits in th
 nothing that arrived in between is lost.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

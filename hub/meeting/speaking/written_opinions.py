@@ -1,7 +1,5 @@
 """A delegate who is not reached sends the opinion in writing; it joins the record."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

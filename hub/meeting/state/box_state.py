@@ -1,7 +1,5 @@
 """The public facts of verifiable ballots: the committee's sealing, and each vote's box."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import Annotated
 

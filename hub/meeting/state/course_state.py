@@ -1,7 +1,5 @@
 """How far the programme has come, and the last step through it that can be taken back."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 if TYPE_CHECKING:

@@ -1,7 +1,5 @@
 """Everything an election is: its posts, who stands, who was elected, and who was approved."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 from msgspec import Struct

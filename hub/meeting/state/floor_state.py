@@ -1,7 +1,5 @@
 """What a floor keeps beside its speeches: time spoken, and open microphones."""
 
-from __future__ import annotations
-
 from msgspec import Struct
 
 from hub.meeting.kinds import MicrophoneMode

@@ -1,7 +1,5 @@
 """What o'clock it was: the journal counts time by itself, people read it from clocks."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 from itertools import pairwise
 

@@ -1,7 +1,5 @@
 """Everything a meeting is, on one page; replaced piece by piece, never changed."""
 
-from __future__ import annotations
-
 from msgspec import Struct
 from msgspec.structs import replace
 

@@ -1,7 +1,5 @@
 """A call or a message, as long as it is not forgotten."""
 
-from __future__ import annotations
-
 from msgspec import Struct
 
 

@@ -1,7 +1,5 @@
 """What a meeting remembers of its closed times, so that they stay closed afterwards."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 if TYPE_CHECKING:

@@ -1,7 +1,5 @@
 """What the council's procedure has of its own: votes that belong together, and amendments."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
@@ -10,8 +8,8 @@ from hub.meeting.base import HALL
 from hub.meeting.kinds import SeriesKind
 
 if TYPE_CHECKING:  # nobody decodes a Procedure, and the state can't import what imports the state
-    from hub.meeting.agenda.agenda_changes import Change, Difference  # noqa: TC004
-    from hub.meeting.state.meeting import Item  # noqa: TC004
+    from hub.meeting.agenda.agenda_changes import Change, Difference
+    from hub.meeting.state.meeting import Item
 
 
 class Draft(Struct, frozen=True, kw_only=True):

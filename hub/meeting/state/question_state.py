@@ -1,7 +1,5 @@
 """Everything questioning (chất vấn) is: who answers for what, questions, rounds, promises."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 from msgspec import Struct

@@ -1,7 +1,5 @@
 """What the desk has just done can be taken back for some seconds: this is what is kept for it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """Everything a vote is, from preparing to declaring; replaced piece by piece, never changed."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import Annotated
 

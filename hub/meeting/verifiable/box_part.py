@@ -1,7 +1,5 @@
 """The part `box`: the committee's sealing and the verifiable vote before a room."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import Stage, VoteStage

@@ -1,7 +1,5 @@
 """A closed box shows its trackers; then members of the committee turn their keys, or object."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from hub.errors import UserError

@@ -1,7 +1,5 @@
 """A tablet enrols a credential, is issued a ballot with it, and casts or spoils that ballot."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Annotated, ClassVar
 
 from msgspec import Meta

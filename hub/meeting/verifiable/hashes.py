@@ -1,7 +1,5 @@
 """The tagged hashes of the verifiable ballot, and the codes that people compare."""
 
-from __future__ import annotations
-
 import hashlib
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The counting committee makes its keys in the room: each pledges, deals, and confirms aloud."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """Every kind of ballot in one form: columns that hold 0 or 1, and rows that limit their sums."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import Struct

@@ -1,7 +1,5 @@
 """The manifest: what a verifiable vote fixes when it opens, and its ballots are bound to."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

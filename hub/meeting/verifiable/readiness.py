@@ -1,7 +1,5 @@
 """What keeps a verifiable vote from being prepared, opened or counted; screens say the same."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import TYPE_CHECKING
 

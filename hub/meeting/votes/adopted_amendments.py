@@ -1,7 +1,5 @@
 """The adopted amendments that belong to the text of a final vote."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import SubjectKind

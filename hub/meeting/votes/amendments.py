@@ -1,7 +1,5 @@
 """Amendments to a draft: proposed, put in order, voted on before the whole, or withdrawn."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

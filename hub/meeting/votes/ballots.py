@@ -1,7 +1,5 @@
 """Named ballots: every delegate on the roll presses a choice and may change it until the close."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar, Self
 
 from hub.errors import UserError

@@ -1,7 +1,5 @@
 """The chair's own ballot in a named vote, cast from the desk."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from hub.errors import UserError

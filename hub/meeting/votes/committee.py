@@ -1,7 +1,5 @@
 """The counting committee (Ban kiểm phiếu): chosen by an open vote, and no candidate sits in it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

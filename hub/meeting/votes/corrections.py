@@ -1,7 +1,5 @@
 """A delegate's device failed: the clerk enters the spoken choice, a second person confirms it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """The figures of a count, each under the name by which forms ask for it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import asdict

@@ -1,7 +1,5 @@
 """A result is neither annulled nor repeated while a later vote depends on it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import UserError

@@ -1,7 +1,5 @@
 """Describes what a vote is on. The hall, the portal, feeds, news and open data all use it."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Those who counted enter their figures at the desk: paper twice and blind, hands once."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from hub.errors import UserError

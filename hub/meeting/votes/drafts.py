@@ -1,7 +1,5 @@
 """Which drafts a vote decides as a whole: its item's, or those of its list."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.agenda.purposes import RELIEF, has_a_text, is_on_a_text, says

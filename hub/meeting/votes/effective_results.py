@@ -4,8 +4,6 @@ The result declared last stands, and replaces the earlier ones on its matter. A 
 annulled or never declared replaces nothing, so the result before it stands.
 """
 
-from __future__ import annotations
-
 from operator import attrgetter
 from typing import TYPE_CHECKING, Any, NamedTuple
 

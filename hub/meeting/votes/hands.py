@@ -1,7 +1,5 @@
 """Hands or paper ballots are counted by people: one enters the totals, a second confirms."""
 
-from __future__ import annotations
-
 from operator import lt
 from typing import TYPE_CHECKING, ClassVar
 

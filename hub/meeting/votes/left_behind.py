@@ -1,7 +1,5 @@
 """Once the room has moved on from a result, the screens do not return to it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:

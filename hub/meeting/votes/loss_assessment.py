@@ -1,7 +1,5 @@
 """Work out which votes a loss of events touched, by comparing states of the meeting."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.meeting.kinds import Form, VoteStage

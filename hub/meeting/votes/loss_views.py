@@ -1,7 +1,5 @@
 """Tell the desk what a loss of events means, and a delegate that their ballot is gone."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import VoteStage

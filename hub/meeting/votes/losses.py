@@ -1,7 +1,5 @@
 """Record that the journal lost events, hold the votes they touched, and let the chair go on."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """The matters that each vote decides. Two votes on the same matter cannot both stand."""
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple

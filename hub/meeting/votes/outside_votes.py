@@ -1,7 +1,5 @@
 """Votes and what they are about, as those know them whom closed times have shut out."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """Which drafts would lose the result they rest on through a command."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.base import HUB_ACTOR, CommandContext

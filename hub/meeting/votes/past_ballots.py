@@ -4,8 +4,6 @@ Part `own` is made for every screen at most events. So this is made once for eac
 vote ends, and is the very same object until the next one does: comparing it costs nothing.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The shapes of votes that belong together, and of amendments, as screens see them."""
 
-from __future__ import annotations
-
 from hub.meeting.kinds import Outcome, SeriesKind
 from hub.meeting.shape import Shape
 

@@ -1,7 +1,5 @@
 """Votes that belong together, and amendments, as screens show them."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import Outcome, SeriesKind, SubjectKind, VoteStage

@@ -1,7 +1,5 @@
 """The shapes of what a vote waits for."""
 
-from __future__ import annotations
-
 from hub.meeting.shape import Shape
 from hub.meeting.state.vote_state import Remedy
 

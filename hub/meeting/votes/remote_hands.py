@@ -3,8 +3,6 @@
 Which one is fixed when the vote opens, so whoever moves meanwhile is not counted twice.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """A closed list of candidates, or a counting committee, ends when its adoption no longer stands."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """Hands raised in a remote room are counted there: its operator reports them, the hub adds up."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from hub.errors import UserError

@@ -1,7 +1,5 @@
 """Secret ballots: the record says who has put one into the box, and nowhere which one."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar, Self
 
 from hub.errors import UserError

@@ -1,7 +1,5 @@
 """Votes in series: issue by issue, then the whole; or several drafts at once unless taken out."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec import Struct

@@ -1,7 +1,5 @@
 """The results that stand on the matters of a prepared or annulled vote, as screens see them."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """A vote's texts as screens see them. A restricted text appears only in its readers' own part."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.votes.vote_shapes import TextShape

@@ -1,7 +1,5 @@
 """Records which versions of which documents a vote is on. Opening the vote fixes them."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from hub.errors import UserError

@@ -4,8 +4,6 @@ They are part of a tally's `not_voted`, and change no outcome. Only events put a
 results of older journals stay as they were declared.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

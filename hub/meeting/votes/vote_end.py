@@ -1,7 +1,5 @@
 """An open vote is extended, closed by hand or by its clock, or goes on after it stood still."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from hub.errors import UserError

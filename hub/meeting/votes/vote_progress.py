@@ -1,7 +1,5 @@
 """What a vote waits for, as screens see it: its quorum, or the figures of those who count."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import Choice, Form

@@ -1,7 +1,5 @@
 """A quorum that is lost while a vote is open halts the vote; whoever presides says what follows."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

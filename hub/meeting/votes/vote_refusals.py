@@ -1,7 +1,5 @@
 """Why no question may be put before a room just now."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import UserError

@@ -1,7 +1,5 @@
 """A closed vote is declared, or annulled with a reason; its tally is never edited."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """The shapes of a vote, a ballot and a result, as screens may see them."""
 
-from __future__ import annotations
-
 from hub.meeting.kinds import (
     Base,
     Choice,

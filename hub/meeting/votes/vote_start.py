@@ -1,7 +1,5 @@
 """A vote is prepared, the room tells that it is ready, and whoever presides opens it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, ClassVar
 
 from msgspec.structs import replace

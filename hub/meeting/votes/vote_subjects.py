@@ -1,7 +1,5 @@
 """What a vote is about, an issue, the whole, a list, an amendment; and what became of it."""
 
-from __future__ import annotations
-
 from itertools import chain
 from typing import TYPE_CHECKING
 

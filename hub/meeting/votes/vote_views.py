@@ -1,7 +1,5 @@
 """A vote as screens show it, cut to what their eyes may see."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

@@ -1,7 +1,5 @@
 """Who sees what of a vote, and from when on: one table, the whole secrecy of ballots."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.meeting.kinds import Form, Visibility, VoteStage

@@ -1,7 +1,5 @@
 """What every act about a vote needs: find it, replace it, count it, and say who may vote."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

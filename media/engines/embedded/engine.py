@@ -1,7 +1,5 @@
 """The built-in engine: forwards RTP in this process, without decoding it."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import time

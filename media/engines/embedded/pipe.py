@@ -5,8 +5,6 @@ and key frame requests the other. A reader that falls too far behind is disconne
 delays anybody.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import logging

@@ -1,7 +1,5 @@
 """A peer that sends audio and video tracks."""
 
-from __future__ import annotations
-
 import time
 from functools import partial
 from struct import Struct as Layout

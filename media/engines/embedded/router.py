@@ -1,7 +1,5 @@
 """The built-in engine's router: one meeting's producers and subscribers."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from media.engines.embedded.publisher import Publisher

@@ -1,7 +1,5 @@
 """A peer that receives tracks in fixed slots whose sources change."""
 
-from __future__ import annotations
-
 import secrets
 from typing import TYPE_CHECKING
 

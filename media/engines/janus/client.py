@@ -4,8 +4,6 @@ When the socket breaks, Janus ends the session with all its peers. So nothing is
 our control.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import json
@@ -119,7 +117,7 @@ class JanusClient:
             async with asyncio.timeout(TIMEOUT_SECONDS):
                 await socket.send(self._encode(request, transaction))
                 return await self._pending[transaction]
-        except (TimeoutError, WebSocketException):
+        except TimeoutError, WebSocketException:
             raise RequestError("media_away") from None
         finally:
             del self._pending[transaction]

@@ -1,7 +1,5 @@
 """The configuration of a managed Janus, with only the needed features enabled."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

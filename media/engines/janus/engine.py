@@ -1,7 +1,5 @@
 """The Janus engine: controls VideoRooms on one or more Janus servers."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import time

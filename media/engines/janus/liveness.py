@@ -1,7 +1,5 @@
 """Derives from Janus's events whether a peer is still there, and which of its tracks arrive."""
 
-from __future__ import annotations
-
 import time
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Starts and supervises a managed Janus, which only we can control."""
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import shutil

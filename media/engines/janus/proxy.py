@@ -4,8 +4,6 @@ A router then needs to forward only that port. Datagrams pass unchanged and stay
 STUN passes in both directions, because libnice sends checks of its own even as a lite agent.
 """
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import socket

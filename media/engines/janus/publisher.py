@@ -1,7 +1,5 @@
 """A peer that publishes to Janus. Each stream is muted until its gate opens."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import secrets
@@ -53,7 +51,7 @@ class Stream:
             ssrc = videoroom.rtp_port.register(self.producer, self._level_id)
             try:
                 self._forwarder = ssrc, await videoroom.start_forward(feed, self.mid, ssrc)
-            except (JanusError, RequestError):
+            except JanusError, RequestError:
                 videoroom.rtp_port.unregister(ssrc)
                 raise
         elif not wanted and self._forwarder is not None:
@@ -151,5 +149,5 @@ class JanusPublisher:
         try:
             await self.videoroom.kick(self.feed)
             await self.videoroom.client.detach(self.handle)
-        except (JanusError, RequestError):
+        except JanusError, RequestError:
             self.videoroom.client.abort()

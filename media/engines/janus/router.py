@@ -1,7 +1,5 @@
 """The Janus engine's router: enforces one meeting's policy by requests to Janus."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Receives Janus's `rtp_forward` copies, for the recorder and the audio levels."""
 
-from __future__ import annotations
-
 import asyncio
 import secrets
 import time

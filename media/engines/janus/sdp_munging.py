@@ -1,7 +1,5 @@
 """Rewrites SDP between peers and Janus."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The Janus servers in use: managed ones that we start, and external ones."""
 
-from __future__ import annotations
-
 import secrets
 from typing import TYPE_CHECKING, Self
 

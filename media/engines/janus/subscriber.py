@@ -1,7 +1,5 @@
 """A peer that receives from Janus, in fixed slots whose sources change."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from typing import TYPE_CHECKING

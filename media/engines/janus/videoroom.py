@@ -1,7 +1,5 @@
 """One meeting's VideoRoom in Janus, protected by a random secret."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import secrets

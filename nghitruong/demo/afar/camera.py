@@ -1,7 +1,5 @@
 """A made-up camera at a screen: sends, opens its microphone when called, yields to a real one."""
 
-from __future__ import annotations
-
 import asyncio
 import secrets
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """A device's end of a connection to the media process, with no more than it takes."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 import re

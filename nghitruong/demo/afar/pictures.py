@@ -1,7 +1,5 @@
 """What the made-up cameras see: a study at home, a commune's room, the hall."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from PIL import Image, ImageDraw

@@ -1,7 +1,5 @@
 """Sends reels as a page sends its camera: the voice and a small picture, a large one on demand."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from struct import pack

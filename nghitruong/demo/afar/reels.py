@@ -1,7 +1,5 @@
 """Sound and picture of a made-up camera, encoded once to be sent in a loop."""
 
-from __future__ import annotations
-
 import math
 from array import array
 from fractions import Fraction

@@ -1,7 +1,5 @@
 """A screen without a picture that also speaks the frames of sound and picture."""
 
-from __future__ import annotations
-
 import json
 import secrets
 from typing import TYPE_CHECKING, Any

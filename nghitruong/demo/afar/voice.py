@@ -1,7 +1,5 @@
 """A made-up voice: the vowels and tones of a greeting to the council, without its consonants."""
 
-from __future__ import annotations
-
 import math
 from array import array
 

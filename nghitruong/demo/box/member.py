@@ -1,7 +1,5 @@
 """A simulated member of the counting committee: deals a key, and opens the sum of a box."""
 
-from __future__ import annotations
-
 import secrets
 from itertools import islice
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """What a simulated tablet does for verifiable votes beside voting: its credential, and its key."""
 
-from __future__ import annotations
-
 import asyncio
 from base64 import b64decode
 from typing import TYPE_CHECKING, Any
@@ -40,7 +38,7 @@ class BoxTablet:
                     await self._ask(screen, command)
                 else:
                     await screen.change(LOOK_SECONDS)
-            except (Refusal, UserError):  # others were quicker, or there is no libsodium
+            except Refusal, UserError:  # others were quicker, or there is no libsodium
                 await asyncio.sleep(LOOK_SECONDS)
 
     @staticmethod

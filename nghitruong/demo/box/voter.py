@@ -1,7 +1,5 @@
 """A simulated voter's side of a verifiable vote; from equal seeds it makes the browser's bytes."""
 
-from __future__ import annotations
-
 import secrets
 from base64 import b64encode
 from itertools import count

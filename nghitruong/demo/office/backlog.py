@@ -1,7 +1,5 @@
 """Two letters and two tasks from the council's earlier registers, read as any file is."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Consultations on the demonstration's drafts: open, ready for its summary, and adopted."""
 
-from __future__ import annotations
-
 import secrets
 import tomllib
 from datetime import timedelta

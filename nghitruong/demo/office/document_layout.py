@@ -1,7 +1,5 @@
 """Sets a made-up document as Decree 30/2020 lays papers out. Slow to load: for the worker."""
 
-from __future__ import annotations
-
 import re
 from itertools import groupby
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Sends the made-up documents through the pipeline, one a job, and issues them when ready."""
 
-from __future__ import annotations
-
 import io
 import random
 from datetime import date

@@ -1,7 +1,5 @@
 """Two sealed letters that wait for the made-up clerk, and two resolutions for the axis."""
 
-from __future__ import annotations
-
 import tomllib
 from datetime import timedelta
 from io import BytesIO

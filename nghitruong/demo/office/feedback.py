@@ -1,7 +1,5 @@
 """A dozen recent reports in one commune, at every step, after thirteen months of earlier ones."""
 
-from __future__ import annotations
-
 import csv
 from datetime import timedelta
 from pathlib import Path

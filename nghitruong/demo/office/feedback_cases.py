@@ -1,7 +1,5 @@
 """The commune of the demonstration has an answer that came back, and is asked for proof."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

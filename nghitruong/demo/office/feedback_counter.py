@@ -1,7 +1,5 @@
 """A report that the commune's counter has taken down today."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.auth.audit import ActingUser

@@ -1,7 +1,5 @@
 """Lets a visitor of the demonstration be a reporter."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -1,7 +1,5 @@
 """Three cases from a made-up older system, read as any file is."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Made-up reports of past months, so that the command centre has figures."""
 
-from __future__ import annotations
-
 import random
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any

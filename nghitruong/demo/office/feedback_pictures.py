@@ -1,7 +1,5 @@
 """Drawn stand-ins for the photos of the demonstration."""
 
-from __future__ import annotations
-
 import io
 
 _FAULTS = {"road": "#3f382f", "water": "#6f98a8", "waste": "#77703c"}

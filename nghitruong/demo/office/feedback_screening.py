@@ -1,7 +1,5 @@
 """A report that repeats another, one with words of an emergency, and a deadline by kind."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -1,7 +1,5 @@
 """What has lately reached the made-up council, after the last line of its book on paper."""
 
-from __future__ import annotations
-
 import csv
 from datetime import timedelta
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Ties the embankment, the resettlement and the doctors to their petitions."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

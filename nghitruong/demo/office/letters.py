@@ -1,7 +1,5 @@
 """A dozen made-up letters, at every step of their way."""
 
-from __future__ import annotations
-
 import tomllib
 from datetime import timedelta
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A made-up year of reception: some earlier visits, and today's, with number 4 inside."""
 
-from __future__ import annotations
-
 import csv
 from datetime import date, datetime, timedelta
 from itertools import cycle, groupby

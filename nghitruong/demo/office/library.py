@@ -1,7 +1,5 @@
 """The demo's library. Its invented acts are read as imported files are."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Outlines and a small vector map of the made-up province. A job draws and takes them in."""
 
-from __future__ import annotations
-
 import io
 import json
 from itertools import pairwise

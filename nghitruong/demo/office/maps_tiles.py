@@ -1,7 +1,5 @@
 """Writes made-up features as vector tiles. None is clipped, so each must be smaller than a tile."""
 
-from __future__ import annotations
-
 import gzip
 import io
 from collections import defaultdict

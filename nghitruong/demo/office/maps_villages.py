@@ -1,7 +1,5 @@
 """Three villages in each made-up commune."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from nghitruong.demo.office.feedback import HOME

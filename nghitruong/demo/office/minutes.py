@@ -1,7 +1,5 @@
 """Three changes by hand in the demonstration's minutes. A job makes them: it reads the journal."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from db.engine import write

@@ -1,7 +1,5 @@
 """Issues one of the made-up council's resolutions, and publishes what has come of its work."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import convert

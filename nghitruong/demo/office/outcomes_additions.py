@@ -1,7 +1,5 @@
 """What the made-up council's clerk adds for the portal: amended texts, and the files of reports."""
 
-from __future__ import annotations
-
 import tomllib
 from io import BytesIO
 from itertools import product

@@ -1,7 +1,5 @@
 """The made-up council's last papers. Its series go on from its register on paper."""
 
-from __future__ import annotations
-
 import tomllib
 from pathlib import Path
 from typing import TYPE_CHECKING, Any

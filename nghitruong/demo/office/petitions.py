@@ -1,7 +1,5 @@
 """What the voters of the made-up province have asked for, before this session and the last."""
 
-from __future__ import annotations
-
 import csv
 from datetime import date, timedelta
 from pathlib import Path

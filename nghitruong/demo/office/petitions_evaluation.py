@@ -1,7 +1,5 @@
 """What the places of the made-up province were told, and what they said."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 

@@ -1,7 +1,5 @@
 """The meetings at which the made-up petitions were raised, and those of the days around today."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from itertools import groupby
 from typing import TYPE_CHECKING, Any

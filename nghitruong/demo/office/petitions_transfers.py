@@ -1,7 +1,5 @@
 """The letters by which the made-up council sent what is still unanswered."""
 
-from __future__ import annotations
-
 from itertools import groupby
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The communes of the made-up province, and four that they took over in July 2025."""
 
-from __future__ import annotations
-
 import csv
 from datetime import date
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The demonstration's clerk publishes its session at once, and again when its papers are ready."""
 
-from __future__ import annotations
-
 import tomllib
 from pathlib import Path
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Resolutions of the made-up council from before this record began, and one that is proposed."""
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 

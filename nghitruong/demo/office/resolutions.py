@@ -1,7 +1,5 @@
 """Texts for what the demonstration's council has adopted before it starts, in several states."""
 
-from __future__ import annotations
-
 import tomllib
 from functools import partial
 from typing import TYPE_CHECKING, Any

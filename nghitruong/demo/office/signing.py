@@ -1,7 +1,5 @@
 """A notice of the made-up council that waits for the chair's signature."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

@@ -1,7 +1,5 @@
 """The made-up council's supervisions, each at another step. The second is on its visits."""
 
-from __future__ import annotations
-
 import tomllib
 from datetime import timedelta
 from pathlib import Path

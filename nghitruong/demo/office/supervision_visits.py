@@ -1,7 +1,5 @@
 """The visits of the made-up supervision of public land, with photos that are drawn here."""
 
-from __future__ import annotations
-
 import io
 import tomllib
 from datetime import timedelta

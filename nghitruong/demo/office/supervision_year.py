@@ -1,7 +1,5 @@
 """The made-up council's programme, with a change in draft and a proposal that repeats a subject."""
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 

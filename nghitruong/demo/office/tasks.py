@@ -1,7 +1,5 @@
 """What the Standing Committee of the made-up council has asked for, and how far each is."""
 
-from __future__ import annotations
-
 import csv
 from datetime import timedelta
 from pathlib import Path

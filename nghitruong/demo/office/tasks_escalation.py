@@ -1,7 +1,5 @@
 """How the made-up council has pressed the bodies that are late."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

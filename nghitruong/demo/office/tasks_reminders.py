@@ -1,7 +1,5 @@
 """The reminders that the demonstration's tasks have had, and one official's coming absence."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

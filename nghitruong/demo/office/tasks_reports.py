@@ -1,7 +1,5 @@
 """The health department of the demonstration has a report that came back, and one in draft."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -1,7 +1,5 @@
 """Gives tasks for some of the made-up council's decisions; the others wait for the visitor."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -1,7 +1,5 @@
 """What must be true of the running hall before a visitor is led into it."""
 
-from __future__ import annotations
-
 from time import monotonic
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A staged office is the backup's office database, unpacked into a temporary folde
 known by their digests. A rendition is the record of a file uploaded for a document.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING, NamedTuple
 

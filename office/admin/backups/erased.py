@@ -5,8 +5,6 @@ is the key of the row that an erasure request is about. `staged` is the folder i
 was unpacked.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory

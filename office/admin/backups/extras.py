@@ -7,8 +7,6 @@ also holds the recordings. A restore first stages the files, copying them into a
 and then installs them.
 """
 
-from __future__ import annotations
-
 import errno
 import hashlib
 import os
@@ -186,7 +184,7 @@ def stage(backup: Path, settings: Settings, folder: Path) -> Staged:
         return Staged()
     try:
         extras = {extra.name: extra for extra in _decode_list(listing)}
-    except (OSError, DecodeError):
+    except OSError, DecodeError:
         return Staged(0, [listing.name], is_complete=False)
     targets = {name: _target(settings, name) for name in extras}
     damaged = [name for name, target in targets.items() if target is None]
@@ -220,7 +218,7 @@ def find_missing(backup: Path, original: Path) -> list[str]:
     store = opened.files if opened else listing.parent / SHARED
     try:
         return [extra.name for extra in _decode_list(listing) if not _is_stored(extra, store)]
-    except (OSError, DecodeError):
+    except OSError, DecodeError:
         return [listing.name]
 
 
@@ -282,7 +280,7 @@ def _files_below(folder: Path) -> dict[str, Path]:
     found = {}
     try:
         entries = sorted(folder.iterdir())
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return {}
     for entry in entries:
         if entry.is_symlink() or entry.name == "lost+found":

@@ -7,8 +7,6 @@ files outside the databases, above all recordings. A misfit is a failed verifica
 earlier backups is to store them more compactly.
 """
 
-from __future__ import annotations
-
 import errno
 import math
 import os

@@ -1,7 +1,5 @@
 """Takes the certificates of the authorities trusted for signatures into a backup, and back."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import terminal_language, text

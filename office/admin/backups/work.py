@@ -4,8 +4,6 @@ A move is a backup for moving to another machine, which also holds the recording
 failed verification.
 """
 
-from __future__ import annotations
-
 import math
 from contextlib import contextmanager
 from threading import Lock

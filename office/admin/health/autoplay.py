@@ -1,7 +1,5 @@
 """Notice that the autoplay policy of this PC's browsers names an address that it no longer has."""
 
-from __future__ import annotations
-
 import json
 import shlex
 from pathlib import Path
@@ -27,7 +25,7 @@ def check_autoplay(settings: Settings) -> Iterator[Finding]:
         allowed = json.loads(POLICY.read_bytes())["AutoplayAllowlist"]
         lost = [origin for origin in allowed if _is_lost(origin, settings.port)]
         is_allowed = strip_default_port(current) in map(strip_default_port, allowed)
-    except (OSError, ValueError, KeyError, TypeError):  # no policy of ours
+    except OSError, ValueError, KeyError, TypeError:  # no policy of ours
         return
     if lost and not is_allowed and urlsplit(current).hostname not in LOOPBACK:
         wanted = [*(origin for origin in allowed if origin not in lost), current]

@@ -7,8 +7,6 @@ the keys stored beside the backups. A trial is an installation made for a demons
 rehearsal.
 """
 
-from __future__ import annotations
-
 import os
 from itertools import combinations
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Check the certificates of a hub that serves HTTPS itself."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit

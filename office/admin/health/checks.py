@@ -5,8 +5,6 @@ is an installation made for a demonstration or rehearsal. A province's server ho
 one machine. The recovery sheet is the printed code that decrypts the keys in a backup.
 """
 
-from __future__ import annotations
-
 import os
 import shlex
 import sqlite3

@@ -4,8 +4,6 @@ The dossier describes the system for the approval of its security level. A measu
 requirement of that level. `DOTS` is a blank to be filled in by hand.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from importlib.metadata import version
 from typing import TYPE_CHECKING

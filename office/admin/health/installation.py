@@ -1,7 +1,5 @@
 """The installation that the checks look at, through read-only connections."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from functools import cache
 from typing import TYPE_CHECKING, Any

@@ -4,8 +4,6 @@ A journal is a session's log of events in the database. Its tail is a copy of it
 the hub saves in its data folder so that a loss can be noticed.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

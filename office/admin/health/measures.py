@@ -4,8 +4,6 @@ The security level is the system's legal grade, 2 or 3. A measure is one require
 Its verdict is met, not met, or left to the council. A finding is one result of a health check.
 """
 
-from __future__ import annotations
-
 import sqlite3
 from collections import Counter
 from contextlib import suppress
@@ -458,5 +456,5 @@ def _assess(requirement: Requirement, facts: Facts) -> Assessment:
         return Assessment(Verdict.COUNCIL, facts.translate(f"{requirement.name}_job"))
     try:
         return requirement.assess(facts)
-    except (SQLAlchemyError, sqlite3.Error, OSError):
+    except SQLAlchemyError, sqlite3.Error, OSError:
         return facts.not_met("unknown")

@@ -1,7 +1,5 @@
 """Say that hourly backups hold no recordings, and warn until they are copied to the disk."""
 
-from __future__ import annotations
-
 import shlex
 from pathlib import Path
 from typing import TYPE_CHECKING

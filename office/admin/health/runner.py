@@ -3,8 +3,6 @@
 A finding is one result of a health check. A province's server hosts many councils on one machine.
 """
 
-from __future__ import annotations
-
 import sqlite3
 from contextlib import closing
 from threading import Lock, Thread
@@ -92,7 +90,7 @@ def _run_check(name: str, installation: Installation) -> list[Finding]:
     findings: list[Finding] = []
     try:
         findings += CHECKS[name](installation)
-    except (SQLAlchemyError, sqlite3.Error):  # the database's check names the cause
+    except SQLAlchemyError, sqlite3.Error:  # the database's check names the cause
         return [finding for finding in findings if finding.is_bad] or [SKIPPED]
     except PermissionError as error:
         findings.append(problem("denied", place=str(error.filename)))

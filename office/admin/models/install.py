@@ -6,8 +6,6 @@ until that has succeeded.
 A model's purpose is what it is used for, such as "speech". One model is installed for each.
 """
 
-from __future__ import annotations
-
 import shutil
 from contextlib import suppress
 from subprocess import DEVNULL, TimeoutExpired

@@ -4,8 +4,6 @@ These are machine-learning models. A model's purpose is what it is used for, suc
 is installed for each.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import Select, select

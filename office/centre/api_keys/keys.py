@@ -1,7 +1,5 @@
 """Makes and checks the API keys with which other systems call the portal."""
 
-from __future__ import annotations
-
 import secrets
 from enum import StrEnum, auto
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The page on which keys are made and revoked."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -4,8 +4,6 @@ A debt is the number of overdue cases of one body, a responsible authority. The 
 due case are on time, unproven (closed without evidence), late and overdue.
 """
 
-from __future__ import annotations
-
 import io
 from typing import TYPE_CHECKING
 

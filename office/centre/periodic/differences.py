@@ -6,8 +6,6 @@ time, unproven (closed without evidence), late and overdue. A reason is the end 
 `periodic.why_…`.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -5,8 +5,6 @@ bodies by all their overdue cases. A stored ("frozen") report must print the sam
 nothing here is ever corrected.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ The plan lists the addresses, and says how many days after the end of a month, a
 its report goes out.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

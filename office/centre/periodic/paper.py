@@ -6,8 +6,6 @@ such as a petition, a letter or a task. A body is the authority responsible for 
 it while it is overdue. A share is the percentage of due cases that were done on time.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

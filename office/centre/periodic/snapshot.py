@@ -5,8 +5,6 @@ petition, a letter or a task. A body is the authority responsible for it, and it
 overdue cases. A scope is one commune, one body or the whole province.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from hashlib import sha256
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Reminds the office of a report that will be mailed without a comment unless it is prepared."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select

@@ -3,8 +3,6 @@
 A report is frozen when its figures are counted once and stored, never to change.
 """
 
-from __future__ import annotations
-
 import re
 from functools import partial
 from typing import TYPE_CHECKING, Any

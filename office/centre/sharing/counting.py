@@ -4,8 +4,6 @@ The totals are four counts that a commune's council may share with its superior,
 council: sessions, resolutions, petitions and overdue work.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from db.summaries import read_outline_rows

@@ -4,8 +4,6 @@ The wall is the command centre's large screen, which shows figures on all work. 
 screen that is paired with the hub, and has no person signed in.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING
 

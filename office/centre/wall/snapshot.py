@@ -5,8 +5,6 @@ everything that it shows. After each count the hub must rest in proportion to th
 count took.
 """
 
-from __future__ import annotations
-
 from threading import Lock
 from time import perf_counter
 from typing import TYPE_CHECKING, NamedTuple

@@ -4,8 +4,6 @@ The wall is the command centre's large screen, which shows figures on all work. 
 paired screen with no person signed in. The desk is the centre's ordinary page.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

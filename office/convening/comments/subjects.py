@@ -1,7 +1,5 @@
 """What can be commented on, in the agenda's order. A secret item is left out, comments and all."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlencode
 

@@ -1,7 +1,5 @@
 """Extracts all text of a Word file, with the same reader as for drafts and resolutions."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, NamedTuple
 from xml.etree.ElementTree import SubElement

@@ -1,7 +1,5 @@
 """Finds the words of a Word file on its printed pages, so that a tablet can mark them."""
 
-from __future__ import annotations
-
 from itertools import chain, pairwise
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ To issue a version is to release it to its readers. A rendition is the PDF and t
 made from one uploaded file. A comparison's lines are its clauses, each with its old and new text.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 import msgspec

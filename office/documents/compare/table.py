@@ -4,8 +4,6 @@ Its columns are the old draft, the new one, and the office's response to comment
 clause in both versions, and its fate is what became of it, such as changed or added.
 """
 
-from __future__ import annotations
-
 from itertools import groupby
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A response says how comments on a clause were handled. Its verdict is that they 
 partly taken up, or declined with an explanation.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

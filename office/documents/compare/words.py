@@ -32,7 +32,7 @@ class Token(Struct, eq=False):
     def middle(self) -> int:
         return (self.top + self.bottom) // 2
 
-    def is_level_with(self, other: "Token") -> bool:
+    def is_level_with(self, other: Token) -> bool:
         return self.page == other.page and self.top <= other.middle <= self.bottom
 
 

@@ -4,8 +4,6 @@ A version goes from draft to submitted, approved and issued, which releases it t
 Moving files its document under another agenda item.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import UserError

@@ -4,8 +4,6 @@ To issue a version is to release it to its readers. A folder holds the documents
 and a paper is one document with its versions.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import func, select

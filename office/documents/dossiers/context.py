@@ -5,8 +5,6 @@ item, and a paper is one document with its versions. A remark is a message to th
 file: a translation key with its values.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from textwrap import shorten
 from typing import TYPE_CHECKING, Any

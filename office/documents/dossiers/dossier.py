@@ -3,8 +3,6 @@
 Dialogs about one of the documents are drawn over the same page.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select

@@ -1,7 +1,5 @@
 """Edits a document's title, kind, number, date and author, and its agenda item."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from office.documents.dossiers import paths

@@ -4,8 +4,6 @@ A paper is one document with its versions. To issue a version is to release it t
 `SHELF` joins each version to its document and to its rendition, the pages made from its file.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from datetime import date
 from itertools import groupby, takewhile

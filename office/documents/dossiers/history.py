@@ -1,7 +1,5 @@
 """Reads from the change log what happened to some documents: who took which step, and when."""
 
-from __future__ import annotations
-
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -4,8 +4,6 @@ It also sets who receives them and how long tablets may keep offline copies. Bot
 later. `named` holds the recipients of each document that is not for everybody.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.catalogue import text

@@ -4,8 +4,6 @@ A folder holds the documents of one agenda item, and a paper is one document wit
 view is one tab of the list. A stray folder is one whose item has left the agenda.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ Returning sends a submitted or approved version back to its author. Withdrawing 
 away from its readers. A dossier is the page of an agenda item's documents.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select

@@ -5,8 +5,6 @@ The documents of a marked agenda item are hidden from everybody, but stay stored
 erased. A rendition is the PDF and the page pictures made from one uploaded file.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING
 

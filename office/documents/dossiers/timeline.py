@@ -3,8 +3,6 @@
 A folder holds the documents of one agenda item, and a paper is one document with its versions.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.clock import localtime

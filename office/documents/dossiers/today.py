@@ -4,8 +4,6 @@ A view is a tab of the session's document list, such as "submitted". A stray doc
 left the agenda. A partial one was released, but not to all the delegates who need it.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING
 

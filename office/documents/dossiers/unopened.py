@@ -1,7 +1,5 @@
 """Shows who has not opened a version, by delegate group, and sends them a reminder."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select

@@ -3,8 +3,6 @@
 A rendition is the PDF and the page pictures made from one uploaded file.
 """
 
-from __future__ import annotations
-
 from itertools import groupby
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 To issue a version is to release it to its readers.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.meeting.kinds import VoteStage

@@ -4,8 +4,6 @@ Its index collects and sorts every match, where SQLite's stops once the list is 
 costs as much as collecting hundreds of matches, so it pays only for very common terms.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct

@@ -4,8 +4,6 @@ A place is a matching page. It is close if it fits the search well. A scope is t
 the council's term of office, or all sessions.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from functools import partial
 from textwrap import shorten

@@ -5,8 +5,6 @@ words under which a page is indexed. `SHELF` joins each version to its document 
 rendition, the pages made from its file. `span` limits the search to a range of page ids.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from functools import cache, partial
 from typing import TYPE_CHECKING, Any, TypeVar

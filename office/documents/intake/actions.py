@@ -4,8 +4,6 @@ A form that is sent twice has no second effect. An arrival is a file that was ha
 session. Its stage says how far it has got.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from db.engine import write

@@ -4,8 +4,6 @@ A point is an agenda item with its number and title. The web process stores the 
 background worker has no live session.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -3,8 +3,6 @@
 Nothing is written under a name from the archive.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 import zlib

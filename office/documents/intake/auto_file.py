@@ -5,8 +5,6 @@ rendition, the pages made from it. A twin is another file of the session with th
 another draft of it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import to_builtins

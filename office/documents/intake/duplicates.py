@@ -4,8 +4,6 @@ Such a file is called a twin. A rendition is the PDF and the page pictures made 
 file.
 """
 
-from __future__ import annotations
-
 from pathlib import PurePath
 from typing import TYPE_CHECKING
 

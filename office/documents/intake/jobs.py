@@ -1,7 +1,5 @@
 """The job that takes in an upload once it is complete."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ To admit it is to record it as a row of `arrivals`. A rendition is the PDF and t
 made from one uploaded file.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct, to_builtins

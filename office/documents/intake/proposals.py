@@ -5,8 +5,6 @@ agenda item that it may belong to. A twin is another file of the session with th
 another draft of it. A doubt is a reason why a clerk must look at it.
 """
 
-from __future__ import annotations
-
 from enum import StrEnum, auto
 from typing import TYPE_CHECKING
 

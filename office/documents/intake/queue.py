@@ -4,8 +4,6 @@ Such a file is called an arrival, and its stage says how far it has got, from be
 filed. A rendition is the PDF and the page pictures made from one uploaded file.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING, Any
 

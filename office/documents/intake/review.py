@@ -6,8 +6,6 @@ a new version, or set aside. A twin is another file of the session with the same
 another draft of it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import structs

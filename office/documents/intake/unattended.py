@@ -5,8 +5,6 @@ secret. A rendition is the PDF and the page pictures made from one uploaded file
 is to release it to its readers.
 """
 
-from __future__ import annotations
-
 import os
 import secrets
 from typing import TYPE_CHECKING

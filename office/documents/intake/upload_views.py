@@ -3,8 +3,6 @@
 A delivery says who sends the files, and for which session, agenda item or document.
 """
 
-from __future__ import annotations
-
 import secrets
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ An arrival is a file that was handed in for a session. Its stage says how far it
 a tab of the page, which lists the files in some stages.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlencode
 

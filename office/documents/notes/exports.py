@@ -3,8 +3,6 @@
 Notes are stored sealed, that is encrypted. Ink is what the person drew on a page.
 """
 
-from __future__ import annotations
-
 from itertools import groupby
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ revision is a number that rises with each save, by which a tablet finds what it 
 note that belongs to no document.
 """
 
-from __future__ import annotations
-
 import secrets
 from typing import TYPE_CHECKING, Any
 

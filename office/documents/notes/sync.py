@@ -3,8 +3,6 @@
 A revision is a number that rises with each save. Notes are stored sealed, that is encrypted.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Annotated
 
 from msgspec import DecodeError, Meta, Raw, Struct, json
@@ -44,7 +42,7 @@ def sync(request: PageRequest) -> Response:
     """Save the edits. `refused` has an entry for each: why it is not saved, or null."""
     try:
         sent = json.decode(request.form.get("exchange", ""), type=Exchange)
-    except (DecodeError, RecursionError):
+    except DecodeError, RecursionError:
         raise UserError("notes.unreadable") from None
     if sent.person != request.session.person:  # somebody else has signed in on this tablet
         raise NotFound

@@ -1,7 +1,5 @@
 """Writes notes into a Word file, in a child process."""
 
-from __future__ import annotations
-
 import io
 from typing import TYPE_CHECKING
 

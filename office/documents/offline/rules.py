@@ -41,7 +41,7 @@ def _end_of_day(text: str) -> int:
     """Return the Unix time at which an ISO date ends, or 0 if it is invalid."""
     try:
         following = date.fromisoformat(text[:10]) + timedelta(days=1)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return 0
     return int(datetime.combine(following, time(), HALL_ZONE).timestamp())
 

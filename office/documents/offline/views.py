@@ -4,8 +4,6 @@ A lease is the key to a tablet's encrypted copies, and the time for which it may
 is a few pages in one response.
 """
 
-from __future__ import annotations
-
 import secrets
 import time
 from threading import Lock

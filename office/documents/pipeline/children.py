@@ -1,7 +1,5 @@
 """The child process that parses a document, and the errors that its failures become."""
 
-from __future__ import annotations
-
 from contextlib import contextmanager, suppress
 from typing import IO, TYPE_CHECKING, TypeVar
 

@@ -1,7 +1,5 @@
 """Builds a table of contents from headings such as "Chương I" and "Điều 3"."""
 
-from __future__ import annotations
-
 import re
 from itertools import islice
 from typing import TYPE_CHECKING

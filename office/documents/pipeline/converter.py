@@ -5,8 +5,6 @@ file: a translation key with its values. A survey is a PDF's page count, bookmar
 encodings.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 from typing import IO, TYPE_CHECKING, NamedTuple

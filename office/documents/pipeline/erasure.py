@@ -4,8 +4,6 @@ A rendition is the PDF and the page pictures made from one uploaded file. A publ
 with passages blacked out.
 """
 
-from __future__ import annotations
-
 import logging
 from typing import TYPE_CHECKING
 

@@ -6,8 +6,6 @@ that parses them. A job's lease is its worker's right to run it, which is lost i
 cancelled.
 """
 
-from __future__ import annotations
-
 from contextlib import AbstractContextManager, closing, contextmanager, suppress
 from io import BytesIO
 from itertools import chain

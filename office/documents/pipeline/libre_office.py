@@ -1,7 +1,5 @@
 """Converts an office file with LibreOffice, which starts anew in a jail for each."""
 
-from __future__ import annotations
-
 import ctypes
 import os
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Renders the pages of a scan in several child processes, and gives them back in order."""
 
-from __future__ import annotations
-
 import os
 from collections import deque
 from concurrent.futures import Future, ThreadPoolExecutor
@@ -28,7 +26,7 @@ def render_pages(
     with_ocr: bool,
     *,
     one_core: bool = False,
-) -> Generator[RenderedPage, None, None]:
+) -> Generator[RenderedPage]:
     """Yield the pages with these numbers from the PDF that the workspace `bench` has open.
 
     `is_source` says that the PDF is the uploaded file itself. After the first page that needs OCR,

@@ -3,8 +3,6 @@
 Each is called a part. The jail is the bubblewrap sandbox in which LibreOffice runs.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 from functools import lru_cache

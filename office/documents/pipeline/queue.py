@@ -1,7 +1,5 @@
 """Queues the job that makes a file's rendition, its PDF and page pictures, or queues it again."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 

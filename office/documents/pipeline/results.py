@@ -4,8 +4,6 @@ Together they are its rendition. A remark is a message to the clerk about a file
 with its values.
 """
 
-from __future__ import annotations
-
 from itertools import chain, pairwise
 from typing import TYPE_CHECKING
 

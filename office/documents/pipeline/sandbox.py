@@ -1,7 +1,5 @@
 """The jail that LibreOffice runs in: no network, no data folder, and all it writes is in memory."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 
@@ -34,6 +32,6 @@ def jail_starts() -> bool:
         return False
     try:
         tried = subprocess.run(sandbox_command("true"), capture_output=True, timeout=PROBE_SECONDS)
-    except (OSError, subprocess.TimeoutExpired):
+    except OSError, subprocess.TimeoutExpired:
         return False
     return tried.returncode == 0

@@ -4,8 +4,6 @@ A page that hides something is replaced by its picture, taken from the file's re
 pages. A remark is a message to the clerk about a file: a translation key with its values.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.documents.content import Area, Findings, Hidden, Remark

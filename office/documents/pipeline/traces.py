@@ -1,7 +1,5 @@
 """Removes the traces of an erased file: its name in other rows, and deleted bytes in SQLite."""
 
-from __future__ import annotations
-
 import json
 import re
 from typing import TYPE_CHECKING, Any

@@ -3,8 +3,6 @@
 The bench is a `Workspace`: two temporary files and the child process that parses them.
 """
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 from tempfile import TemporaryFile
 from typing import IO, TYPE_CHECKING

@@ -3,8 +3,6 @@
 A chart has no words, yet the hall display must show it.
 """
 
-from __future__ import annotations
-
 import io
 import re
 import threading

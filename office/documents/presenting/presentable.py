@@ -1,7 +1,5 @@
 """Decides what may be shown on the hall's screens: only what everybody in the session may read."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.people import Role

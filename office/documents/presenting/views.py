@@ -1,7 +1,5 @@
 """The routes for presenting. A display gets only the page that is now being presented."""
 
-from __future__ import annotations
-
 import secrets
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ page pictures made from one uploaded file. A remark is a message to the clerk ab
 translation key with its values.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec import to_builtins

@@ -27,7 +27,7 @@ def parse_area(*percentages: str) -> Area:
     try:
         numbers = (float(raw_value.replace(",", ".").strip(" %")) for raw_value in percentages)
         x, y, width, height = (round(number * GRID / 100) for number in numbers)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         raise UserError("redaction.bad_area") from None
     if not (0 <= x < GRID and 0 <= y < GRID and width > 0 and height > 0):
         raise UserError("redaction.bad_area")

@@ -4,8 +4,6 @@ A public copy is the PDF that the public gets, with black bars over what it must
 rendition is the PDF and the page pictures made from one uploaded file.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import TYPE_CHECKING
 

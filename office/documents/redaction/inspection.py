@@ -5,8 +5,6 @@ remark is a message to the clerk about a file: a translation key with its values
 `Workspace`: two temporary files and the child process that parses them.
 """
 
-from __future__ import annotations
-
 from time import monotonic
 from typing import TYPE_CHECKING
 

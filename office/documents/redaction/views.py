@@ -4,8 +4,6 @@ The result is the public copy, the PDF that the public gets. Blacking out breaks
 signature, so the clerk may publish a signed original instead.
 """
 
-from __future__ import annotations
-
 from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 

@@ -1,7 +1,5 @@
 """The child process: it does one task after another until its worker closes the pipe."""
 
-from __future__ import annotations
-
 import errno
 import os
 import resource

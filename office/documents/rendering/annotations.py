@@ -4,8 +4,6 @@ An appearance is the content stream that draws an annotation. A widget is the an
 field. A secrecy stamp, such as "MẬT", marks a state secret.
 """
 
-from __future__ import annotations
-
 import ctypes
 import re
 import unicodedata

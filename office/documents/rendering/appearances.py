@@ -3,8 +3,6 @@
 An appearance is the content stream that draws an annotation in a PDF.
 """
 
-from __future__ import annotations
-
 import ctypes
 import re
 from functools import cache

@@ -4,8 +4,6 @@ A flat OpenDocument is a single XML file. TCVN3 and VNI are old Vietnamese encod
 recognised by the names of their fonts.
 """
 
-from __future__ import annotations
-
 import re
 from typing import IO, TYPE_CHECKING, Any, NamedTuple
 

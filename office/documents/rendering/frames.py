@@ -4,8 +4,6 @@ The stamp sought is a secrecy stamp, such as "MẬT". A mask is a picture that i
 ink, and a rule is a straight line of a stamp's frame.
 """
 
-from __future__ import annotations
-
 from PIL import Image, ImageChops, ImageFilter, ImageOps
 
 from office.documents.rendering import ocr

@@ -1,7 +1,5 @@
 """Puts words into lines and lines into paragraphs, by where they stand on the upright page."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, NamedTuple
 

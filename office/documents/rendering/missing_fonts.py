@@ -3,8 +3,6 @@
 No machine has those fonts any more.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from PIL import Image, ImageDraw, ImageFont

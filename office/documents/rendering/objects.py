@@ -4,8 +4,6 @@ A text layer is the invisible text that a scanner's OCR lays over its picture. A
 that may be a letter drawn as a shape.
 """
 
-from __future__ import annotations
-
 import ctypes
 import math
 from contextlib import contextmanager

@@ -4,8 +4,6 @@ A row is one word in tesseract's TSV output. Its columns 2 to 4 number the block
 line, 6 to 9 are left, top, width and height, 10 is the confidence and 11 the text.
 """
 
-from __future__ import annotations
-
 import cmath
 import math
 import subprocess

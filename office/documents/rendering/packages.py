@@ -1,7 +1,5 @@
 """Checks and cleans the copy of an office file before LibreOffice gets it."""
 
-from __future__ import annotations
-
 import re
 import struct
 from contextlib import suppress

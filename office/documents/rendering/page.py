@@ -5,8 +5,6 @@ A secrecy stamp, such as "MẬT", marks a state secret. A turn is a clockwise ro
 old Vietnamese font encodings.
 """
 
-from __future__ import annotations
-
 from contextlib import nullcontext
 from io import BytesIO
 from typing import TYPE_CHECKING

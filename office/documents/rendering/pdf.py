@@ -4,8 +4,6 @@ A secrecy stamp, such as "MẬT", marks a state secret. A passage is a line of t
 from which old Vietnamese encodings are recognised.
 """
 
-from __future__ import annotations
-
 import re
 from contextlib import closing
 from itertools import islice

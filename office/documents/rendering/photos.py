@@ -3,8 +3,6 @@
 A sheet is one image in the file. A map is a sheet that is larger than A3, and keeps more pixels.
 """
 
-from __future__ import annotations
-
 import math
 from io import BytesIO
 from typing import IO

@@ -3,8 +3,6 @@
 Nothing else of the old one is kept.
 """
 
-from __future__ import annotations
-
 import math
 from io import BytesIO
 from typing import TYPE_CHECKING

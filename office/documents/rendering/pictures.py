@@ -1,7 +1,5 @@
 """Encodes a page for tablets: 8 greys without loss for plain print, lossy WebP for the rest."""
 
-from __future__ import annotations
-
 from io import BytesIO
 
 from PIL import Image, ImageChops

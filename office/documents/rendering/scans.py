@@ -4,8 +4,6 @@ A text layer is the invisible text that a scanner's OCR lays over its picture. P
 shapes of the size of letters or words.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

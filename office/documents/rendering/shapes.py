@@ -3,8 +3,6 @@
 A mask is a grey picture whose pixels are zero where there is no ink.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from operator import itemgetter

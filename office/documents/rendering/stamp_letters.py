@@ -4,8 +4,6 @@ The stamp ends in "MẬT" (secret). A shape is a connected patch of ink, and a c
 picture of one line.
 """
 
-from __future__ import annotations
-
 from itertools import islice, pairwise
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 A stamp gives one of three levels of state secret: "MẬT", "TỐI MẬT" or "TUYỆT MẬT".
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from typing import TYPE_CHECKING

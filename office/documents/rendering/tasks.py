@@ -3,8 +3,6 @@
 Both hold the same two temporary files.
 """
 
-from __future__ import annotations
-
 import shutil
 from typing import IO, TYPE_CHECKING, Any
 

@@ -5,8 +5,6 @@ the page. `hidden` has the numbers of the letters to leave out. TCVN3 is an old 
 encoding.
 """
 
-from __future__ import annotations
-
 import ctypes
 import math
 import re

@@ -1,7 +1,5 @@
 """Cuts a map, or another page whose picture is too coarse for its print, into sharper tiles."""
 
-from __future__ import annotations
-
 import math
 from io import BytesIO
 from typing import TYPE_CHECKING

@@ -7,8 +7,6 @@ A part is one object of the page, such as a text, a picture or a shape, and is k
 in drawing order.
 """
 
-from __future__ import annotations
-
 import ctypes
 import unicodedata
 from collections import defaultdict

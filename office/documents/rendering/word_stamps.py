@@ -7,8 +7,6 @@ the body, a header, a footer or a text box. A `Run` is text with its font's name
 Vietnamese encodings are decoded.
 """
 
-from __future__ import annotations
-
 import re
 import struct
 from contextlib import suppress

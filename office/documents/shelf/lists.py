@@ -4,8 +4,6 @@
 council's drafts that it appraises, that is, examines before the session.
 """
 
-from __future__ import annotations
-
 from itertools import groupby
 from typing import TYPE_CHECKING, Any
 

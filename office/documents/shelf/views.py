@@ -3,8 +3,6 @@
 Each checks again that the user may read the version.
 """
 
-from __future__ import annotations
-
 from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 

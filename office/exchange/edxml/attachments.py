@@ -37,7 +37,7 @@ class Label(NamedTuple):
         suffix = mimetypes.guess_extension(self.content_type) or ""
         return file_name(self.name or f"{self.id or '_'}{suffix}")
 
-    def fits(self, other: "Label") -> bool:
+    def fits(self, other: Label) -> bool:
         """Return whether two labels describe the same file: by id, or else by name."""
         if self.id and other.id:
             return self.id == other.id

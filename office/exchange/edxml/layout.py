@@ -1,7 +1,5 @@
 """Which element holds which field, in the order of writing. Reader and writer both follow it."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 

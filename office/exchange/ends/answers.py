@@ -43,7 +43,7 @@ class Fields:
         """Return a key's decoded value, or None if it is missing or cannot be decoded."""
         try:
             return msgspec.json.decode(self.raw(key))
-        except (msgspec.DecodeError, UnicodeError):  # a wrong encoding, or half a surrogate pair
+        except msgspec.DecodeError, UnicodeError:  # a wrong encoding, or half a surrogate pair
             return None
 
     def text(self, key: str) -> str:

@@ -132,7 +132,7 @@ def _raise_if_rejected(answer: HTTPResponse) -> None:
     if answer.status in FINAL:
         try:
             reason = _decoded(answer, Failure).error[:LONGEST_REASON]
-        except (Away, OSError):
+        except Away, OSError:
             reason = f"HTTP {answer.status}"
         raise Rejected("ends.rejected", why=reason)
 

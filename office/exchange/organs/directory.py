@@ -5,8 +5,6 @@ exchange of documents. Its other names (`also`) may be shared, so that one line 
 bodies.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from typing import TYPE_CHECKING

@@ -5,8 +5,6 @@ exchange. The province sends statuses, which say that it arrived or was refused,
 answer or return it; a higher `revision` is newer.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

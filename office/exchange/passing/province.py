@@ -4,8 +4,6 @@ Both travel as packages, the messages of the document exchange. An arrival is th
 petition to the package in which it came.
 """
 
-from __future__ import annotations
-
 from hashlib import sha256
 from typing import TYPE_CHECKING
 

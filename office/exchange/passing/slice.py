@@ -1,7 +1,5 @@
 """Registers the pages that pass a petition up or return it, and the hook that replies."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -4,8 +4,6 @@ A commune passes a petition up to its province, which may send it back. It trave
 message of the document exchange. `subject` is the petition's key, such as `petition:12`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

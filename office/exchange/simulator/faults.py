@@ -30,7 +30,7 @@ class Faults(Struct, frozen=True, kw_only=True):
     variants: bool = False  # codes as text, FAIL with status 500, missing fields, short pages
     broken: tuple[str, ...] = ()  # the ids of packages that are listed but cannot be fetched
 
-    def of(self, operation: str) -> "Faults":
+    def of(self, operation: str) -> Faults:
         """Return the faults that apply to an operation."""
         return self if self.only in ("", operation) else Faults()
 

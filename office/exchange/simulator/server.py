@@ -141,7 +141,7 @@ class _Handler(BaseHTTPRequestHandler):
                 return _failure(HTTPStatus.BAD_REQUEST, str(wrong))
             unreadable = UserError("simulator.bad_request", name=str(wrong))
             return wire.failure(request, unreadable, faults.variants)
-        except (OSError, sqlite3.Error):
+        except OSError, sqlite3.Error:
             return _failure(HTTPStatus.SERVICE_UNAVAILABLE)
 
     def _real_answer(self, request: Request, faults: Faults) -> Response:

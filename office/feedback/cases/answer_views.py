@@ -6,8 +6,6 @@ the lead's paper answer (`on_paper`). Proof is a photo of the finished work. `ac
 that the visitor's body no longer leads the case.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.auth import accounts

@@ -5,8 +5,6 @@ that must answer. The centre is the staff who screen reports and check the answe
 means that the visitor's body no longer leads the case.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

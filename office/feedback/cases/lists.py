@@ -5,8 +5,6 @@ answer. The centre is the staff who screen reports and check the answers. A case
 was answered without a photo or the reporter's confirmation.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

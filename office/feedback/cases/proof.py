@@ -5,8 +5,6 @@ that must answer. The centre is the staff who screen reports and check the answe
 `covered` is the copy that the centre has approved, with faces and number plates painted over.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING
 

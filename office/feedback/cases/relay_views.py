@@ -4,8 +4,6 @@ The centre is the staff who screen reports and check the answers. The lead is th
 must answer. It never sees the reporter's own words.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import UserError

@@ -5,8 +5,6 @@ opens one case without an account. `on_paper` means that the office's staff ente
 the agency.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from hub.errors import UserError

@@ -5,8 +5,6 @@ must answer. Proof is a photo of the finished work, and it has `passed` once the
 it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

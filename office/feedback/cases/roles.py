@@ -5,8 +5,6 @@ agency that must answer. The centre is the staff who screen reports and check th
 a secret URL that opens one case without an account.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.errors import NotFound

@@ -5,8 +5,6 @@ for a report made at a counter, with a look-up code and a secret number. Codes a
 advance, so a slip can be printed offline. `sending` is the key of the form that used a code.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -6,8 +6,6 @@ with a look-up code and a secret number. The centre is the staff who screen repo
 answers. A look is a logged viewing of a reporter's identity.
 """
 
-from __future__ import annotations
-
 from base64 import b64encode
 from typing import TYPE_CHECKING
 

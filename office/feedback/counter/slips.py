@@ -6,8 +6,6 @@ never leaves the hub: a clerk who has seen a slip cannot act with it on the port
 A slip is the receipt for a report made at a counter. `seal` is the server's secret key.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import datetime, time, timedelta
 from hmac import compare_digest

@@ -5,8 +5,6 @@ receipt for a report made at a counter, with a look-up code and a secret number.
 codes in blocks, so that it can print slips offline.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -1,7 +1,5 @@
 """Erases a reporter's contact 90 days after the case has ended."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Hands one text message to the province's gateway, in the form that the settings describe."""
 
-from __future__ import annotations
-
 import json
 import re
 from contextlib import closing

@@ -7,8 +7,6 @@ history. A sweep looks through the rows added since the last one. In a queue, `l
 reporter's id. `decides` marks the first reporter, who alone says whether the case is solved.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, TypeVar
 
 from sqlalchemy import func, select

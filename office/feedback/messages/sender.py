@@ -4,8 +4,6 @@ They go to citizens who reported a problem (a case): by e-mail, SMS or the app Z
 case's look-up number.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple

@@ -1,7 +1,5 @@
 """Shows the staff whether mails and texts to reporters are being sent. It shows no address."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -4,8 +4,6 @@ Open311 is a standard API for citizens' reports. A sheet is a table in the form 
 reads from a spreadsheet.
 """
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

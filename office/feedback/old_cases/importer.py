@@ -4,8 +4,6 @@ An old case is a citizen's report that is imported from another system. Its iden
 which it is recognized in a later import.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 import msgspec

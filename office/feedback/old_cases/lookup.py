@@ -4,8 +4,6 @@ The row is a citizen's report that is imported from another system. Its kind is 
 "road", and its body is the agency that must answer.
 """
 
-from __future__ import annotations
-
 from difflib import get_close_matches
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ or by the reporter. An origin records a case's file and row, with the identity b
 import recognizes it.
 """
 
-from __future__ import annotations
-
 import secrets
 from typing import TYPE_CHECKING, Any
 

@@ -4,8 +4,6 @@ An old case is a citizen's report that is imported from another system. A block 
 a sheet. `row.why` says why a row is left out, and `row.wanted` that the clerk wants it anyway.
 """
 
-from __future__ import annotations
-
 import zlib
 from functools import cached_property
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Understands what other systems write: positions, states, kinds and personal data."""
 
-from __future__ import annotations
-
 import re
 from enum import StrEnum, auto
 from typing import TYPE_CHECKING

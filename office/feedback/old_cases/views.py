@@ -4,8 +4,6 @@ An old case is a citizen's report that is imported from another system. Its orig
 and row. Faults are the warnings about that row.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import true

@@ -1,7 +1,5 @@
 """Tells a copy of a photo from a new photo of the same place."""
 
-from __future__ import annotations
-
 import io
 from typing import TYPE_CHECKING
 

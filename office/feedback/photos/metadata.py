@@ -1,7 +1,5 @@
 """Removes a camera's metadata from a photo: place, device and time."""
 
-from __future__ import annotations
-
 from hub.errors import UserError
 
 SIDE = 1600

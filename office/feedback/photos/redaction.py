@@ -1,7 +1,5 @@
 """Paints over faces and number plates. A blur or a mosaic can be partly undone; paint cannot."""
 
-from __future__ import annotations
-
 import io
 from math import ceil, floor
 

@@ -5,8 +5,6 @@ screen reports and check the answers. A photo's `covered` is the copy that the c
 with faces and number plates painted over. `apart` runs a function in a child process.
 """
 
-from __future__ import annotations
-
 import io
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ The centre is the staff who screen citizens' reports (cases). To cover is to pai
 number plates. The lead is the body (agency) that must answer.
 """
 
-from __future__ import annotations
-
 import io
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode

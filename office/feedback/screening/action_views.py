@@ -5,8 +5,6 @@ history. The queue holds the reports that wait for screening. A revision is one 
 and after a logged change.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from hub.errors import UserError

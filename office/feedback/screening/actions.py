@@ -6,8 +6,6 @@ complaint or denunciation, which has its own register. A form's `beside` are fur
 for personal data.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import select

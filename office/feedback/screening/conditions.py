@@ -5,8 +5,6 @@ screen reports and check the answers. `NEEDS` names the kinds of work that wait 
 the status that is shown for a case.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import exists, func

@@ -3,8 +3,6 @@
 To screen a citizen's report is to read it, approve its text and choose who answers.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.clock import localtime

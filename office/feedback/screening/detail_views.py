@@ -4,8 +4,6 @@ A case is a citizen's report of a local problem, such as a pothole. The centre i
 screen reports and check the answers.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

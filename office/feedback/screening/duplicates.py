@@ -4,8 +4,6 @@ A case is a citizen's report of a local problem, such as a pothole. The centre i
 screen reports and check the answers. A kind is a category such as "road".
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING, NamedTuple
 

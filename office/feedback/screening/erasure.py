@@ -4,8 +4,6 @@ A letter is a complaint or denunciation. Their register seals (encrypts) the rep
 writer is the encrypted identity of a person in it. The lead is the body (agency) that must answer.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

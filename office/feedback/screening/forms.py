@@ -5,8 +5,6 @@ screen reports and check the answers. The lead is the body (agency) that must an
 its texts for personal data, except the fields in `unscreened`.
 """
 
-from __future__ import annotations
-
 from difflib import get_close_matches
 from typing import TYPE_CHECKING, Any
 

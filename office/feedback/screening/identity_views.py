@@ -3,8 +3,6 @@
 A reporter is the citizen who reported a problem (a case). A look is one logged viewing.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import false, select

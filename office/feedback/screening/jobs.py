@@ -4,8 +4,6 @@ A case is a citizen's report of a local problem, such as a pothole. A question t
 the clock, so that the wait is added to its deadline.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 The centre is the staff who screen citizens' reports, and the list shows those reports (cases).
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import TYPE_CHECKING
 

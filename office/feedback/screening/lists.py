@@ -5,8 +5,6 @@ a case. A need is a kind of work that waits for the centre. A selection is the u
 search words and order.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import date
 from typing import TYPE_CHECKING, Any

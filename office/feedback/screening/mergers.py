@@ -4,8 +4,6 @@ A body is an agency that answers citizens' reports (cases). A link is a secret U
 case without an account.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

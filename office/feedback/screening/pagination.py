@@ -4,8 +4,6 @@ A case is a citizen's report of a local problem, such as a pothole. A selection 
 filters, search words and order.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ Only the staff's own actions use this. If joining a case did, anybody could type
 and learn from the count whether its owner has reported.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

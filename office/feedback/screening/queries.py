@@ -6,8 +6,6 @@ logged viewing of a reporter's identity. `decides` marks the first reporter, who
 the case is solved.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING
 

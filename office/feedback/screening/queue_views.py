@@ -4,8 +4,6 @@ To screen a citizen's report (case) is to approve its text and route it to its l
 (agency) that must answer.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

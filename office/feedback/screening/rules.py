@@ -1,7 +1,5 @@
 """The text and title that a reporter's words suggest, and when screening is due."""
 
-from __future__ import annotations
-
 import re
 from datetime import datetime, time, timedelta
 from itertools import count

@@ -4,8 +4,6 @@ The centre is the staff who screen citizens' reports, and the switches are its s
 the working days to answer, for an agency (body), a category of report (kind) or both.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Moves a report that is really a voter's petition to the register of petitions."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

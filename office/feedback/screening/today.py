@@ -4,8 +4,6 @@ The centre is the staff who screen citizens' reports (cases). A need is a kind o
 for it, such as a request for more time.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import Select, func, select

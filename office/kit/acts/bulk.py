@@ -7,8 +7,6 @@ A step is the function that does an action to one batch of items. A change (`tx`
 that is recorded in the change log.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any

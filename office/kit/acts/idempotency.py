@@ -4,8 +4,6 @@ A change is a transaction that is recorded in the change log. Each submission is
 key, with a row for each batch of its work; most have only one.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, TypeVar, cast
 
 from sqlalchemy import select

@@ -4,8 +4,6 @@ A repeat is the same form sent again, as by a double click. The sender is an acc
 link that works without one.
 """
 
-from __future__ import annotations
-
 import time
 from contextlib import suppress
 from hashlib import sha256

@@ -4,8 +4,6 @@ An action is all that one submission of a form did, and `key` identifies that su
 consists of one or more changes, which are transactions recorded in the change log.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import func, select

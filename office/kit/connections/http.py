@@ -51,7 +51,7 @@ class Reply(msgspec.Struct, frozen=True):
             return start.startswith(b"<")
         return start.startswith((b"<!doctype html", b"<html"))
 
-    def check(self) -> "Reply":
+    def check(self) -> Reply:
         """Return the reply if its status is 2xx and it is not a web page, or raise ServiceError."""
         if self.is_html:
             raise self._unusable("connections.web_page")
@@ -73,7 +73,7 @@ class Reply(msgspec.Struct, frozen=True):
         content = self.content.removeprefix(b"\xef\xbb\xbf").strip()
         try:
             return msgspec.json.decode(content, type=shape, strict=False)
-        except (msgspec.DecodeError, ValueError, RecursionError):
+        except msgspec.DecodeError, ValueError, RecursionError:
             self.check()
         # The body is not quoted: it may hold a new token.
         raise self._unusable("connections.unreadable" if content else "connections.empty")
@@ -131,7 +131,7 @@ def stream(
             client.stream(method, url.strip(), **options) as response,
         ):
             yield response
-    except (httpx2.LocalProtocolError, UnicodeError):
+    except httpx2.LocalProtocolError, UnicodeError:
         raise ServiceError("connections.bad_characters") from None
     except httpx2.HTTPError as error:
         raise _explain(error, host) from None
@@ -155,7 +155,7 @@ def _client(host: str, timeout: float) -> httpx2.Client:
             trust_env=uses_proxies,
             timeout=httpx2.Timeout(timeout, connect=min(timeout, CONNECT_SECONDS)),
         )
-    except (ValueError, ImportError, httpx2.InvalidURL):  # their texts may quote the password
+    except ValueError, ImportError, httpx2.InvalidURL:  # their texts may quote the password
         raise ServiceError("connections.bad_proxy", temporary=True) from None
 
 
@@ -176,7 +176,7 @@ def _checked_host(url: str, allow_http: bool) -> str:
     try:
         parsed = httpx2.URL(url.strip())
         host = parsed.host
-    except (httpx2.InvalidURL, ValueError):
+    except httpx2.InvalidURL, ValueError:
         raise ServiceError("connections.bad_url") from None
     if parsed.scheme not in ("http", "https") or not host or (parsed.port or 0) > 65_535:
         raise ServiceError("connections.bad_url")

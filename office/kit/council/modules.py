@@ -4,8 +4,6 @@ A module is a group of features that a council can switch off. It consists of sl
 office's feature packages.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit

@@ -1,7 +1,5 @@
 """Gives code that has no connection access to the database of the running page or job."""
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import TYPE_CHECKING, Any, TypeVar

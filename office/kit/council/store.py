@@ -1,7 +1,5 @@
 """Read and save the council's profile."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING
 from weakref import WeakKeyDictionary

@@ -7,8 +7,6 @@ A backup is a folder with SQLite files, or a PostgreSQL dump. Two small text fil
 beside it: one lists the digests of its files, and one has the digest of its last logged change.
 """
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory

@@ -7,8 +7,6 @@ Each such try is an attempt. A file is named by its SHA-256 digest, and is neede
 it. The live tables are those of the running office.
 """
 
-from __future__ import annotations
-
 import errno
 import hashlib
 import os

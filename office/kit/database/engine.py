@@ -1,7 +1,5 @@
 """Open the office database for a hub, a command or a worker."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import event

@@ -6,8 +6,6 @@ migration that needs another package's table declares `depends_on = ["kit.rights
 A slice is a feature package of the office, and the kit is `office.kit`.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from importlib import import_module
 from pathlib import Path

@@ -4,8 +4,6 @@ A record only holds values. It loads no related rows and saves nothing; write wi
 `tests/office/kit/database/test_records.py` compares every record with its table.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, ClassVar, Self, TypeVar
 

@@ -1,7 +1,5 @@
 """Encode and decode rows as JSON, identically for SQLite and PostgreSQL."""
 
-from __future__ import annotations
-
 from hashlib import sha256
 from typing import TYPE_CHECKING, Any
 

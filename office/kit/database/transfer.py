@@ -1,7 +1,5 @@
 """Copy all office tables to a SQLite or PostgreSQL database, or load them from a `pg_dump`."""
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 from datetime import date, datetime, time
 from itertools import islice

@@ -4,8 +4,6 @@ A change is one logged transaction, and a revision is what it did to one row. A 
 personal data erased from the log, and is checked against the digest of what remains.
 """
 
-from __future__ import annotations
-
 from itertools import groupby
 from typing import TYPE_CHECKING, Any, NamedTuple
 

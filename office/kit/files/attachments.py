@@ -4,8 +4,6 @@ The record is the row that a file is attached to. A policy is a rule that says w
 or write which rows.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any

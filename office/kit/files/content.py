@@ -1,7 +1,5 @@
 """Store files by their SHA-256 digest. Content is immutable and stored only once."""
 
-from __future__ import annotations
-
 import hashlib
 from functools import partial
 from itertools import chain

@@ -1,7 +1,5 @@
 """Encrypt files with the installation's key, in chunks so that any size fits in memory."""
 
-from __future__ import annotations
-
 from functools import partial
 from itertools import chain
 from typing import IO, TYPE_CHECKING

@@ -3,8 +3,6 @@
 Unlike resumable uploads, this works for people who have a secret link instead of an account.
 """
 
-from __future__ import annotations
-
 import io
 from typing import TYPE_CHECKING
 

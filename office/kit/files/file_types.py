@@ -1,7 +1,5 @@
 """Detect a file's type from its content. Types are named by their usual extension."""
 
-from __future__ import annotations
-
 import codecs
 import re
 from pathlib import PurePath

@@ -1,7 +1,5 @@
 """Periodic jobs that delete unused files and check the integrity of the others."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 

@@ -1,7 +1,5 @@
 """Store files in PostgreSQL, where every hub can read them and the standby replicates them."""
 
-from __future__ import annotations
-
 import atexit
 import errno
 import secrets

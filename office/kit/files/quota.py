@@ -1,7 +1,5 @@
 """A council's disk quota. It refuses only files that come in, never work on what is there."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Store files in a bucket on an S3-compatible server."""
 
-from __future__ import annotations
-
 import errno
 import logging
 from contextlib import contextmanager, suppress

@@ -6,8 +6,6 @@ each other's notes, and the newest counts.
 A province's server hosts many councils, which share a note in its top folder.
 """
 
-from __future__ import annotations
-
 import time
 from contextlib import suppress
 from pathlib import Path
@@ -71,9 +69,9 @@ def _read(file: Path) -> Note | None:
     """Return the note in a file, or None if there is no such file."""
     try:
         return json.decode(file.read_bytes(), type=Note)
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return None
-    except (OSError, DecodeError):  # only a scanner that was seen leads to a note
+    except OSError, DecodeError:  # only a scanner that was seen leads to a note
         return Note(is_installed=True)
 
 

@@ -1,7 +1,5 @@
 """File storage in a folder, PostgreSQL or an S3 bucket. Every failure is an `OSError`."""
 
-from __future__ import annotations
-
 import errno
 import os
 import secrets

@@ -3,8 +3,6 @@
 No CSRF token is needed: only the owner knows the URL, and HTML forms cannot send these methods.
 """
 
-from __future__ import annotations
-
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress

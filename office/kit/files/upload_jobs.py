@@ -3,8 +3,6 @@
 A change is a transaction that is recorded in the change log.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from functools import partial

@@ -1,7 +1,5 @@
 """Uploads that any hub can resume: the parts are in the store, and the offset in the database."""
 
-from __future__ import annotations
-
 import secrets
 from io import BytesIO
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """The virus scan of every file that comes from outside, by ClamAV's daemon if one is installed."""
 
-from __future__ import annotations
-
 import logging
 import re
 import socket

@@ -4,8 +4,6 @@ A catalogue key names a text in the translation files. A suggestion is a correct
 page offers beside an error.
 """
 
-from __future__ import annotations
-
 import re
 from calendar import monthrange
 from datetime import date

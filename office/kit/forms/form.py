@@ -1,7 +1,5 @@
 """A translated form that detects concurrent edits."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, cast
 
 import wtforms

@@ -3,8 +3,6 @@
 A refusal is a `UserError`: a message that tells the user why nothing was saved.
 """
 
-from __future__ import annotations
-
 import re
 from functools import partial
 from typing import TYPE_CHECKING, Annotated

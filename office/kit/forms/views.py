@@ -1,7 +1,5 @@
 """Saves a submitted form, or shows it again with its errors."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, TypeVar
 
 from office.kit.acts import run_idempotent

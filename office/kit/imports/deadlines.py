@@ -1,7 +1,5 @@
 """Turns an imported row's deadline into a day, or asks about words that were not understood."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.fingerprints import fingerprint_of

@@ -5,8 +5,6 @@ decisions are the user's answers and corrections. A row's `why` is the reason fo
 out, or empty.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from typing import TYPE_CHECKING, Any
 

@@ -3,8 +3,6 @@
 A draft is an uploaded file whose rows the user is still reviewing.
 """
 
-from __future__ import annotations
-
 import zlib
 from typing import TYPE_CHECKING
 

@@ -6,8 +6,6 @@ the same headings. An identity is the hash by which a duplicate row is recognize
 feature package that owns the list.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any

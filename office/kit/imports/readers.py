@@ -7,8 +7,6 @@ and corrections. An identity is the hash by which a duplicate is recognized. A r
 reason for which it is left out, and `row.doubt` asks the user whether to keep it.
 """
 
-from __future__ import annotations
-
 import re
 import zlib
 from collections.abc import Callable, Mapping, Sequence

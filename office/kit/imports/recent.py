@@ -1,7 +1,5 @@
 """A user's latest imports, so that a mistake that is seen later can still be undone."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select

@@ -3,8 +3,6 @@
 A block is one table found in the file.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

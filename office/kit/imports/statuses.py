@@ -5,8 +5,6 @@ to its own statuses. Questions are shown in the import's preview, and the file i
 the answers.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from datetime import date

@@ -4,8 +4,6 @@ A block is one table found in the file. A marker is the numbering before a headi
 "a)". A row's key is the cell that names it, and its `why` is the reason for which it is left out.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

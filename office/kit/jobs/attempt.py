@@ -4,8 +4,6 @@ A lease is a worker's exclusive claim on a job, which expires unless it is renew
 server hosts many councils, and a slot is its permission to run one heavy job.
 """
 
-from __future__ import annotations
-
 import errno
 import logging
 from contextlib import suppress

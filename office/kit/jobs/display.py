@@ -1,7 +1,5 @@
 """Describes jobs for pages and for their owners' notices."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import TYPE_CHECKING, Any
 

@@ -4,8 +4,6 @@ A province's server hosts many councils. They share a few slots, each of which l
 run. A sleeping council is one whose processes that server has stopped while it is idle.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast

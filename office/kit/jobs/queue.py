@@ -6,8 +6,6 @@ A worker holds a job by a lease: a random token that expires at `due_at` unless 
 periodic kind of job has a single row, which is reused for every run.
 """
 
-from __future__ import annotations
-
 import secrets
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any

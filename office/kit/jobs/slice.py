@@ -1,7 +1,5 @@
 """Pages that list a user's jobs and, for technicians, the server's jobs."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 from typing import TYPE_CHECKING

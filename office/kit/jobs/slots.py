@@ -7,8 +7,6 @@ another release, so this is a stable format.
 A province's server hosts many councils. A slot is its permission to run one heavy job.
 """
 
-from __future__ import annotations
-
 import socket
 from contextlib import contextmanager
 from time import monotonic

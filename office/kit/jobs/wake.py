@@ -8,8 +8,6 @@ A province's server hosts many councils, and stops the idle ones: they sleep. A 
 periodic one that runs more than once a day.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

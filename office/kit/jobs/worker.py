@@ -5,8 +5,6 @@ server hosts many councils, and a slot is its permission to run one heavy job. I
 councils (they sleep), and starts them for passes: rounds in which every due job is run.
 """
 
-from __future__ import annotations
-
 import logging
 from contextlib import contextmanager
 from threading import Event, Lock, Thread

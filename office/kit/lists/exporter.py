@@ -3,8 +3,6 @@
 A slice is the feature package that owns the list. A catalogue key names a translated text.
 """
 
-from __future__ import annotations
-
 import io
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any

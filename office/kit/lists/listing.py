@@ -4,8 +4,6 @@ A selection is the search, filters, order and page that a query string asks for.
 condition for the rows that the user may see. A catalogue key names a translated text.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import lru_cache

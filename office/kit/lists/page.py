@@ -4,8 +4,6 @@ A selection is the search, filters, order and page that a query string asks for.
 condition for the rows that the user may see.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from math import ceil

@@ -1,7 +1,5 @@
 """Saved views: a list's search, filters and order under a name, either private or shared."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import Select, select

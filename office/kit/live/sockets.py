@@ -1,7 +1,5 @@
 """The WebSocket that notifies a page of changes. It carries no data."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import suppress
 from functools import partial

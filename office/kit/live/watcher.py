@@ -3,8 +3,6 @@
 The log is shared, so the watcher also sees what other hubs and the worker write.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 from contextlib import suppress

@@ -4,8 +4,6 @@ A link is a row that gives somebody access by a secret URL, and a key of `LinkKe
 secret. A queued mail's own `key` names its translated text, and `facts` fill the placeholders.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import contextmanager, suppress
 from datetime import timedelta

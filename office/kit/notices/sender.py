@@ -5,8 +5,6 @@ configured. The mail is then retried every `RETRY_INTERVAL` for `RETRY_PERIOD`. 
 A fault in the software is retried too, and holds up no other mail.
 """
 
-from __future__ import annotations
-
 import logging
 from datetime import timedelta
 from operator import attrgetter

@@ -6,8 +6,6 @@ A text proves an encoding if it has words that make sense in no other. "Old" mea
 `by_font` is the encoding that a font's name implies, which is empty for Unicode.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter, defaultdict
 from itertools import groupby

@@ -1,7 +1,5 @@
 """Character tables of the legacy encodings, whose fonts reuse Western code points."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from itertools import groupby

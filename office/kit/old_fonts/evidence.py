@@ -1,7 +1,5 @@
 """Scores a text's possible encodings from its characters alone."""
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Vietnamese spelling rules, used to distinguish correct decodings from garbled ones."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 

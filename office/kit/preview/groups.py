@@ -4,8 +4,6 @@ A `Review` lists the tables, columns and rows as they were read from the file. A
 error, warning or note about a row. A question asks the user to choose between readings.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A layout says which column of a table holds which field. It is found again by th
 which is made from its headings.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

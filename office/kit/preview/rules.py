@@ -5,8 +5,6 @@ unclear. The decisions are the user's answers and corrected cells. A layout says
 which field, and is saved under a signature made from the table's headings.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

@@ -4,8 +4,6 @@ The tabs list the rows that are ready, those that need a look, those left out, a
 question asks the user to choose between readings of something unclear in the file.
 """
 
-from __future__ import annotations
-
 from itertools import groupby
 from math import ceil
 from typing import TYPE_CHECKING

@@ -3,8 +3,6 @@
 A change is one logged transaction, and a revision is what it did to one row.
 """
 
-from __future__ import annotations
-
 from heapq import merge
 from typing import TYPE_CHECKING, NamedTuple
 

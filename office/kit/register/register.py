@@ -4,8 +4,6 @@ A register is a table that users keep through generated pages, such as the list 
 is a user with their roles and posts, and a policy says which rows they may read or write.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any

@@ -4,8 +4,6 @@ A register is a table that users keep through these generated pages, such as the
 slice is what a feature package declares to the office.
 """
 
-from __future__ import annotations
-
 import csv
 from functools import partial
 from typing import TYPE_CHECKING, Any

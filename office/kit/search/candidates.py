@@ -7,8 +7,6 @@ A question is what the user typed, parsed into terms: words and pairs of neighbo
 term's postings are the ids of the rows that have it.
 """
 
-from __future__ import annotations
-
 import json
 from collections import Counter, defaultdict
 from math import log

@@ -4,8 +4,6 @@ A row's terms are one string with its words, without case and diacritics. A sour
 result that a feature package has registered. A hit is one result.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from typing import TYPE_CHECKING, Any
 

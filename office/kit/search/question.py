@@ -4,8 +4,6 @@ A question is what the user typed into a search box, as keywords or as a sentenc
 one without case and diacritics.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cached_property
 from typing import TYPE_CHECKING

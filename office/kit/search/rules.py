@@ -6,8 +6,6 @@ then the title's words prefixed with `§`, then the words that have diacritics, 
 To fold a word is to remove its case and diacritics.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from functools import lru_cache

@@ -5,8 +5,6 @@ neighbouring words. A text's terms are one string of three parts, separated by `
 folded words, its body's, and then its words with diacritics and its pairs.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from math import log
 from typing import TYPE_CHECKING

@@ -5,8 +5,6 @@ them. A workspace is the body whose data is searched: the council or the Nationa
 delegation.
 """
 
-from __future__ import annotations
-
 import logging
 import re
 from collections import Counter

@@ -4,8 +4,6 @@ Stored settings are those that an administrator saves from the browser into the 
 setting is one that the file, the environment or the command line decides instead.
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 import logging
@@ -62,7 +60,7 @@ def load_stored(settings: Settings) -> Settings:
     engine = read_only_engine(settings.data_dir, settings.database_url, OFFICE_FILE)
     try:
         return with_stored(settings, _read_if_migrated(engine))
-    except (SQLAlchemyError, OSError):  # the command reports this if it needs the database
+    except SQLAlchemyError, OSError:  # the command reports this if it needs the database
         return settings
     finally:
         engine.dispose()

@@ -5,8 +5,6 @@ the lines of text above it. A record is a row of data, as opposed to a title or 
 row is a paragraph outside any table. The schema lists the kinds of table that an import expects.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 from functools import cached_property

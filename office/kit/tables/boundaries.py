@@ -4,8 +4,6 @@ They are lists in an imported sheet. A record is a row of data, and a prose row 
 outside any table.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -6,8 +6,6 @@ result is None for an empty or unreadable cell.
 A problem key names the translated message, which may be an error, a warning or only a note.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from datetime import date, datetime, time, timedelta

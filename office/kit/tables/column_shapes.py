@@ -4,8 +4,6 @@ A block is a table found in an imported file, and `table` is the schema of its k
 a field's cells look like, such as a number, a day or a person's name.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ mapping saved from an earlier import. Tick columns give one field a column for e
 question is shown to the clerk in the preview; `put_question` returns its answer or its default.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.tables.cells import as_flag

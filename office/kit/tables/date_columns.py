@@ -4,8 +4,6 @@ A block is a table found in an imported file. Questions are shown to the clerk i
 row's `why` is the reason for which it is left out.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from dataclasses import dataclass, field

@@ -3,8 +3,6 @@
 The cell is understood only if no word is left over. "Trước ngày 30/9" includes that day.
 """
 
-from __future__ import annotations
-
 import re
 from calendar import monthrange
 from datetime import date, timedelta

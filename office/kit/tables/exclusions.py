@@ -5,8 +5,6 @@ reason for which it is left out. `row.doubt` asks the clerk whether to keep it, 
 answer first.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A problem is an error, warning or note. A question asks the clerk, in the previe
 readings. The decisions are the answers and corrections so far; the file is read again with them.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 

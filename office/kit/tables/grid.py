@@ -1,7 +1,5 @@
 """A format-independent model of a sheet."""
 
-from __future__ import annotations
-
 from datetime import date, datetime, time
 
 from msgspec import Struct

@@ -1,7 +1,5 @@
 """Reads a file in a new process, with limits on time, memory and concurrency."""
 
-from __future__ import annotations
-
 import gc
 import io
 import pickle

@@ -1,7 +1,5 @@
 """Formats import problems for display."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

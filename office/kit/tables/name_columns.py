@@ -3,8 +3,6 @@
 A block is a table found in an imported file, and `table` is the schema of its kind.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.tables.column_shapes import mostly

@@ -1,7 +1,5 @@
 """Distinguishes personal names from other text in a name column."""
 
-from __future__ import annotations
-
 import re
 
 from office.kit.tables.words import COMMON, search_words, split_marker

@@ -5,8 +5,6 @@ paragraph's number or bullet, and its style is the kind of marker. A lead-in is 
 begin each record listed below it. The open record is the one being read.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 from itertools import pairwise

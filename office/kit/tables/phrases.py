@@ -1,7 +1,5 @@
 """Matches a grammar's phrases in a cell, whatever its case and accents."""
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 

@@ -1,7 +1,5 @@
 """Import problems and their severities."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 from msgspec import Struct

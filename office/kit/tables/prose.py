@@ -3,8 +3,6 @@
 A grid is one sheet of an imported file. A prose row in it is a paragraph outside any table.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -4,8 +4,6 @@ A grid is one sheet, and a block is one table found on it. The schema lists the 
 the import expects. `findings` collects the problems and the questions for the clerk.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.tables.blocks import CAPTION_ROWS, SAMPLE, find_blocks

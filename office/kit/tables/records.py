@@ -4,8 +4,6 @@ A block is a table found in an imported file, and a record is one item of data i
 `order` is the row's running number.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -6,8 +6,6 @@ files, so they are stable between runs.
 A table's signature is a hash of its title and headings, by which a later file's is recognized.
 """
 
-from __future__ import annotations
-
 from msgspec import Struct
 
 SKIP = "skip"  # omit a table, column or row

@@ -5,8 +5,6 @@ shown to the clerk in the preview; until it is answered, its first choice applie
 question's kind and its text.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, NamedTuple, TypeVar
 

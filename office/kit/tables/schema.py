@@ -3,8 +3,6 @@
 A record is a row of data. A question is put to the clerk in the import's preview.
 """
 
-from __future__ import annotations
-
 from difflib import get_close_matches
 from functools import cached_property
 

@@ -5,8 +5,6 @@ is its headings, and it is `announced` if a title or sheet name gave its kind. A
 saved from an earlier import. An edition is a number in a title that grows from file to file.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.tables.column_shapes import guess_fields

@@ -1,7 +1,5 @@
 """A view of a grid with normalised text and look-up of merged cells."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left, bisect_right
 from typing import TYPE_CHECKING

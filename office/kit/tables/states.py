@@ -5,8 +5,6 @@ that change nothing ("ngày 5/10/2026"). It is understood only if no word is lef
 has its own statuses for the stages; see `office.kit.imports.statuses`.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import date
 from enum import Enum, auto

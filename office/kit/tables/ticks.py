@@ -3,8 +3,6 @@
 A block is a table found in an imported file, and `table` is the schema of its kind.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from typing import TYPE_CHECKING, NamedTuple

@@ -1,7 +1,5 @@
 """Extracts dates, parts of the day, times and durations from free text."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from datetime import date, time

@@ -19,7 +19,7 @@ def parse_timestamp(value: object) -> datetime | None:
     try:
         moment = _parse(value)
         moment = moment.astimezone(HALL_ZONE) if moment.tzinfo else moment.replace(tzinfo=HALL_ZONE)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
     return moment if moment.year in _YEARS else None
 

@@ -1,7 +1,5 @@
 """Matches Vietnamese words regardless of case and spelling variants."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from functools import cache, lru_cache

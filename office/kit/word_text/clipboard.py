@@ -1,7 +1,5 @@
 """Decodes the equations, symbols and old fonts in the HTML that Word puts on the clipboard."""
 
-from __future__ import annotations
-
 import re
 from html import escape
 from typing import TYPE_CHECKING
@@ -40,7 +38,7 @@ def _equation(source: str) -> str:
     try:
         _copy_math(fragment_fromstring(f"<div>{source}</div>", create_parent=True), root)
         return linear(root) or gaps.EQUATION
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return gaps.EQUATION
 
 

@@ -24,7 +24,7 @@ def linear(equation: Element) -> str:
     """
     try:
         return _write(equation)
-    except (_UnsupportedError, RecursionError):
+    except _UnsupportedError, RecursionError:
         return gaps.EQUATION
 
 

@@ -118,7 +118,7 @@ def _unseal(settings: Settings, purpose: str, sealed: bytes) -> str:
     """Decrypt a text. Return "" if the key is missing or wrong."""
     try:
         return key_for(settings, purpose).unseal(sealed).decode()
-    except (ValueError, UserError):
+    except ValueError, UserError:
         return ""
 
 

@@ -122,7 +122,7 @@ def _unseal(settings: Settings, sealed: bytes) -> Tokens:
     """Decrypt stored tokens. Raise `ServiceError` if that fails."""
     try:
         return json.decode(_key(settings).unseal(sealed), type=Tokens)
-    except (ValueError, UserError):
+    except ValueError, UserError:
         raise ServiceError("zalo.not_connected") from None
 
 

@@ -5,8 +5,6 @@ its agenda item's documents (the dossier), as a stored file (a rendition). The l
 office's copy of the public questions and promises of each session.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ The report tells a session what became of earlier promises, of owed written answ
 supervisions' conclusions. A verdict says whether a promise was kept.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

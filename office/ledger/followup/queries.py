@@ -4,8 +4,6 @@ The report tells a session what became of earlier promises, of owed written answ
 supervisions' conclusions. A dossier holds the documents of an agenda item.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -4,8 +4,6 @@ The report tells a session what became of earlier promises, of owed written answ
 supervisions' conclusions. To file it is to add it to its agenda item's documents (the dossier).
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

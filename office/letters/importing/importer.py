@@ -4,8 +4,6 @@ The rows wait in a draft while the user reviews them, and then in the batches of
 Both are stored, so both are encrypted ("sealed").
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 import msgspec

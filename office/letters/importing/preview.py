@@ -5,8 +5,6 @@ asks the user about unclear cells. A remark is a problem or a question; either m
 cells in `SEALED` are hidden whole, and in the others only the writer's details are.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, TypeVar
 
 from msgspec.structs import replace

@@ -6,8 +6,6 @@ reader puts a question to the user, and uses the answer when the file is read ag
 identity is a keyed digest of its day, writer and summary.
 """
 
-from __future__ import annotations
-
 import hmac
 import re
 from collections import defaultdict

@@ -4,8 +4,6 @@ A step is an action on a citizen's letter, such as its transfer to an authority 
 answer.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING

@@ -5,8 +5,6 @@ number and is called in turn. A visit ends with a result: the visitor was guided
 was taken as a letter or transferred to a body (an authority).
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

@@ -7,8 +7,6 @@ are encrypted ("sealed"), and masked in all free texts. One who denounces somebo
 which keeps their identity secret.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

@@ -4,8 +4,6 @@ The slip is a receipt that says what will be done with the visitor's matter, and
 protected visitor is one whose identity is secret.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

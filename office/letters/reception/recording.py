@@ -3,8 +3,6 @@
 They are stored as a letter's scans are: both content and file name are encrypted ("sealed").
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -6,8 +6,6 @@ standing is "waiting" or "late" while an authority owes an answer, "replaced" on
 and otherwise "other". A protected visitor is one whose identity is secret.
 """
 
-from __future__ import annotations
-
 from calendar import monthrange
 from dataclasses import dataclass, replace
 from functools import partial

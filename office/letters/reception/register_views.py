@@ -1,7 +1,5 @@
 """Shows a year of the register of citizens' visits as a page, or sends it as PDF or XLSX."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

@@ -4,8 +4,6 @@ They are shown while a citizen is heard at a reception. A body is an authority. 
 is its matter in one line, and `said` is the longer note of what the visitor told.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from office.kit.council.profile import module_on

@@ -4,8 +4,6 @@ A reception is a sitting at which a delegate, its host, hears citizens. Each is 
 host "cannot act" on a day if they may not serve as a delegate then.
 """
 
-from __future__ import annotations
-
 import secrets
 from datetime import date
 from typing import TYPE_CHECKING, Any

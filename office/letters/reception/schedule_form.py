@@ -1,7 +1,5 @@
 """The forms for a day of reception and for a series of days."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, SelectField, TextField

@@ -3,8 +3,6 @@
 A reception is a sitting at which a delegate, its host, hears citizens.
 """
 
-from __future__ import annotations
-
 from itertools import groupby
 from typing import TYPE_CHECKING, Any
 

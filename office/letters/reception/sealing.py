@@ -5,8 +5,6 @@ a writer. A visit's subject is its matter in one line, and its notes are the col
 callers keep the replaced texts encrypted.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import or_, select

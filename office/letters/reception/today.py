@@ -1,7 +1,5 @@
 """Lists receptions of citizens among the to-dos: today's for staff, and a delegate's next ones."""
 
-from __future__ import annotations
-
 from datetime import time, timedelta
 from functools import partial
 from typing import TYPE_CHECKING

@@ -5,8 +5,6 @@ is their matter in one line, `body` the authority to which it is sent, and `poin
 which they join online.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

@@ -4,8 +4,6 @@ A visit is one citizen's or group's turn at a reception, where a delegate hears 
 an entry in the official register of visits. It is never edited: a later line corrects it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec import structs

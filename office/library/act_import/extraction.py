@@ -4,8 +4,6 @@ A secrecy stamp, such as "MẬT", marks a state secret. `on_page` is told the cu
 number of pages.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 from contextlib import ExitStack

@@ -3,8 +3,6 @@
 A piece is one file, by itself or out of an archive, with its content or the error that refuses it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Literal
 
 from msgspec import Struct

@@ -5,8 +5,6 @@ piece is one file of an upload, with its content or the error that refuses it. I
 upload's id and its position in the archive.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from functools import partial
 from tempfile import TemporaryFile

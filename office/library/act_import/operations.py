@@ -1,7 +1,5 @@
 """Imports one file. The command and the browser's job both come through here; a hub never does."""
 
-from __future__ import annotations
-
 import logging
 from typing import IO, TYPE_CHECKING
 

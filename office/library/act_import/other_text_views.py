@@ -4,8 +4,6 @@ An "other text" is a different text that was imported under the number of a know
 keeps the current text, takes the other one, or keeps both as separate acts.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -1,7 +1,5 @@
 """Takes uploads, tells how far the import is, and pauses, resumes or cancels it."""
 
-from __future__ import annotations
-
 import secrets
 from collections import Counter
 from typing import TYPE_CHECKING, Any

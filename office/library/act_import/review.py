@@ -5,8 +5,6 @@ doubtful if the parser missed or misread something, such as its number, and clea
 confirmation. A relation is what one act does to another, such as amending or repealing it.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, NamedTuple
 

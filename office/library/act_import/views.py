@@ -1,7 +1,5 @@
 """The page that imports acts and lists them for review, and its reminder on the Today page."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select

@@ -1,7 +1,5 @@
 """Reads a DOCX without LibreOffice. It runs in a child process."""
 
-from __future__ import annotations
-
 import re
 from io import BytesIO
 from itertools import chain

@@ -54,7 +54,7 @@ class _Statement(Struct):
     instruction: str
     wording: list[str]
     positions: range
-    parent: "_Statement | None"
+    parent: _Statement | None
     is_heading: bool = False
 
 

@@ -1,7 +1,5 @@
 """Checks the stored versions of drafts against the library."""
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 

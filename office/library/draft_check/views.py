@@ -4,8 +4,6 @@ The check compares a draft resolution's citations with the library of legal acts
 key of the row whose page shows the report. A loader returns None if there is nothing to show.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import LANGUAGES, text

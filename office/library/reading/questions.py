@@ -39,7 +39,7 @@ class Question(Struct, frozen=True, omit_defaults=True):
         """Whether a clerk has to read the sentence."""
         return self.is_unclear or bool(self.leftover)
 
-    def with_titles(self, known: Callable[[Citation], Sequence[str]]) -> "Question":
+    def with_titles(self, known: Callable[[Citation], Sequence[str]]) -> Question:
         """Return the question with its titles compared to the `known` titles of the cited acts."""
         beyond = [run for title in self.titles for run in title.leftover(known(title.citation))]
         return replace(self, beyond_titles=beyond)

@@ -41,7 +41,7 @@ class Sentence(NamedTuple):
     bare: str
     place: Place
     annex: int
-    lead_in: "Sentence | None" = None  # of the list in which it is an item
+    lead_in: Sentence | None = None  # of the list in which it is an item
     opens_paragraph: bool = True
 
     @property

@@ -3,8 +3,6 @@
 The grounds of a status, such as "repealed", are the quoted sentences that cause it.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

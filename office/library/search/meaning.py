@@ -5,8 +5,6 @@ search. Encoding turns a text into a vector, so that it can be found by meaning.
 waits for the model to load.
 """
 
-from __future__ import annotations
-
 from math import isnan
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -5,8 +5,6 @@ text of a search. A place is an article, a clause or a point of an act. Passages
 words and, if a model is installed, by meaning.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from typing import TYPE_CHECKING, Any, NamedTuple

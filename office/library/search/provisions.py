@@ -4,8 +4,6 @@ A passage is a stored piece of an act's text, at most one article long. A provis
 clause or point in it that a search result quotes.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cached_property
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ A passage is a stored piece of an act's text, at most one article long. A questi
 text of a search. A result is close if it fits well, and is not merely among the nearest.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 

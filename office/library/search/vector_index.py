@@ -4,8 +4,6 @@ A question is the text of a search. A passage is a stored piece of an act's text
 article long. A vector has two parts, one for meaning and one for topics.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cached_property, lru_cache
 from typing import TYPE_CHECKING

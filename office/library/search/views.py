@@ -4,8 +4,6 @@ A question is the parsed text of a search. A match is a provision of an act or a
 document. "Capped" means that there may be more pages than were returned.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """Registers the villages, each tied to a commune by its name."""
 
-from __future__ import annotations
-
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, cast
 

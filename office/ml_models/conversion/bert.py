@@ -1,7 +1,5 @@
 """Converts a BERT sentence encoder, with 8-bit weights."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from typing import TYPE_CHECKING, Any

@@ -3,8 +3,6 @@
 A purpose is what a model is used for: "speech" or "similarity".
 """
 
-from __future__ import annotations
-
 import shutil
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 A pickle can call any function that it names. This reader offers it only two harmless ones.
 """
 
-from __future__ import annotations
-
 import pickle
 from collections import OrderedDict
 from typing import IO, TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """Reads a model's weights as NumPy arrays, and assigns them to the layers of CTranslate2."""
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING, Any
 

@@ -1,7 +1,5 @@
 """Converts a Whisper model, with 16-bit weights that a graphics card can use too."""
 
-from __future__ import annotations
-
 import json
 import re
 import shutil

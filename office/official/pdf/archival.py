@@ -1,7 +1,5 @@
 """Finishes a PDF as PDF/A-1b with empty signature fields, which fpdf2 can't do by itself."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 from xml.sax.saxutils import escape
 

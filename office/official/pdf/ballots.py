@@ -4,8 +4,6 @@ A strip is a horizontal band of a page that no page break cuts, such as a line o
 face is a font's size and style, and a frame is a column of text.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from office.official.pdf.body import GAP, PRINTOUT, body, tick_box

@@ -4,8 +4,6 @@ A strip is a horizontal band of a page that no page break cuts, such as a line o
 face is a font's size and style, a frame is a column of text, and a rule is a drawn line.
 """
 
-from __future__ import annotations
-
 from itertools import accumulate, zip_longest
 from typing import TYPE_CHECKING, NamedTuple
 

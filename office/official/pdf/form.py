@@ -5,8 +5,6 @@ face is a font's size and style, a frame is a column of text, and a rule is a dr
 capacity is the office in which they sign.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ fpdf2's own way measures a line anew for each letter, which is too slow for a se
 Each line becomes a `Strip`, a horizontal band of the page. A face is a font's size and style.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, Literal, NamedTuple
 from unicodedata import combining

@@ -4,8 +4,6 @@ A strip is a horizontal band of a page that no page break cuts, such as a line o
 face is a font's size and style, and a rule is a drawn line.
 """
 
-from __future__ import annotations
-
 import io
 from functools import cache
 from itertools import chain, groupby

@@ -1,7 +1,5 @@
 """A paper as a column of strips, which no page break cuts. Measures are in millimetres."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, NamedTuple
 

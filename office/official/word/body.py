@@ -4,8 +4,6 @@ A block is a paragraph, a table or a picture. A file that this program made is r
 style names. In any other, the parts are told by their wording.
 """
 
-from __future__ import annotations
-
 import re
 from itertools import dropwhile, takewhile
 from typing import TYPE_CHECKING, NamedTuple

@@ -5,8 +5,6 @@ also lists the keys in order, each with a checksum of its text. The list also ho
 `Origin`, which names the paper that it was made from.
 """
 
-from __future__ import annotations
-
 import re
 import zlib
 from collections import Counter, defaultdict

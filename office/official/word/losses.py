@@ -1,7 +1,5 @@
 """Finds what a Word file holds that an official paper has no place for."""
 
-from __future__ import annotations
-
 import re
 from copy import deepcopy
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ Lengths are in millimetres. A `look` is a paragraph style, and `settings` is fur
 element's properties.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 from xml.sax.saxutils import escape
 

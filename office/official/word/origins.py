@@ -4,8 +4,6 @@ This record is the file's origin, and a checksum is called a mark. A key is a pa
 which it is found again in an edited Word file.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

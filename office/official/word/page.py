@@ -3,8 +3,6 @@
 This module is slow to import, so only jobs and child processes should use it.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING

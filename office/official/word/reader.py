@@ -5,8 +5,6 @@ Vietnamese encodings from before Unicode, and are decoded. A key is a paragraph'
 found again in an edited Word file. The size of what is read is limited throughout.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from difflib import SequenceMatcher
 from itertools import groupby, takewhile

@@ -4,8 +4,6 @@ It keeps formatting and merged cells, and lists the kinds of content that a pape
 block is a paragraph, a table or a picture. A span is some text with its font.
 """
 
-from __future__ import annotations
-
 from itertools import dropwhile, takewhile
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The styles of our Word files. Programs change a style's id when they save, but not its name."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from office.official.document import Style

@@ -5,8 +5,6 @@ in an edited Word file. The mark is a label for every page, such as that of a dr
 short horizontal line.
 """
 
-from __future__ import annotations
-
 import io
 from copy import deepcopy
 from typing import TYPE_CHECKING, Any

@@ -4,8 +4,6 @@ A body is an agency that answers petitions. A link is a secret URL with which a 
 an account. It covers the petitions that one letter transferred to that body.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

@@ -4,8 +4,6 @@ The claim is the result as the answering body sees it. Depending on it, the answ
 evidence, a promised day or a reason.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

@@ -4,8 +4,6 @@ A body is an agency that answers petitions. It owes work on a petition until it 
 again if the accepted answer promises a result by a certain day.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from functools import partial
 from typing import TYPE_CHECKING, Any

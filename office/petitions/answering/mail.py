@@ -5,8 +5,6 @@ an account. It covers the petitions of one letter of transfer, and each mail car
 secret part) for it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

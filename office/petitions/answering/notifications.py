@@ -4,8 +4,6 @@ A body is an agency that answers petitions. A link is a secret URL with which a 
 an account.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

@@ -4,8 +4,6 @@ A body is an agency that answers petitions. The council's committee then evaluat
 may return it for a better one.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

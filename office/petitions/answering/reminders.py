@@ -4,8 +4,6 @@ A body is an agency that answers petitions. This module only configures `Reminde
 them.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, Any
 

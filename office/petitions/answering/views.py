@@ -4,8 +4,6 @@ The visitor is an official of the body (agency) that must answer, the holder of 
 clerk who copies a written answer. The committee may return an answer for a better one.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

@@ -5,8 +5,6 @@ for it. `voices` stores each place's reply as `word`, which is empty if the plac
 of the answer.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select

@@ -1,7 +1,5 @@
 """Corrects the wording of an answer that was sent. The result and the deadlines stay."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import UserError

@@ -4,8 +4,6 @@ An evaluator either gives the petition a result or returns the answer to its aut
 commune whose voters raised the petition.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.forms.fields import ChoiceField, DateField, Invalid, LongTextField, TextField

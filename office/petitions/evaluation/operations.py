@@ -4,8 +4,6 @@ A body is an agency that answers petitions. A petition's places are the communes
 it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -4,8 +4,6 @@ A place is a commune whose voters raised the petition. To speak for it is to say
 done, which its officials and its group of delegates may. `voices` has a row for each place.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.rights import Policy, PostRole, permitted

@@ -5,8 +5,6 @@ group of delegates speak for it: they say whether the work is done. `voices` sto
 `word`. A family is a petition with those merged into it.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from datetime import date
 from typing import TYPE_CHECKING, Any

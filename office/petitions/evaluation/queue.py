@@ -4,8 +4,6 @@ A petition waits if it has a new answer ("new"), if the day for which a result w
 ("come"), or if voters deny that it is resolved ("denied").
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import Select, func, select

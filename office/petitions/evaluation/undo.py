@@ -5,8 +5,6 @@ revision is one row's values before and after a logged change. A return sends an
 agency that gave it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import UserError

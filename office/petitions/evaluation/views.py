@@ -3,8 +3,6 @@
 The evaluator gives each petition a result, or returns the answer to the agency that gave it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

@@ -4,8 +4,6 @@ A place is a commune whose voters raised the petition. `voices` has a row for ea
 There `word` is asked, done, not done or empty, and `way` is how the reply was heard.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

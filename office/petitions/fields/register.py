@@ -1,7 +1,5 @@
 """The editable list of fields (policy areas), which ties each to its committee by name."""
 
-from __future__ import annotations
-
 from difflib import get_close_matches
 from typing import TYPE_CHECKING, Any, cast
 

@@ -3,8 +3,6 @@
 Equal texts are one petition, unless place, district, code, day or session tell them apart.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import TYPE_CHECKING, Any, NamedTuple
 

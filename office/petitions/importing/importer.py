@@ -1,7 +1,5 @@
 """The import of petitions, for the office's pages and for the shell."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select

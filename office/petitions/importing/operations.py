@@ -5,8 +5,6 @@ A record is one row as JSON. Its `identity` is a text by which a duplicate is re
 sent, and nobody is chased for it.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, Any
 

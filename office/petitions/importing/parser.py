@@ -6,8 +6,6 @@ anyway. Questions to the clerk are asked through the row. A round is the series 
 voters before or after one session.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

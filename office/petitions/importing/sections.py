@@ -4,8 +4,6 @@ A heading sets one field of the rows below it, such as their place, agency ("bod
 ("field"). Its marker is its numbering, such as "II." or "a)".
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -4,8 +4,6 @@ Here the names are those of policy areas (the column "field") and of agencies (t
 an imported table. A key is a name normalized for comparison.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from difflib import get_close_matches

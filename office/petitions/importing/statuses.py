@@ -4,8 +4,6 @@ A status is a known state or result. Prose in the result column is taken as the 
 the clerk is asked once about each wording that is neither.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.forms.fields import EMPTY_INPUTS

@@ -4,8 +4,6 @@ A verdict is a person's decision on the pair: merged, a repeat, related or apart
 or phrase, weighted by how much it says about the matter.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from office.petitions import store

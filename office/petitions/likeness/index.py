@@ -5,8 +5,6 @@ an analyzed text, and its `matter` is the part that is encoded, without places a
 `Place` is a commune of today.
 """
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 from functools import lru_cache
 from typing import TYPE_CHECKING

@@ -6,8 +6,6 @@ model is installed. A workspace holds the work of either the council or the Nati
 delegation.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict, deque
 from contextlib import suppress
 from datetime import timedelta

@@ -6,8 +6,6 @@ and `pairs` holds those that only look alike. A round is the series of meetings 
 or after one session.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import or_, select

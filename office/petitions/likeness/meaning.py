@@ -4,8 +4,6 @@ A vector is the list of numbers in which a language model encodes a text's meani
 raise `ModelUnavailable`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub import progress

@@ -3,8 +3,6 @@
 A revision is one row's values before and after a logged change.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

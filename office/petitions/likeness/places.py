@@ -34,7 +34,7 @@ class Place(Struct, frozen=True):
     names: tuple[str, ...]  # plain, the longest first
     communes: tuple[int, ...] = ()
 
-    def may_be(self, other: "Place") -> bool:
+    def may_be(self, other: Place) -> bool:
         """Return whether two places may be the same. An unknown place may be any."""
         return self.key == other.key or not (self.key and other.key)
 

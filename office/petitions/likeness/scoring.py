@@ -5,8 +5,6 @@ slice holds that, and its `TOPIC` slice the text's topics. Whitening removes wha
 share. A text's `matter` is the text without its places and stock phrases.
 """
 
-from __future__ import annotations
-
 from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 

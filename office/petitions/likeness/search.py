@@ -5,8 +5,6 @@ unless it was merged, split or moved to the register of letters. A `Place` is a 
 with its former names.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import case, func, literal, or_, select

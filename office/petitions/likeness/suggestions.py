@@ -4,8 +4,6 @@ A match is a petition's id with a score for its likeness to a text. A workspace 
 either the council or the National Assembly delegation.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select

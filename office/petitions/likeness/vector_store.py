@@ -4,8 +4,6 @@ A vector is the list of numbers in which a language model encodes a text's meani
 while its petition has the text and place from which it was made.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import exists, select

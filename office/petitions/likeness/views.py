@@ -4,8 +4,6 @@ A pair is two petitions that look alike. A clerk merges them, or marks them as a
 or as different.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

@@ -5,8 +5,6 @@ meeting only when the invitation is issued. A subject is the key of the row that
 such as `voter-meeting:12`.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, Any
 

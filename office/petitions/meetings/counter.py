@@ -1,7 +1,5 @@
 """One petition that a voter brings to the office."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

@@ -5,8 +5,6 @@ key, and a revision number that grows with each edit. A guess is the agency (`bo
 (`field`) suggested for it, and a twin is a petition that it likely duplicates.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, Any
 

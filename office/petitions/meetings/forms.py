@@ -4,8 +4,6 @@ A group is a group of delegates. A round is the series of meetings with voters b
 session.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, Any
 

@@ -5,8 +5,6 @@ answers petitions. A field is a policy area, such as transport. Triage is the la
 clerk classifies the petition.
 """
 
-from __future__ import annotations
-
 import re
 from textwrap import shorten
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """The commune that hosts a meeting is told of it, and confirms or declines it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

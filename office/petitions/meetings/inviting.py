@@ -5,8 +5,6 @@ An invitation gets a new edition whenever its details or its roster (the invited
 to the council or to the National Assembly delegation (`DELEGATION_WORK`).
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

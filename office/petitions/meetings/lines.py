@@ -5,8 +5,6 @@ key, and a revision number that grows with each edit. `sendings` keeps each line
 revision with a fingerprint (`mark`).
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct

@@ -5,8 +5,6 @@ version of the paper that was submitted for signing. An `Official` is a document
 typeset.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit

@@ -5,8 +5,6 @@ or after one session. A workspace holds the work of either the council or the Na
 delegation. The session at hand is the one that the request works in.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from functools import partial
 from typing import TYPE_CHECKING, Any

@@ -4,8 +4,6 @@ The host commune confirms a meeting, delegates attend it, and the office types i
 meeting is "untyped" until that is done.
 """
 
-from __future__ import annotations
-
 from datetime import time, timedelta
 from functools import partial
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """One meeting: its form, its page, its steps and its files."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from hub.errors import NotFound, UserError

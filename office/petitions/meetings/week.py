@@ -5,8 +5,6 @@ communes that have no meeting in the round ("missing"), and the past meetings wh
 not entered yet ("untyped").
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from datetime import date, timedelta
 from functools import partial

@@ -5,8 +5,6 @@ under which one report is stored, and an edition is a version of it that was sub
 A workspace holds the work of either the council or the National Assembly delegation.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 

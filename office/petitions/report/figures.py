@@ -6,8 +6,6 @@ before or after one session. A petition is counted unless it was merged, split o
 register of letters.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING, Any, NamedTuple
 

@@ -6,8 +6,6 @@ one report is stored, and an edition is a version of it that was submitted for s
 `lacks` is the catalogue key of the reason why it cannot be submitted.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

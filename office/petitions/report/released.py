@@ -4,8 +4,6 @@ The report is now edited on the shared pages of `office.paperwork`, where a subj
 one report. A round is the series of meetings with voters before or after one session.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

@@ -4,8 +4,6 @@ A figure is a count of petitions, and a dimension is a column to count by. A rou
 meetings with voters before or after one session.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

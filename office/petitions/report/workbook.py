@@ -3,8 +3,6 @@
 A figure is a count of petitions, and a dimension is a column to count by.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

@@ -4,8 +4,6 @@ A letter transfers petitions to the body (agency) that must answer them, or urge
 submitted for signing, and then issued. A central body belongs to the national government.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from enum import StrEnum, auto
 from typing import TYPE_CHECKING, Any

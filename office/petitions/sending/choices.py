@@ -6,8 +6,6 @@ submitted for signing. A workspace holds the work of either the council or the N
 delegation.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 import msgspec

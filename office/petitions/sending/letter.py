@@ -4,8 +4,6 @@ A letter transfers petitions to the body (agency) that must answer them, or urge
 is a secret URL with which a body answers without an account.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

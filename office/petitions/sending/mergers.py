@@ -4,8 +4,6 @@ A body is an agency that answers petitions. Its heir is the unit that it was mer
 is unsettled until it is evaluated with a result that leaves no work to do.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

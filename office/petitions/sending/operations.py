@@ -5,8 +5,6 @@ is a secret URL with which a body answers without an account. A mark is a finger
 letter says about a petition.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import exists, select

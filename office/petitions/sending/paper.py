@@ -5,8 +5,6 @@ choice is the set of petitions picked for it, and an edition is a version of it 
 for signing. A round is the series of meetings with voters before or after one session.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from functools import partial
 from typing import TYPE_CHECKING

@@ -3,8 +3,6 @@
 Such letters are now handled on the shared pages of `office.paperwork`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -3,8 +3,6 @@
 A request submits one letter, and a job submits one for each agency with waiting petitions.
 """
 
-from __future__ import annotations
-
 import operator
 from typing import TYPE_CHECKING
 

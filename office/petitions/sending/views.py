@@ -4,8 +4,6 @@ A letter transfers petitions to the body (agency) that must answer them, or urge
 batch is the petitions that one letter would name. To submit a letter is to hand it in for signing.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

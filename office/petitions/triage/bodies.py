@@ -4,8 +4,6 @@ A body is an agency that answers petitions. A decision is a clerk's choice of th
 body's heir is the unit that it went into. A field is a policy area, such as transport.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -1,7 +1,5 @@
 """Asks voters to clarify a petition, through the delegates who met them. It stays in the queue."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A decision is how a clerk classified a petition: the competent level of governme
 (field) and the agency that answers (body). A precedent is a decision on a similar text.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from functools import cache, lru_cache
 from itertools import chain

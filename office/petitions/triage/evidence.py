@@ -5,8 +5,6 @@ classified an earlier petition. A precedent is a decision on a similar text, and
 nearly the same words. `rules.py` says which kinds of evidence may be shown.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple

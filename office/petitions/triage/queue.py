@@ -1,7 +1,5 @@
 """The petitions that wait to be classified, and a clerk's way through them."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import func, select

@@ -5,8 +5,6 @@ A suggestion names the competent level of government or the agency that should a
 suggest who should answer a petition, such as by keywords or by similar petitions.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -6,8 +6,6 @@ similar petitions. A trial notes which kinds were right about one decision, and 
 up a kind's trials. Decisions on nearly the same text share a `wording` number.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 

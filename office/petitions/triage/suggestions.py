@@ -5,8 +5,6 @@ answer a petition, such as by keywords or by similar petitions. A kind is used o
 the council's earlier decisions is good. A precedent is such a decision on a similar text.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from datetime import date
 from functools import cached_property

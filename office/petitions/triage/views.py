@@ -5,8 +5,6 @@ answers (body). The guess is the program's suggestion for these. `LETTER` is cho
 or denunciation, which belongs in another register.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

@@ -5,8 +5,6 @@ office could publish now, and its draft is the content that would be stored as a
 (an edition).
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.ledger.supervisions import CONCLUDED, list_supervisions

@@ -5,8 +5,6 @@ Its notation is its official number. An edition is one stored, unchangeable vers
 published on the portal.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

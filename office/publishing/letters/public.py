@@ -6,8 +6,6 @@ A letter is a citizen's complaint, denunciation or the like. Its writer gets a s
 which to follow it on the portal.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 All of it is public.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

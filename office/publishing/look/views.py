@@ -3,8 +3,6 @@
 The look is its names, contacts, emblem and statement of accessibility.
 """
 
-from __future__ import annotations
-
 import io
 from functools import partial
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ At both, citizens can meet delegates. An offer is something that the office coul
 its draft is the content that would be stored as a new public version (an edition).
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ These are voters' meetings, and the days on which a delegate receives citizens. 
 stored, unchangeable version of something published on the portal.
 """
 
-from __future__ import annotations
-
 from datetime import date, datetime, timedelta
 from functools import cache
 from typing import TYPE_CHECKING, Literal

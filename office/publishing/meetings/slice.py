@@ -1,7 +1,5 @@
 """Tells the office when the portal would send people to a meeting that has changed."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

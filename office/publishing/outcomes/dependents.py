@@ -5,8 +5,6 @@ such as `petition:12`. An edition is one published version of the page; `acts` l
 withdrew it. The private generators yield a page's kind, key and name.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING

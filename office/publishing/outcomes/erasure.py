@@ -6,8 +6,6 @@ resolution's typed text, and a proof is a published attachment of a report. The 
 register of the promises made in answer to delegates, and of their tasks.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ The thing is a resolution, promise, conclusion or petition. The reports are thos
 the answers to a petition. A chosen file is called a proof.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -3,8 +3,6 @@
 None is public unless a clerk has chosen it.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from io import BytesIO
 from typing import TYPE_CHECKING

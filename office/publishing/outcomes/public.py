@@ -3,8 +3,6 @@
 A proof is an attachment that was published with a task's report or a petition's answer.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, Any
 

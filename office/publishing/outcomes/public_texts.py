@@ -5,8 +5,6 @@ portal only; its source is the text in the office's register. An offer is someth
 published now, and an edition is one version that was.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import TYPE_CHECKING, Any
 

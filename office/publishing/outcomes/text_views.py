@@ -4,8 +4,6 @@ The office's register keeps the originals, here called sources. An offer is the 
 published.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from db.engine import write

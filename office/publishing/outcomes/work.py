@@ -4,8 +4,6 @@ A task is what a body must do because of a resolution, promise, conclusion or pe
 the office's record of one. A proof is a published attachment of the body's report.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -5,8 +5,6 @@ petitions are merged into one, their head; each is then an origin of it. A voice
 of one origin said of the result.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ is its code, such as `KN-0012`. An answer is "returned" if it was sent back to t
 it. An edition is one stored, unchangeable version of something published on the portal.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

@@ -4,8 +4,6 @@ An edition is one stored, unchangeable version of something published on the por
 clerk's replacement, for the portal, of a text in the register of petitions.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import json

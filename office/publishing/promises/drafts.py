@@ -5,8 +5,6 @@ is what belongs together in it: a question with its promises, petitions, resolut
 tasks.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -4,8 +4,6 @@ An offer is something that the office could publish now, and its draft is the co
 stored as a new public version (an edition).
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.publishing.editions import EditionDraft

@@ -4,8 +4,6 @@ The ledger is the register of the promises made in answer to delegates, and of t
 edition is one stored, unchangeable version of something published on the portal.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -3,8 +3,6 @@
 A block is a paragraph or table, and a notation is a resolution's official number.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ office's publishing page. The table `acts` is something else: the log of decisio
 withdraw. A digest is the hash of the content that the clerk saw.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct

@@ -4,8 +4,6 @@ A `Wording` is the resolution's whole text as issued or after one amendment. A b
 or table, and a `Place` is its article, clause and point.
 """
 
-from __future__ import annotations
-
 from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple
 

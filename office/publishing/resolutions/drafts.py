@@ -6,8 +6,6 @@ library. A notation is an official number, and force is whether an act applies. 
 an act on the portal, and differs from its key in the register.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from functools import cached_property

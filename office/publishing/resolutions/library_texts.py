@@ -4,8 +4,6 @@ An imported act is a legal document that was imported into the law library; `act
 A wording is its whole text from a certain day on.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -6,8 +6,6 @@ is the whole text as issued or after an amendment. An edition is one stored, unc
 something published on the portal.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import UNSET

@@ -4,8 +4,6 @@ An act is a legal document in the law library. Flagged words are those that may 
 and an edition is one published version.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

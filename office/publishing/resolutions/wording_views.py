@@ -4,8 +4,6 @@ A wording is the whole text as issued or after one amendment. Guidance lists oth
 how the resolution is applied.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

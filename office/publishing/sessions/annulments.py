@@ -4,8 +4,6 @@ The portal needs them there, because it reads no journal (a session's log of eve
 is called overturned.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from datetime import timedelta
 from typing import TYPE_CHECKING

@@ -5,8 +5,6 @@ public copy is a document's file as cleaned for the portal, and bars are the pas
 it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct, convert, to_builtins

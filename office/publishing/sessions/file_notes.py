@@ -4,8 +4,6 @@ A public copy is a document's file as cleaned for the portal, and bars are the p
 in it. A remark is a finding about the file, such as hidden content.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import func, select

@@ -6,8 +6,6 @@ secret. A `Choice` is what the clerk has ticked. A public copy is a document's f
 the portal.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

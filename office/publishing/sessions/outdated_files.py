@@ -4,8 +4,6 @@ Hidden content is what a file holds but its pages do not show. A public copy is 
 or blacked out for the portal. The overview is the office's publishing page.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import Select, exists, func, select

@@ -5,8 +5,6 @@ list of delegates published with one session, and the roster is the council's pr
 them. A result is overturned if it was annulled or replaced by a later vote.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

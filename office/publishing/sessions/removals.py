@@ -3,8 +3,6 @@
 The stored version never changes, so this is done each time it is read.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -5,8 +5,6 @@ persons is an election or a confidence vote, with a line for each person. A resu
 it was annulled or replaced. A vote's subjects are the drafts or the item that it was on.
 """
 
-from __future__ import annotations
-
 import re
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple

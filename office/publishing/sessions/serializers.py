@@ -9,8 +9,6 @@ vote's numbers of delegates as they were fixed for it. A `sheet` is the ballot o
 confidence vote. A key identifies a delegate on the portal.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING
 

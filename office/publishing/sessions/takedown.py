@@ -5,8 +5,6 @@ row without the content. An earlier version is abridged if it is shown without s
 newest has dropped.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

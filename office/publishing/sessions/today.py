@@ -3,8 +3,6 @@
 An edition is one stored, unchangeable version of something published on the portal.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import Text, cast, func, select

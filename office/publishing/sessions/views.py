@@ -5,8 +5,6 @@ prepared, so that only the clerk sees it. An offer is a session's line on the of
 page.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace

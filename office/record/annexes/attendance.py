@@ -1,7 +1,5 @@
 """Who attended which sitting, and why not."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import AttendanceKind

@@ -4,8 +4,6 @@ A sheet is a ballot on persons, with one line for each person. A mark is a choic
 make on a line.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.rules.thresholds import percent as share

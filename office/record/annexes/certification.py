@@ -5,8 +5,6 @@ whose subject (its key) is `extract:SESSION:ITEM:VOTE:EDITION`; the last part id
 and corrections that it quotes.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

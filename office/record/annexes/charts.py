@@ -3,8 +3,6 @@
 A mark is the symbol on a seat that shows how its delegate voted.
 """
 
-from __future__ import annotations
-
 import io
 from functools import lru_cache
 from typing import TYPE_CHECKING

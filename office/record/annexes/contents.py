@@ -4,8 +4,6 @@ An account is a session's verified record, reduced to what its readers may know.
 that records each delegate's choice.
 """
 
-from __future__ import annotations
-
 from enum import StrEnum, auto
 from typing import TYPE_CHECKING
 

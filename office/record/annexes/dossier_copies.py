@@ -4,8 +4,6 @@ An extract quotes the minutes on one decision, and a dossier is the set of docum
 item. A paper's subject is the key of what it is about, such as `minutes:3`.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, Any
 

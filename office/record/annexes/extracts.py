@@ -5,8 +5,6 @@ An extract is true (certified) only if it quotes issued minutes; otherwise it is
 Its subject is the key under which the register of outgoing papers keeps it.
 """
 
-from __future__ import annotations
-
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 

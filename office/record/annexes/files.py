@@ -6,8 +6,6 @@ An account is a session's verified record, reduced to what its readers may know.
 leaves out what happened behind closed doors.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

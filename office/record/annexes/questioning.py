@@ -1,7 +1,5 @@
 """Questions to office-holders, and what they promised."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.state.question_state import QuestionStage

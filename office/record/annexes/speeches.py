@@ -1,7 +1,5 @@
 """Who spoke how often and how long, by person and by delegate group."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -4,8 +4,6 @@ An extract quotes the minutes on one decision. The page shows nothing of what ha
 doors.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

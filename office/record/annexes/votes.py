@@ -5,8 +5,6 @@ choice; a mark is that choice, or the reason why there is none. A verifiable vot
 with an encrypted ballot box.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING, NamedTuple
 

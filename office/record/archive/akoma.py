@@ -4,8 +4,6 @@ An account is a session's verified record, reduced to what its readers may know.
 paragraph of the minutes.
 """
 
-from __future__ import annotations
-
 import re
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple

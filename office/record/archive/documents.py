@@ -4,8 +4,6 @@ The open archive leaves out what happened behind closed doors; the whole archive
 rendition is an uploaded file as converted to PDF and pages for reading.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

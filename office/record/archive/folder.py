@@ -5,8 +5,6 @@ it. The head is the digest of the journal's last event, and a holding is the ent
 the archive's list.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

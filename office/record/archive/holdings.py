@@ -1,7 +1,5 @@
 """Writes the files of an archive, and lists each paper with the facts that an archivist needs."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 from enum import StrEnum, auto

@@ -3,8 +3,6 @@
 An event is withheld if the archive gives only its hash.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 from functools import partial

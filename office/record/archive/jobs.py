@@ -4,8 +4,6 @@
 doors.
 """
 
-from __future__ import annotations
-
 import shutil
 from datetime import timedelta
 from functools import partial

@@ -4,8 +4,6 @@ These are the database rows from which an office can be restored. A rendition is
 converted to PDF and pages for reading. A speech is `spoken` if the archive has its transcript.
 """
 
-from __future__ import annotations
-
 import json
 from datetime import date
 from typing import TYPE_CHECKING, Any

@@ -5,8 +5,6 @@ An id is made of printed numbers, as in `art_2__cl_1__point_a`, so it survives c
 A unit is an article, a clause (1., 2.) or a point (a), b)).
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

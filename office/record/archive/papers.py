@@ -5,8 +5,6 @@ paper's subject is the key of what it is about, such as `minutes:3`. A holding i
 paper in the archive's list.
 """
 
-from __future__ import annotations
-
 import re
 from itertools import groupby
 from typing import TYPE_CHECKING
@@ -218,7 +216,7 @@ def _pages_of(writer: ArchiveWriter, path: str) -> int | None:
     try:
         with (writer.folder / path).open("rb") as opened:
             return int(PdfFileReader(opened, strict=False).root["/Pages"]["/Count"])
-    except (PdfError, ValueError, KeyError, OSError):  # an attached scan may be anything
+    except PdfError, ValueError, KeyError, OSError:  # an attached scan may be anything
         return None
 
 

@@ -5,8 +5,6 @@ the anonymous ballots of a secret vote. An account is a session's verified recor
 its readers may know.
 """
 
-from __future__ import annotations
-
 import json
 from hashlib import sha256
 from typing import TYPE_CHECKING, Any, NamedTuple

@@ -4,8 +4,6 @@ An account is a session's verified record, reduced to what its readers may know.
 of one speech or vote.
 """
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Turns an archive into a data folder, which is then restored as any backup is."""
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING
 

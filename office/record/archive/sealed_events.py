@@ -5,8 +5,6 @@ withholds events: those behind closed doors, on secret items, or of votes whose 
 see. A veil is a period behind closed doors.
 """
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING, Any
 

@@ -1,7 +1,5 @@
 """Tells whether anything has become a state secret since an archive was begun."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select

@@ -4,8 +4,6 @@ A moment is one entry in that list, such as a speech, a vote's opening or its re
 a session's verified record, reduced to what its readers may know.
 """
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import TYPE_CHECKING
 

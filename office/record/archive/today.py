@@ -1,7 +1,5 @@
 """Reminds whoever submitted the minutes to archive the session once they are issued."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

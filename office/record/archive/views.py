@@ -4,8 +4,6 @@
 doors. A paper's subject is the key of what it is about, such as `minutes:3`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

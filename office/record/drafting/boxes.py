@@ -6,8 +6,6 @@ key and the journal events that it rests on. A text block is a standard sentence
 which the office may reword.
 """
 
-from __future__ import annotations
-
 from itertools import groupby
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ An account is a session's verified record, reduced to what its readers may know.
 that a delegate puts to an office-holder.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -4,8 +4,6 @@ A line is one paragraph. A text block is a standard sentence of the minutes, whi
 reword. The catalogue is the software's own set of translated texts.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ A loss is a stretch of journal events that a server failure destroyed. A line is
 the minutes.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import VoteStage

@@ -6,8 +6,6 @@ during which an agenda item was under way. A text block is a standard sentence o
 the office may reword.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

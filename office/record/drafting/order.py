@@ -4,8 +4,6 @@ A line is one paragraph of the minutes, with a lasting key and the journal event
 A line is placed by the first of those events.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from dataclasses import dataclass
 from itertools import groupby

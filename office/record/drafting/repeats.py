@@ -7,8 +7,6 @@ paragraph of the minutes, with a lasting key and the journal events that it rest
 function takes `line`, that is the vote's own line, which it copies with a new key and text.
 """
 
-from __future__ import annotations
-
 from operator import itemgetter
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A line is one paragraph of the minutes. A sheet is a ballot on persons, and a ma
 a voter can make for a person on it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

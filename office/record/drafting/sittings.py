@@ -4,8 +4,6 @@ A line is one paragraph of the minutes, with a lasting key and the journal event
 A mandate is a person's standing as a delegate.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ A vote is declared when the chair announces its result. `frozen` has the numbers
 they were fixed when the vote opened.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

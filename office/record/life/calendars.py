@@ -5,8 +5,6 @@ have days of their own. A redating is a change that a later act makes to such a 
 article, clause or point of an act.
 """
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -5,8 +5,6 @@ the wording that says what it concerns ("Chương II"), and its `places` are the
 points so named.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cache, partial
 from itertools import groupby

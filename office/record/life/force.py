@@ -7,8 +7,6 @@ amends no longer applies. A redating changes another act's first or last day; if
 act has bounds: a shortest and a longest possible life.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from datetime import date, timedelta

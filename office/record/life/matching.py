@@ -3,8 +3,6 @@
 An act is a legal document. An empty issuer means this council, and None an unknown one.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import date
 from functools import lru_cache

@@ -6,8 +6,6 @@ is an act or a proposal (one without a number yet), and `effects` is the loaded 
 relations. `typed` holds a form's values.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, Any
 

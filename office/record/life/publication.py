@@ -3,8 +3,6 @@
 The upgrade is the day on which this installation got its current rules for deadlines.
 """
 
-from __future__ import annotations
-
 import re
 from contextlib import suppress
 from datetime import date

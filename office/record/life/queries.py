@@ -5,8 +5,6 @@ session held here. A subject is the key of a session's resolution among the outg
 `effects` is the loaded register of acts.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

@@ -6,8 +6,6 @@ redating is the resulting change to the day on which an act, or a part of it, st
 reading is what the library's parser found in an act's text.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from datetime import date

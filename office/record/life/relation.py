@@ -5,8 +5,6 @@ article, clause or point of an act. A relation's `part` is the wording that says
 ("khoản 2 Điều 3"), and its `places` are parsed from that; with no `part` it concerns the whole act.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import date
 from enum import IntEnum

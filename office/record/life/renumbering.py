@@ -4,8 +4,6 @@ A name is a resolution's number and year. An edition is one version of a paper t
 for signature. A typed resolution was entered by hand, not adopted at a session held here.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import Select, Text, cast, select

@@ -4,8 +4,6 @@ The part is either the open minutes, or the separate minutes of the closed sitti
 drafted from the whole record (`Part.WHOLE`).
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

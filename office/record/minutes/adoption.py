@@ -5,8 +5,6 @@ line is a paragraph of the minutes. A correction is a separate paper that change
 are issued.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

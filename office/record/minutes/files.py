@@ -4,8 +4,6 @@ A line is one paragraph. A correction is a separate paper that changes minutes a
 issued. A paper's subject is the key of what it is about, such as `minutes:3:correction:1`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.clock import machine_time

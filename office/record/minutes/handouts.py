@@ -5,8 +5,6 @@ fingerprint of one line (paragraph). The two parts are the open minutes and thos
 sittings.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

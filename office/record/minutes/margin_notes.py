@@ -4,8 +4,6 @@ A line is one paragraph of the minutes, with a lasting key and the journal event
 An account is a session's verified record, reduced to what its readers may know.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 

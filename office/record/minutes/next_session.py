@@ -4,8 +4,6 @@
 is withheld if it names a state secret.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec.structs import replace

@@ -5,8 +5,6 @@ pending until its paper is issued. `seen` is the fingerprint of the line as the 
 whose `holds` is false is an edit that was taken back.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct, to_builtins

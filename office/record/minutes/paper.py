@@ -4,8 +4,6 @@ A correction is a separate paper that changes minutes after they are issued. An 
 (line) of the minutes together with its manual edit, if any. An edit is pending until it is issued.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from textwrap import wrap
 from typing import TYPE_CHECKING

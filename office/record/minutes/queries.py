@@ -6,8 +6,6 @@ into one paper: the open minutes, the closed sittings' minutes, or one correctio
 is the key of what it is about, such as `minutes:3`.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

@@ -5,8 +5,6 @@ counts that it takes from there, and its verdict says whether a vote passed; edi
 neither.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections import defaultdict

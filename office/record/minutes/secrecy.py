@@ -1,7 +1,5 @@
 """Removes an item that is marked a state secret from the edits and papers of the minutes."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

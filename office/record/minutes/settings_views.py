@@ -4,8 +4,6 @@ A text block is a standard sentence of the minutes, which the office may reword.
 placeholder in it, stored as `{name}` and shown as words in square brackets.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec.structs import asdict

@@ -1,7 +1,5 @@
 """Tells the signers of minutes where manual edits make them differ from the journal."""
 
-from __future__ import annotations
-
 from textwrap import shorten
 from typing import TYPE_CHECKING
 from urllib.parse import quote

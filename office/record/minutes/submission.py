@@ -4,8 +4,6 @@ A line is one paragraph of the minutes. `seen` is the fingerprint of all lines a
 approved them. A correction is a separate paper that changes minutes after they are issued.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

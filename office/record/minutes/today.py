@@ -4,8 +4,6 @@ They are to submit the minutes in time, to mend returned ones, and to put issued
 session's agenda (the step "carry").
 """
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ The journal is the session's log of events. A layer names the paper that edits g
 or a correction of issued minutes.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, NamedTuple
 from urllib.parse import quote
 

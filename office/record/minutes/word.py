@@ -4,8 +4,6 @@ A line is one paragraph. A file's origin says which paper it was exported from, 
 (marks) of each line's text and format at that time.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING
 

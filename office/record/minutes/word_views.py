@@ -1,7 +1,5 @@
 """The minutes as a file, and the way back from Word. An uploaded file is read but never kept."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from db.engine import write

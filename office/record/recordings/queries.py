@@ -1,7 +1,5 @@
 """Reads the retention period of recordings, and when one was deleted."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select

@@ -4,8 +4,6 @@ The period is the number of days for which recordings are kept. Today is the pag
 to-dos, which shows the warning.
 """
 
-from __future__ import annotations
-
 import shutil
 from datetime import date, timedelta
 from enum import StrEnum, auto

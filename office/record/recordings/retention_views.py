@@ -1,7 +1,5 @@
 """The page that sets how long recordings are kept, and the warning on the to-do page."""
 
-from __future__ import annotations
-
 from itertools import groupby
 from operator import attrgetter
 from typing import TYPE_CHECKING

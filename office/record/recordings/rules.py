@@ -8,8 +8,6 @@ The desk is the chair's console. A span is a stretch of time, a voice is an audi
 is a recorded video. A `Wanted` is one clip that is to be cut, and the plan lists them all.
 """
 
-from __future__ import annotations
-
 from itertools import groupby
 from typing import TYPE_CHECKING, Protocol, TypeVar
 

@@ -4,8 +4,6 @@ A shelf is the folder of one sitting's recording. A clip is the audio of one spe
 from the sitting's recording. Its plan lists the clips, and a film is a recorded video.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

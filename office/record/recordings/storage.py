@@ -4,8 +4,6 @@ A clip is the audio of one speech or vote. The plan lists the clips to cut, and 
 video.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
@@ -113,5 +111,5 @@ def read_json(file: Path, kind: type[Kind]) -> Kind | None:
     """Decode a JSON file, or return None if it is missing or invalid."""
     try:
         return msgspec.json.decode(file.read_bytes(), type=kind)
-    except (OSError, msgspec.MsgspecError):
+    except OSError, msgspec.MsgspecError:
         return None

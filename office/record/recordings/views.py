@@ -4,8 +4,6 @@ A clip is the audio of one speech or vote, cut from the sitting's recording. A `
 clip, a `Made` a finished one, and a film a recorded video. The shelf is the recording's folder.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from starlette.responses import JSONResponse, Response

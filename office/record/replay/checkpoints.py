@@ -4,8 +4,6 @@ The journal is the session's log of numbered events. A checkpoint is the meeting
 every so many events.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from db import journal

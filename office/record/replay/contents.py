@@ -1,7 +1,5 @@
 """An index of a journal's events, items and speeches. It knows nothing of who may see what."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import TYPE_CHECKING, NamedTuple
 

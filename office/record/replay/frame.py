@@ -7,8 +7,6 @@ A live screen is the hall display, the chair's console or a delegate's tablet, a
 built scripts and styles. The presented pages are those of documents shown in the hall.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from starlette.responses import HTMLResponse

@@ -4,8 +4,6 @@ The visitor is the user of the replay page. A screen receives the meeting's stat
 messages called frames. The desk is the chair's console.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 import msgspec

@@ -1,7 +1,5 @@
 """Serves the document pages that were shown in the hall, to whoever may read them today."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.documents.access import findable, reader_of, select_versions, version_for

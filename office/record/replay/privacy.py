@@ -8,8 +8,6 @@ parts are the named JSON objects that it was sent; "own" is the one about its us
 meeting at the replayed moment, and `end` its state today.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from hub.meeting.kinds import Form

@@ -6,8 +6,6 @@ The hub is the server process that runs live meetings. A journal's head is the d
 event.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 

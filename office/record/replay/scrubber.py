@@ -4,8 +4,6 @@ The scrubber is the time bar below the replayed screen, and a block is a sitting
 vote on it. An `hour` is a wall-clock time in microseconds since 1970.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 

@@ -7,8 +7,6 @@ The parts are the named JSON objects that a screen receives. To strike a text is
 `STRUCK`.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, Any
 

@@ -3,8 +3,6 @@
 An `hour` is a wall-clock time in microseconds since 1970.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from datetime import date
 from typing import TYPE_CHECKING

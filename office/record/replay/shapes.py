@@ -6,8 +6,6 @@ The desk is the chair's console. The scrubber is the time bar below the replayed
 the messages that a live screen receives.
 """
 
-from __future__ import annotations
-
 from enum import StrEnum, auto
 
 from msgspec import Struct

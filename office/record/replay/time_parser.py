@@ -3,8 +3,6 @@
 Times are microseconds since 1970. `shown` is the day that the replay page is showing.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from contextlib import suppress

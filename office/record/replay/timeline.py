@@ -5,8 +5,6 @@ vote on it. The visitor is the user of the page. An `hour` is a wall-clock time 
 since 1970.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from itertools import groupby
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ The visitor is the user of this page. Only one who is `at_desk` may see the chai
 tablets; anybody else sees the hall display.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote, urlencode
 

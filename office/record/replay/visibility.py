@@ -4,8 +4,6 @@ A visitor is a user of the replay page; one who is `at_desk` may see what the ch
 closed period (a veil) is a time behind closed doors.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.outside import without_any_closed_period

@@ -4,8 +4,6 @@ A resolution is identified by its agenda item. It is submitted when it is sent f
 locked from then on. It is `closed` if it rests on a closed sitting.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

@@ -8,8 +8,6 @@ confirmation. The series says whether the resolution is normative (lays down gen
 individual.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ file into pieces (paragraphs and tables), which must wait until the file has bee
 pages. `doubt` says why a person should check the result.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct, convert

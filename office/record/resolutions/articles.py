@@ -4,8 +4,6 @@ A promise is a commitment that an office-holder made at a session. A resolution 
 has been sent for signature.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from datetime import date
 from typing import TYPE_CHECKING

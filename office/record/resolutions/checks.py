@@ -4,8 +4,6 @@ A point is one thing to confirm, with the keys of the paragraphs (pieces) that i
 normative resolution lays down general rules, and must give `NOTICE` before it takes effect.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

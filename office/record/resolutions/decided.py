@@ -5,8 +5,6 @@ secretary. An account is a session's verified record, reduced to what its reader
 dossier is the set of documents for an agenda item.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import date
 from typing import TYPE_CHECKING

@@ -6,8 +6,6 @@ was typed or read from an imported text. A proposed relation awaits a clerk's co
 absent act is cited, but is not in the register.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from datetime import date

@@ -4,8 +4,6 @@ An edition is one version of a paper that was submitted for signature. A subject
 which a paper is stored; the letter's subject holds the id of the edition that it corrects.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

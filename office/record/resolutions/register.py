@@ -5,8 +5,6 @@ resolution is called recorded or kept, and has its id as its key. An entered act
 imported, and has a key such as `n12`. A reference is a citation of an act.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from datetime import date, timedelta
 from typing import TYPE_CHECKING, Any

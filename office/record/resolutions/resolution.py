@@ -7,8 +7,6 @@ it rests on a closed sitting, and `withheld` if it was adopted in one. A normati
 down general rules; any other is individual.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cached_property
 from typing import TYPE_CHECKING

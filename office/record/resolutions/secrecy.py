@@ -4,8 +4,6 @@ To forget a resolution is to erase it so. An agenda item is marked when the offi
 state secret. An edition is one version of a paper that was submitted for signature.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import exists, select

@@ -4,8 +4,6 @@ The journal is the session's log of events. A point is a check that the secretar
 supplied text is one that the office put in place of the voted draft.
 """
 
-from __future__ import annotations
-
 from textwrap import shorten
 from typing import TYPE_CHECKING
 

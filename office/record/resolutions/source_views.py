@@ -3,8 +3,6 @@
 A dossier is the set of documents for an agenda item. A version is one upload of such a document.
 """
 
-from __future__ import annotations
-
 import io
 from typing import TYPE_CHECKING
 

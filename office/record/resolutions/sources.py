@@ -5,8 +5,6 @@ and its rendition is that file converted to pages. The text columns are those of
 in `texts`; `doubts` lists the reasons why a person should check what was read.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import exists, select

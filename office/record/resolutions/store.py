@@ -4,8 +4,6 @@ A subject is the key under which the register of outgoing papers keeps a resolut
 `resolution:SESSION:ITEM`. A draft's details are its title and recipients.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote
 

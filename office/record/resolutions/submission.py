@@ -4,8 +4,6 @@ To submit is to typeset a resolution and send it for signature, which locks its 
 the set of documents for an agenda item. A `withheld` resolution was adopted in a closed sitting.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct

@@ -8,8 +8,6 @@ the whole part includes it. A resolution's `basis` is a fingerprint of the votes
 empty if none does. `submitted_on` is the basis that it had when it was sent for signature.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

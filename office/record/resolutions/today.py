@@ -4,8 +4,6 @@ Today is each user's page of to-dos. A resolution has fallen if the votes that a
 changed since it was submitted for signature.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

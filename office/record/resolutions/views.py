@@ -4,8 +4,6 @@ A resolution has fallen if it was submitted for signature, but no valid vote ado
 is `closed` if it rests on a closed sitting.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

@@ -4,8 +4,6 @@ A version is one uploaded file of the draft. To read it is to parse it into piec
 tables), which a job does once the file has been converted to pages.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct, convert, field

@@ -1,7 +1,5 @@
 """Takes a resolution back from Word. Each changed paragraph becomes an edit with a reason."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import UserError

@@ -4,8 +4,6 @@ A span is one utterance, as a range of samples. A window is several spans that a
 Hints are names and terms that the speech may contain.
 """
 
-from __future__ import annotations
-
 import math
 from bisect import bisect_right
 from itertools import accumulate

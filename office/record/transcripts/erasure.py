@@ -1,7 +1,5 @@
 """Erases the words spoken on an item in the very transaction that marks it a state secret."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -3,8 +3,6 @@
 A hint is one such phrase, which is given to the speech model as its prompt.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.sitting.names import fold

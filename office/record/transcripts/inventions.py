@@ -1,7 +1,5 @@
 """Recognises text that Whisper makes up: loops, lines from video subtitles, and its own prompt."""
 
-from __future__ import annotations
-
 import re
 from difflib import SequenceMatcher
 from typing import TYPE_CHECKING

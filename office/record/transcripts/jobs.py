@@ -5,8 +5,6 @@ withheld, and never transcribed, if it was made in private or on a secret item. 
 capacity to run one job.
 """
 
-from __future__ import annotations
-
 import logging
 from datetime import date, timedelta
 from typing import TYPE_CHECKING, NamedTuple

@@ -1,7 +1,5 @@
 """The speech model: whether one is installed, and how a child process runs it."""
 
-from __future__ import annotations
-
 import os
 import sys
 from importlib.util import find_spec

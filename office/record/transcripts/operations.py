@@ -4,8 +4,6 @@ A passage is a few consecutive sentences of a transcript. To confirm a transcrip
 it was checked. A clip is the speech's audio.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

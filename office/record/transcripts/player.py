@@ -4,8 +4,6 @@ A clip is the speech's audio file, a film is a recorded video, and the shelf is 
 sitting's recording.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.meeting.base import SECOND

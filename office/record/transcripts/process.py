@@ -1,7 +1,5 @@
 """Runs speech recognition in a child process, with a time limit for each clip."""
 
-from __future__ import annotations
-
 import time
 from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING

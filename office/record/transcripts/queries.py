@@ -4,8 +4,6 @@ A speech is open if it was not made behind closed doors or on a secret item. A p
 consecutive sentences of a transcript.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, convert

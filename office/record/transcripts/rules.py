@@ -4,8 +4,6 @@ A passage is a few consecutive sentences of a transcript. A word is `unsure` if 
 doubted it, and `by_hand` if a person typed it.
 """
 
-from __future__ import annotations
-
 import unicodedata
 from difflib import SequenceMatcher
 from itertools import groupby

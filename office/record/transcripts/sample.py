@@ -3,8 +3,6 @@
 `python -m scripts.demo_voice` has espeak-ng read the sentence, so the sound is nobody's voice.
 """
 
-from __future__ import annotations
-
 import re
 from difflib import SequenceMatcher
 from importlib.util import find_spec

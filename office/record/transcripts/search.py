@@ -4,8 +4,6 @@ A passage is a few consecutive sentences of a transcript. A transcript is confir
 has checked it. Today is each user's page of to-dos.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

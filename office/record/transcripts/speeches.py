@@ -1,7 +1,5 @@
 """The speeches that may have a text: those made in the open, on no secret item."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Restores names and terms that the model nearly got: "Hội đồng nhân dâng"."""
 
-from __future__ import annotations
-
 import re
 import string
 import unicodedata

@@ -4,8 +4,6 @@ A passage is a few consecutive sentences of a transcript. A transcript's revisio
 changes.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import convert, to_builtins

@@ -5,8 +5,6 @@ transcript is confirmed once a person has checked it, and withheld if its speech
 transcribed.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 from urllib.parse import urlencode
 

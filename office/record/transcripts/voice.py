@@ -1,7 +1,5 @@
 """Finds where somebody speaks, and prepares that sound. Only child processes import this."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple

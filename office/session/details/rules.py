@@ -1,7 +1,5 @@
 """Moves a session's sittings, and updates their titles, when the session moves to other days."""
 
-from __future__ import annotations
-
 import re
 from datetime import date, timedelta
 from typing import TYPE_CHECKING

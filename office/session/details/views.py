@@ -1,7 +1,5 @@
 """The page on which the session, one of its sittings or one of its items is corrected."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -4,8 +4,6 @@ A discussion group meets in a room of its own. A delegate group is the delegates
 constituency. A `Share` lists the delegate groups and single delegates assigned to one room.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING
 

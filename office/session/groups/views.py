@@ -1,7 +1,5 @@
 """The page on which discussion groups are created and get their leaders and members."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 The appraiser is the council's committee that examines a draft before the session.
 """
 
-from __future__ import annotations
-
 import logging
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ is the council's dated register of delegates and posts. Respondents are the offi
 answer the delegates' questions.
 """
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 

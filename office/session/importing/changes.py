@@ -3,8 +3,6 @@
 The plan is the session as the import would store it.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

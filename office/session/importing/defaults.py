@@ -5,8 +5,6 @@ reused. The roster is the council's dated register of delegates and posts. A `Pl
 session the files update (`target`), and which tables they lack (`supplied`).
 """
 
-from __future__ import annotations
-
 from itertools import count
 from typing import TYPE_CHECKING
 

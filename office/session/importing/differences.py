@@ -3,8 +3,6 @@
 A plan is the session as an import would store it: details, sittings, items, people and rooms.
 """
 
-from __future__ import annotations
-
 from difflib import SequenceMatcher
 from operator import attrgetter
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ A plan is all that a session is created from. An outline is the summary of a sto
 roster is the council's dated register of delegates.
 """
 
-from __future__ import annotations
-
 import logging
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ which it is stored. The lender is the stored session whose people are reused if 
 delegates. The roster, the council's dated register of delegates, can supply them instead.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import date
 from typing import TYPE_CHECKING

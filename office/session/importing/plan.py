@@ -7,8 +7,6 @@ The slow steps run in a child process, and only after their input has changed.
 `before` is the target, or else the council's current session.
 """
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, NamedTuple
 

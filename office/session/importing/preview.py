@@ -3,8 +3,6 @@
 The roster is the council's dated register of delegates.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

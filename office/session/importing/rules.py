@@ -4,8 +4,6 @@ A plan is the session as it will be stored; `before` is the stored session that 
 follows.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """The state of an import in progress: its files, the clerk's decisions and the last reading."""
 
-from __future__ import annotations
-
 import zlib
 from collections import Counter
 from typing import TYPE_CHECKING, TypeVar

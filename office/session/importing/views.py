@@ -4,8 +4,6 @@
 person. The roster is the council's dated register of delegates.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

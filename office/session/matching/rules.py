@@ -5,8 +5,6 @@ same term of office. Without either, the row becomes a `Doubt`: a question that 
 the import's preview. A plan is the session that was read from the file.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter, defaultdict
 from difflib import SequenceMatcher, get_close_matches

@@ -4,8 +4,6 @@ Closed business is what the council dealt with in a private sitting. A meeting h
 if any of its record is hidden for that reason.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

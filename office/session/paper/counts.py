@@ -4,8 +4,6 @@ A personnel ballot (an election or a confidence vote) has a `sheet`, its list of
 entered on a page of its own.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import UserError

@@ -5,8 +5,6 @@ the sitting is run, where somebody else is signed in. A proof is an encrypted to
 has just identified themselves there.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

@@ -1,7 +1,5 @@
 """Writes the counting committee's minutes, with dots where a figure must be added by hand."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

@@ -4,8 +4,6 @@ A vote is misjudged if its result was declared under a repealed rule, which set 
 of all delegates, and the present law gives somebody another outcome.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from functools import partial
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ A series is a set of votes that belong together: on one draft issue by issue, or
 at once. Each issue or draft is a part. A block is a paragraph or table of the printout.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

@@ -3,8 +3,6 @@
 A question is an ordinary vote. A ballot on persons has a `sheet`, its list of names.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

@@ -1,7 +1,5 @@
 """Names a vote on paper and in lists. An election's later round says which round it is."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

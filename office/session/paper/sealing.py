@@ -1,7 +1,5 @@
 """The counting committee's record of sealing paper ballots (model regulations, Form 4)."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

@@ -4,8 +4,6 @@ A personnel vote is an election or a confidence vote. Its `Sheet` is the ballot'
 for each person and, in an election, a part for each post.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

@@ -5,8 +5,6 @@ confidence vote. Its sheet has a line for each person, and a mark is a choice th
 on a line.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import asdict

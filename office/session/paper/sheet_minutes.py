@@ -5,8 +5,6 @@ an election, a part for each post. A mark is a choice that a voter can make on a
 printed where something must be written by hand.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

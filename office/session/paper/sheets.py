@@ -4,8 +4,6 @@ A sheet here is one printout, chosen by its key. `vote.sheet` is something else:
 of an election or a confidence vote. Closed business is what was dealt with in private.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

@@ -3,8 +3,6 @@
 Their device was cut off, or their remote room never reported its hands.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

@@ -5,8 +5,6 @@ its electronic ballot box, which trustees open with their keys; a sealing is one
 tracker is the code by which a voter finds their ballot.
 """
 
-from __future__ import annotations
-
 from itertools import zip_longest
 from typing import TYPE_CHECKING
 

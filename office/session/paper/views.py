@@ -5,8 +5,6 @@ personnel ballot (an election or a confidence vote). Closed business is what was
 private.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlencode
 

@@ -1,7 +1,5 @@
 """Prints sign-in cards and PIN slips, and asks before it replaces earlier ones."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.auth import accounts, cards

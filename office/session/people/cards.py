@@ -1,7 +1,5 @@
 """Sign-in cards on paper: a card with its QR code, and the PIN on a slip to be torn off."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import segno

@@ -3,8 +3,6 @@
 A remote room is a room elsewhere that joins the hall by video.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.auth.rights import ATTENDING, LEADING

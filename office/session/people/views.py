@@ -1,7 +1,5 @@
 """The pages of a session's people: the list, one person, the end of a mandate."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.auth import accounts

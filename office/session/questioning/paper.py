@@ -4,8 +4,6 @@ Questioning (chất vấn) is the part of a session in which delegates question 
 is a question handed in in writing, and a promise is a commitment made in an answer.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -5,8 +5,6 @@ chosen for it, and sorting a question assigns it to a group. `ticked` has the va
 checkboxes.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import NotFound, UserError

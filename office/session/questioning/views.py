@@ -5,8 +5,6 @@ group is a topic chosen for it, and sorting a question assigns it to a group. A 
 commitment made in an answer.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

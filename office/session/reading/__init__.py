@@ -4,8 +4,6 @@ Where a file is unclear, the reader assumes the likely answer and adds a questio
 the `Review`, which the import's preview shows. `Decisions` are the clerk's answers and corrections.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

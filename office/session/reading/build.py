@@ -5,8 +5,6 @@
 one constituency.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from itertools import count

@@ -4,8 +4,6 @@
 `Entries` are records, each paired with its row. An item's label is its number as written.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING

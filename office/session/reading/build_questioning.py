@@ -4,8 +4,6 @@ Questioning is the part of a session in which delegates question office holders.
 is a topic chosen for it. `row.report` notes a problem for the import's preview.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING

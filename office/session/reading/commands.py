@@ -4,8 +4,6 @@ A `SessionPlan` is the session as its files state it. The functions here convert
 kind each, to those of the hub (the server that runs sittings).
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

@@ -1,7 +1,5 @@
 """The records read from a session's files, each kept beside its row for reporting problems."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, TypeVar
 

@@ -1,7 +1,5 @@
 """The office's own words for a session's tables, kinds of business, roles and sections."""
 
-from __future__ import annotations
-
 from functools import cache
 from importlib.resources import files
 

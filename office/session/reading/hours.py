@@ -5,8 +5,6 @@ The rows are those of an imported programme. `part` is the part of the day: "sá
 run is an item with a stated hour or length, and the items below it that have neither.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import date, time
 from itertools import groupby, pairwise

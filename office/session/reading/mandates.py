@@ -5,8 +5,6 @@ clerk on the preview and returns the answer; its first choice holds until then. 
 DELEGATES, PEOPLE (guests and staff), KEEP and SKIP.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

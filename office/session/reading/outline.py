@@ -6,8 +6,6 @@ out, and `row.wanted` says that the clerk has chosen to keep it. `doubt` and `pu
 clerk on the preview; the first choice holds until they answer.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

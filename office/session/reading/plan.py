@@ -1,8 +1,6 @@
 """A session as the office has written it down, read from a file and not yet stored."""
 
-from __future__ import annotations
-
-from datetime import date, time
+import datetime
 from enum import StrEnum
 
 from msgspec import Struct
@@ -31,8 +29,8 @@ class PlannedSession(Struct, frozen=True, kw_only=True):
     number: int | None = None
     name: str = ""
     kind: str = ""
-    start: date | None = None
-    end: date | None = None
+    start: datetime.date | None = None
+    end: datetime.date | None = None
     venue: str = ""
     delegates_total: int | None = None
     resolutions_adopted: int | None = None
@@ -42,10 +40,10 @@ class PlannedSitting(Struct, frozen=True, kw_only=True):
     """One sitting, with its hours as far as they are known."""
 
     id: str
-    date: date | None = None
+    date: datetime.date | None = None
     part: str = ""
-    start: time | None = None
-    end: time | None = None
+    start: datetime.time | None = None
+    end: datetime.time | None = None
     title: str = ""
 
 
@@ -60,7 +58,7 @@ class PlannedItem(Struct, frozen=True, kw_only=True):
     kind: ItemKind = ItemKind.OTHER
     presenter: str = ""
     appraiser: str = ""
-    start: time | None = None
+    start: datetime.time | None = None
     minutes: int = 0
     resolution_no: int | None = None
     parallel: bool = False

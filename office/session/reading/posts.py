@@ -4,8 +4,6 @@ The rows are those of an imported list. Posts are compared in lower case without
 is chair, "pho" vice, "hdnd" People's Council, "chu toa" presiding and "thu ky" secretary.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Reads a session from a JSON file of the form `hdnd-session/1`."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

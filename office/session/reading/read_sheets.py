@@ -5,8 +5,6 @@ and questions for the import's preview. `row.why` is the reason why a row is lef
 `row.across` says that one text spans several columns.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

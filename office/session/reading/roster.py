@@ -7,8 +7,6 @@ keep it. `doubt` and `put_question` ask the clerk on the preview; the first choi
 answer. `is_nobody` says that a text is not a person's name.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, replace
 from itertools import pairwise

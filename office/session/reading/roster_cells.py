@@ -5,8 +5,6 @@ left out, and `row.corrected` the cells that the clerk has retyped. `row.put` se
 `row.fill` only an empty one. Questions go to the clerk, on the import's preview.
 """
 
-from __future__ import annotations
-
 import re
 from itertools import count
 from typing import TYPE_CHECKING

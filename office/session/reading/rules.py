@@ -3,8 +3,6 @@
 A draft is the session as read from imported files, with each record beside its row.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import date, datetime, time, timedelta
 from itertools import pairwise

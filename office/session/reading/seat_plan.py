@@ -4,8 +4,6 @@ Rules of this file: the stage is at the top, units are those of the drawn plan (
 seat's id is its label, so that a delegate's `seat` names it.
 """
 
-from __future__ import annotations
-
 import re
 from math import asin, cos, sin
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The workbook an office fills in: headings, lists to choose from, an example in each table."""
 
-from __future__ import annotations
-
 import io
 from datetime import date, time
 from typing import TYPE_CHECKING

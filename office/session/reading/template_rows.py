@@ -1,7 +1,5 @@
 """What stands in the rows of a session's workbook: its records, or one example of each."""
 
-from __future__ import annotations
-
 from datetime import date, time
 from typing import TYPE_CHECKING
 

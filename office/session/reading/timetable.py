@@ -5,8 +5,6 @@ A block is one table of an imported file. `row.why` is the reason why a row is n
 evening. `put_question` asks the clerk on the preview; the first choice holds until they answer.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import re
 from datetime import date, time, timedelta

@@ -1,7 +1,5 @@
 """What the title lines above a table say of the session: council, number, term and days."""
 
-from __future__ import annotations
-
 import re
 from datetime import date
 from itertools import takewhile

@@ -4,8 +4,6 @@ A block is one table of an imported file. `row.why` is the reason why a row is l
 one that states a sum, and empty for an ordinary record.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ A rehearsal is a simulated sitting that tests the hall's machine, network and ta
 the server process.
 """
 
-from __future__ import annotations
-
 import fcntl
 import os
 import re

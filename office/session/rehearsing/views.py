@@ -3,8 +3,6 @@
 A rehearsal is a simulated sitting that tests the hall's machine, network and tablets.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from starlette.responses import JSONResponse, Response

@@ -1,7 +1,5 @@
 """The hall's plan as a picture: every seat, who sits there, and what is still free."""
 
-from __future__ import annotations
-
 from math import hypot
 from typing import TYPE_CHECKING
 

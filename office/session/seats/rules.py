@@ -1,7 +1,5 @@
 """Who sits where: seats given, exchanged, and a plan made for everybody."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

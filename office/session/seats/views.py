@@ -1,7 +1,5 @@
 """The pages of the hall's plan: the picture, one seat at a time, and another plan from a file."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import UserError

@@ -1,7 +1,5 @@
 """The settings as the office reads them: in groups, each with its bounds, default and law."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
@@ -147,7 +145,7 @@ def parse_settings_form(form: Mapping[str, str], language: str = "vi") -> Parsed
         try:
             changes[key] = value = _value(setting, given)
             refuse_wrong_setting(key, value)
-        except (ValueError, UserError):
+        except ValueError, UserError:
             changes.pop(key, None)
             wrong[key] = _refusal(setting, language)
     return ParsedSettings(changes, wrong)

@@ -1,7 +1,5 @@
 """The rules by which votes pass, as the office reads and writes them."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

@@ -4,8 +4,6 @@ Each step is one line of the session's checklist. The desk is the console from w
 the sitting, and the displays are the hall's screens.
 """
 
-from __future__ import annotations
-
 from datetime import date, datetime, time
 from typing import TYPE_CHECKING
 from urllib.parse import quote

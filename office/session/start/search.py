@@ -1,7 +1,5 @@
 """Offers sessions, meetings and agenda items to search, without loading any past session."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 from urllib.parse import quote

@@ -3,8 +3,6 @@
 A step is one line of the checklist for preparing the session.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from functools import partial
 from typing import TYPE_CHECKING

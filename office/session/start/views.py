@@ -1,7 +1,5 @@
 """Every session, how it stands, and what to do next."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.hooks import Slot

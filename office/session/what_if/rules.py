@@ -4,8 +4,6 @@ The figures are those of an ordinary vote, a confidence rating or a vote of conf
 the number of which shares are taken, such as all delegates or the returned ballots.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """A key in a PKCS#12 file that came with the request, and a test key made on the spot."""
 
-from __future__ import annotations
-
 import re
 from datetime import UTC, datetime, timedelta
 from functools import cached_property
@@ -51,7 +49,7 @@ class FileKey(Struct, frozen=True, dict=True):
         """The private key and its certificates, the signer's first."""
         try:
             result = pkcs12.load_key_and_certificates(self.content, self.password.encode() or None)
-        except (ValueError, UnsupportedAlgorithm):
+        except ValueError, UnsupportedAlgorithm:
             is_key_file = PKCS12_START.match(self.content)
             raise UserError(
                 "signing.file_locked" if is_key_file else "signing.file_other"

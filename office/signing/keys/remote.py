@@ -5,8 +5,6 @@ A credential is one of the signer's keys at the service. A grant is the service'
 certificate must sign.
 """
 
-from __future__ import annotations
-
 import asyncio
 from base64 import b64encode
 from contextlib import suppress
@@ -149,5 +147,5 @@ def _call_service(call: Callable[[ClientSession], Awaitable[Result]]) -> Result:
 
     try:
         return asyncio.run(run())
-    except (ClientError, TimeoutError, SigningError, LookupError, TypeError, ValueError):
+    except ClientError, TimeoutError, SigningError, LookupError, TypeError, ValueError:
         raise UserError("signing.remote_away") from None

@@ -3,8 +3,6 @@
 An account's user id is a citizen number, so it is stored encrypted.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING
 

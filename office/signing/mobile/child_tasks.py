@@ -4,8 +4,6 @@ A credential is one of the signer's keys at the service. It is fit if its certif
 trusted and meant for signing. The holder is the person or body whose certificate must sign.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING
 

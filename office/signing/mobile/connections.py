@@ -1,7 +1,5 @@
 """Opens VNPT SmartCA or Viettel MySign, and declares both for the administrator's page."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -7,8 +7,6 @@ signature field shows. A person signs one; issuing a paper takes three: number, 
 allotment is the number and date that a paper gets when it is issued.
 """
 
-from __future__ import annotations
-
 import secrets
 from contextlib import contextmanager
 from functools import cached_property

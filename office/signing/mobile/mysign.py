@@ -4,8 +4,6 @@ It implements `services.Service`. A credential is one of the signer's keys at th
 names one document in a request.
 """
 
-from __future__ import annotations
-
 from base64 import b64encode
 from contextlib import suppress
 from time import monotonic

@@ -6,8 +6,6 @@ person or body whose certificate must sign. An edition is a paper's id with the 
 that the signer saw.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING
 

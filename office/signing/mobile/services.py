@@ -1,7 +1,5 @@
 """The interface of a service for signing by phone, and which of them are set up."""
 
-from __future__ import annotations
-
 import re
 from base64 import b64decode
 from typing import TYPE_CHECKING, Protocol

@@ -4,8 +4,6 @@ It implements `services.Service`. A credential is one of the signer's keys at th
 names one document in a request.
 """
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote

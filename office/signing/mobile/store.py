@@ -3,8 +3,6 @@
 A batch is the papers that one signer signs through a phone in one go; an item is one of them.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct

@@ -4,8 +4,6 @@ The accounts are at a service for signing by phone. A batch is the papers that o
 through a phone in one go; an item is one of them.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -6,8 +6,6 @@ fields that are reserved for the signers, the number, the date and the seal. Pro
 authorities' answers that a certificate is not revoked.
 """
 
-from __future__ import annotations
-
 from io import BytesIO
 from itertools import groupby
 from typing import TYPE_CHECKING, Any

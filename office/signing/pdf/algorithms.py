@@ -1,7 +1,5 @@
 """Accepts two older forms of cryptography that genuine government papers use."""
 
-from __future__ import annotations
-
 import hashlib
 from typing import TYPE_CHECKING, Any
 

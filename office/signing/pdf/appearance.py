@@ -3,8 +3,6 @@
 PDF/A-1 has no transparency, so a picture is a stencil: ink where it is dark, nothing elsewhere.
 """
 
-from __future__ import annotations
-
 from datetime import date, datetime
 from io import BytesIO
 from typing import TYPE_CHECKING, Any

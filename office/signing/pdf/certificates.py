@@ -4,8 +4,6 @@ The trusted authorities are those whose certificates the operator has put into t
 `signing_roots_dir`. The holder is the person or body whose certificate must sign.
 """
 
-from __future__ import annotations
-
 import asyncio
 import re
 from contextlib import suppress
@@ -53,7 +51,7 @@ def load_chain(chain: Iterable[bytes]) -> list[x509.Certificate]:
         # Parsing is lazy, so each one is read whole here.
         if certificates and all(certificate.native for certificate in certificates):
             return certificates
-    except (ValueError, TypeError, KeyError):
+    except ValueError, TypeError, KeyError:
         pass
     raise UserError("signing.certificate_unreadable")
 

@@ -4,8 +4,6 @@ A revision is one update that was appended to a PDF. `Since` says what has happe
 since a signature.
 """
 
-from __future__ import annotations
-
 import asyncio
 from io import BytesIO
 from typing import TYPE_CHECKING, Any

@@ -5,8 +5,6 @@ signature field shows. A time stamp is something else: a server's proof of when 
 Proofs are the authorities' answers that a certificate is not revoked.
 """
 
-from __future__ import annotations
-
 import asyncio
 import hashlib
 from io import BytesIO
@@ -70,7 +68,7 @@ def prepare(
         update = Update(BytesIO(pdf), strict=False)  # another program may have signed before
         steps = PdfCMSEmbedder().write_cms(stamp.field, update, existing_fields_only=True)
         field = next(steps).get_object()
-    except (SigningError, PdfError):
+    except SigningError, PdfError:
         raise UserError("signing.no_field", field=stamp.field) from None
     draw_into(update, field, stamp, chain[0], when)
     name, kind = name_in(chain[0].subject), SigSeedSubFilter.PADES
@@ -160,7 +158,7 @@ async def _with_time(
         token = find_unique_cms_attribute(info["unsigned_attrs"], "signature_time_stamp_token")
         context, imprint = ValidationContext(**trust_of(settings)), _imprint_of(info)
         result = await validate_tst_signed_data(token["content"], context, imprint)
-    except (TimestampRequestError, ClientError, OSError, ValueError):
+    except TimestampRequestError, ClientError, OSError, ValueError:
         raise UserError("signing.time_away") from None
     if not (result["intact"] and result["valid"]) or result["trust_problem_indic"]:
         raise UserError("signing.time_untrusted")

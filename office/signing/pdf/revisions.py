@@ -5,8 +5,6 @@ field on a page. The result is a `Since`, which says whether only further signat
 the content may have changed.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from pyhanko.pdf_utils.generic import ArrayObject, IndirectObject

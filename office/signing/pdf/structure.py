@@ -3,8 +3,6 @@
 A widget is the annotation that draws a form field on a page.
 """
 
-from __future__ import annotations
-
 import re
 from contextlib import suppress
 from itertools import islice

@@ -1,7 +1,5 @@
 """Renders a PDF's pages, finds its signature fields, and makes a picture black and white."""
 
-from __future__ import annotations
-
 from io import BytesIO
 from typing import Any
 

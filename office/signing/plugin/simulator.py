@@ -3,8 +3,6 @@
 The plug-in is the Government Cipher Committee's signing program on the signer's PC.
 """
 
-from __future__ import annotations
-
 import json
 import logging
 import re

@@ -116,7 +116,7 @@ async def _uploaded_file(request: Request) -> bytes:
         async with request.form(max_files=1, max_fields=MAX_FIELDS) as form:
             file = form.get("uploadfile")
             return await file.read() if isinstance(file, UploadFile) else b""
-    except (HTTPException, ValueError):  # a malformed body
+    except HTTPException, ValueError:  # a malformed body
         return b""
 
 

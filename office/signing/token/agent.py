@@ -4,8 +4,6 @@ A token is a USB signing key, and its holder is the person at this PC. Typing th
 grant for several signatures, which the page names in its later requests.
 """
 
-from __future__ import annotations
-
 import secrets
 import time
 from base64 import b64encode

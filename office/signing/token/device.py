@@ -1,7 +1,5 @@
 """A PKCS#11 token in this PC, through its maker's library."""
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
@@ -22,7 +20,7 @@ class Device:
     def __init__(self, library: str, label: str = "") -> None:
         try:
             self._library, self._label = pkcs11.lib(library), label
-        except (pkcs11.PKCS11Error, OSError, RuntimeError):
+        except pkcs11.PKCS11Error, OSError, RuntimeError:
             raise UserError("signing.token_library", library=library) from None
 
     def chain(self) -> list[x509.Certificate]:
@@ -45,7 +43,7 @@ class Device:
         try:
             with self._token().open(user_pin=pin) as session:
                 yield session
-        except (pkcs11.PinIncorrect, pkcs11.PinLenRange, pkcs11.PinInvalid):
+        except pkcs11.PinIncorrect, pkcs11.PinLenRange, pkcs11.PinInvalid:
             raise UserError("signing.token_pin_wrong") from None
         except pkcs11.PinLocked:
             raise UserError("signing.token_locked") from None

@@ -6,8 +6,6 @@ browser brings its value. `errand` is the queue of papers, each as its id and th
 that the signer saw.
 """
 
-from __future__ import annotations
-
 from base64 import b64encode
 from hashlib import sha256
 from typing import TYPE_CHECKING

@@ -6,8 +6,6 @@ dated step such as "issued", and a mark is its day and paper. A relation says th
 replaces, annuls, suspends or is based on another. An entered relation is stored as a link.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 

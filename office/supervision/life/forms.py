@@ -5,8 +5,6 @@ suspends or is based on another. `OWN_DATES` are the two kinds that name no othe
 a part of this one starts or ends on a day of its own.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import date
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ A `Life` is here a draft or proposal. Which acts amend or repeal which is loaded
 filter asks for a status.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ is a paragraph or table, and a `Place` is an article, clause or point. A `Relati
 concerns such places, and `Force` says whether one is in force.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

@@ -5,8 +5,6 @@ One with a `subject` was adopted in a recorded session. A stage is a dated step 
 "proposed" or "issued", and a `Mark` is its day and paper.
 """
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A relation says that one act amends, replaces, annuls, suspends or is based on a
 that act by its number.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

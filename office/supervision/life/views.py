@@ -6,8 +6,6 @@ dated step such as "issued", and a mark is its day and paper. A subject is the k
 name a resolution or its article; only resolutions of recorded sessions have one.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from datetime import date
 from typing import TYPE_CHECKING, Any

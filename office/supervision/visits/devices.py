@@ -4,8 +4,6 @@ On a field visit people take notes on their phones, often offline. Each device r
 notes are still `waiting` to be sent.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import select

@@ -1,7 +1,5 @@
 """The forms for the plan of a supervision's field visit, and for the text of its minutes."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace

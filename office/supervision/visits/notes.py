@@ -5,8 +5,6 @@ It has the entry's key and a rising revision number, so that a repeated sending 
 record is the visit's minutes; `closed_at` is the id of the last entry that they hold once closed.
 """
 
-from __future__ import annotations
-
 import io
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ officials of the place visited. `visit.told` stores for each who was last notifi
 fingerprint of what they were told.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.clock import localtime

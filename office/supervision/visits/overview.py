@@ -4,8 +4,6 @@ A holder is a person whose device may hold unsent notes. An audience is either t
 visit or its host. The record is the visit's minutes.
 """
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 

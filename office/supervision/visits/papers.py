@@ -5,8 +5,6 @@ photo taken on a field visit. An entry's `site` is the spot where it was taken; 
 the running web application.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

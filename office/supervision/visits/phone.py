@@ -4,8 +4,6 @@ An entry is one note or photo taken on a field visit. A sending is one version o
 submits it.
 """
 
-from __future__ import annotations
-
 import re
 from functools import wraps
 from typing import TYPE_CHECKING, Any

@@ -4,8 +4,6 @@ Members take notes on a field visit on their phones, often offline, and each dev
 it has not yet sent. The record is the visit's minutes.
 """
 
-from __future__ import annotations
-
 from enum import StrEnum, auto
 from typing import TYPE_CHECKING
 

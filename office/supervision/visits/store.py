@@ -4,8 +4,6 @@ A supervision's delegation is the team that carries it out. A visit's record is 
 entry is a note or photo taken on it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select

@@ -1,7 +1,5 @@
 """Counts how many of a supervision's field visits were made, for the display of its progress."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import Select, func, select

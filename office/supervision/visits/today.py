@@ -3,8 +3,6 @@
 A visit's record is its minutes. A holder is a person whose device may hold unsent notes.
 """
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from typing import TYPE_CHECKING, Any
 

@@ -4,8 +4,6 @@ A visit is a field trip of a supervision's team, and its record is its minutes. 
 or photo taken on a field visit.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from msgspec.structs import replace

@@ -4,8 +4,6 @@ Its monthly and yearly reports list that work. A group is a group of delegates. 
 committee's verification report on a draft.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select, true

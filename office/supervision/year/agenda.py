@@ -6,8 +6,6 @@ later round changes it. To file a draft is to put its PDF among the session's do
 is the key that links an agenda item to a round.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy import select

@@ -3,8 +3,6 @@
 A programme is one body's plan of supervision for a year.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A programme is one body's plan of supervision for a year, and a proposal asks to
 it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, LongTextField, TextField

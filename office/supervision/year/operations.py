@@ -5,8 +5,6 @@ is a set of accepted proposals that one paper adopts: round 0 is the programme i
 later round changes it. Only a thematic line gets a supervision of its own.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, Any
 

@@ -4,8 +4,6 @@ A subject is here a supervision's topic. A proposal asks to put a supervision in
 programme.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import TYPE_CHECKING, NamedTuple
 

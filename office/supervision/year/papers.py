@@ -6,8 +6,6 @@ later round changes it. A paper's `key` is `<year>-<body>-<round>`; each `…_pa
 None if there is no such paper.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.rights import actor_of

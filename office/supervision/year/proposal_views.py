@@ -4,8 +4,6 @@ A programme is one body's plan of supervision for a year, and a line is one acti
 proposal asks to add, move or drop a line. The programme's keeper is whoever may decide on it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

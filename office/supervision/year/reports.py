@@ -5,8 +5,6 @@ the year, and each of its `lines` is one planned activity. A paper's `key` is
 `<year>-<body>-<month>`.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from typing import TYPE_CHECKING
 

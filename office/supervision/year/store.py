@@ -6,8 +6,6 @@ later round changes it. To keep a programme is to decide on it and write its pap
 the key of a paper or an agenda item, such as `programme:2027-council-0`.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date
 from functools import cached_property

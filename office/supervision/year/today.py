@@ -4,8 +4,6 @@ A programme is one body's plan of supervision for a year; round 0 adopts it, and
 it. A return is a body's monthly report.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

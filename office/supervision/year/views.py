@@ -5,8 +5,6 @@ is a set of accepted proposals that one paper adopts: round 0 is the programme i
 later round changes it. To keep a programme is to be allowed to decide on it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from hub.errors import NotFound, UserError

@@ -5,8 +5,6 @@ who assigned it. The page sets the plain attributes of a form, such as `present`
 validated.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.forms import (

@@ -3,8 +3,6 @@
 A revision is the change log's record of one row `before` and `after` a change.
 """
 
-from __future__ import annotations
-
 from itertools import groupby
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A task's source is here a promise made in questioning, or a resolution. An `Acco
 of a session as it is read from the session's journal.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import UserError

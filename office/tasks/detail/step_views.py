@@ -4,8 +4,6 @@ A step is one decision about a task, such as accepting a report or granting more
 them by the name that is used in the page's address.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

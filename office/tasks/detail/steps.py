@@ -5,8 +5,6 @@ who assigned it. A request is a request for more time. A task's source is the te
 from, such as an article of a resolution. `STEPS`, at the end, pairs each form with its action.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """The page of a task."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import literal, select

@@ -6,8 +6,6 @@ A task's lead is the body (an agency or committee) that answers for it; helpers 
 co-operate.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode

@@ -6,8 +6,6 @@ gone to another body. A task's lead is the body (an agency or committee) that an
 helpers are bodies that co-operate.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, Any
 

@@ -4,8 +4,6 @@ A task's lead is the body (an agency or committee) that answers for it. The visi
 user, link holder or clerk who acts for it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

@@ -1,7 +1,5 @@
 """A report and a request for more time as they are typed. A draft may lack anything."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text

@@ -4,8 +4,6 @@ A link is a secret web address that opens the work without signing in. The lead 
 answers for the task.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

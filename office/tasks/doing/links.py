@@ -4,8 +4,6 @@ A link is a secret web address that opens the work without signing in. A link be
 to one person; a personal one works only while its address is that person's mailbox.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import structs

@@ -4,8 +4,6 @@ A task's lead is the body (an agency or committee) that answers for it; helpers 
 co-operate.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 

@@ -4,8 +4,6 @@ A link is a secret web address that opens the task without signing in. A task's 
 agency or committee) that answers for it; helpers are bodies that co-operate.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import exists, select

@@ -5,8 +5,6 @@ co-operate. The caller passes two tests that recognise its visitor: `leads` is a
 and `helps` about a helping body.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 

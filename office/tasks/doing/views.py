@@ -5,8 +5,6 @@ The visitor (`who`) is a signed-in user, the holder of a mailed link, or a clerk
 more time.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

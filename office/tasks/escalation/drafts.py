@@ -6,8 +6,6 @@ seven kinds it is. A paper's subject is the key under which it is stored:
 annulled.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

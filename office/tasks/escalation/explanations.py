@@ -5,8 +5,6 @@ that is still unanswered, and `given` the answer that awaits its verdict. A task
 (an agency or committee) that answers for it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import UserError

@@ -1,7 +1,5 @@
 """The forms for a step against a late task, such as an urging letter, and for explanations."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, LongTextField, TextField

@@ -4,8 +4,6 @@ A task's lead is the body (an agency or committee) that answers for it. It is si
 a mailed link. A step is one measure against the delay, such as an urging letter.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.errors import NotFound, UserError

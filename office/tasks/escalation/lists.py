@@ -4,8 +4,6 @@ A step is one measure against a late task, such as an urging letter; an explanat
 responsible body's account of its delay. "Việc hôm nay" is the user's page of to-dos.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select

@@ -3,8 +3,6 @@
 These are three of the steps (`Rung`) that the council can take against a late task.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 

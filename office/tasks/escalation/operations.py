@@ -5,8 +5,6 @@ seven kinds it is. It is taken when its paper is issued here, or when it is ente
 that was written elsewhere. A task's lead is the body (an agency or committee) that answers for it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

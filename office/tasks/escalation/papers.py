@@ -5,8 +5,6 @@ seven kinds it is. Papers are written on the office's common pages, where a subj
 `escalation:7:urge:1`) identifies each. `moved(action, subject)` returns the handler of such a page.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

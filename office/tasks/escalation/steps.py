@@ -6,8 +6,6 @@ agency or committee) that answers for it. A paper's subject is the key under whi
 stored.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from datetime import date

@@ -5,8 +5,6 @@ seven kinds it is. `words` are the office's stored templates and settings for th
 A slot is a placeholder in a template.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.deadlines.calculator import Deadlines

@@ -5,8 +5,6 @@ lead, the body that answers for it. A step is one measure against a late task, s
 urges it; its rung is which of the seven kinds it is.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text

@@ -3,8 +3,6 @@
 The first is the lead. The names of bodies are masked with `BODY` before the patterns run.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, NamedTuple
 

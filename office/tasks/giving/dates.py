@@ -4,8 +4,6 @@
 in lower case without diacritics ("marks"), at the same offsets.
 """
 
-from __future__ import annotations
-
 import re
 from calendar import monthrange
 from datetime import date

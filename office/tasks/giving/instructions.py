@@ -5,8 +5,6 @@ A subject is the key of the source that a task comes from, such as `petition:12`
 nay" is the user's page of to-dos.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

@@ -4,8 +4,6 @@ A sheet is the screen that shows a source's text, cut into pieces, beside the ta
 it; a line is one such task. The lead is the body that will answer for the task.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import structs

@@ -4,8 +4,6 @@ A subject is the key of the source that a task comes from, such as `petition:12`
 proposed task; it is held back if it was saved but not yet given.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 from urllib.parse import quote
 

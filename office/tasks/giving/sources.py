@@ -6,8 +6,6 @@ prefix, and returns nothing for what does not exist or may not become a task. Th
 where no user is asking. A `single` passage is not cut into several tasks.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

@@ -5,8 +5,6 @@ petition, makes just one task. A piece is a sentence or clause of it. The lead i
 answer for a task.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -5,8 +5,6 @@ line. A subject is the key of the source that a task comes from, such as `petiti
 the body that will answer for a task.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

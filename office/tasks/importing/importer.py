@@ -1,7 +1,5 @@
 """Imports tasks from a file. Whoever imports a task follows it up, as if they had given it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 import msgspec

@@ -4,8 +4,6 @@ An imported task's subject is a fingerprint of its words, body and deadline, by 
 import recognises it. The lead is the body that answers for a task.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING, Any
 

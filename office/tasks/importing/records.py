@@ -1,7 +1,5 @@
 """Stores a task of an earlier register. Its bodies have long known of it, so nobody is told."""
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

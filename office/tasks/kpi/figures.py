@@ -5,8 +5,6 @@ of work count tasks or petitions by body; the others count sessions or papers. A
 a measure's table.
 """
 
-from __future__ import annotations
-
 from functools import lru_cache, partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 

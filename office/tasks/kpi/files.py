@@ -4,8 +4,6 @@ The KPI sheet shows each measure beside its target. A measure is one performance
 as a `part` that met it out of a `whole`. `Sheets` maps a table's title to its headings and rows.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING, Any
 

@@ -4,8 +4,6 @@ A measure is one performance indicator, counted as a `part` that met it out of a
 one row of its table, such as one resolution.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple

@@ -5,8 +5,6 @@ is that pair. A journal is a session's log of events, and an `Account` is the re
 here without state secrets.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from datetime import timedelta

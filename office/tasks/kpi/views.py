@@ -3,8 +3,6 @@
 A measure is one performance indicator, counted as a `part` that met it out of a `whole`.
 """
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Who is away on a day, and the warning when a deadline falls on it."""
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING, Any
 

@@ -3,8 +3,6 @@
 A clash is a task's deadline that falls into an absence.
 """
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from typing import TYPE_CHECKING, Any
 

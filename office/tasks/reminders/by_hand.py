@@ -4,8 +4,6 @@ A task's lead is the body (an agency or committee) that answers for it. It is re
 user account or an e-mail address to notify.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 These say how many days before and after a task's deadline its body is reminded.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select

@@ -1,7 +1,5 @@
 """A person's deadlines as a calendar that a telephone subscribes to, at a secret address."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit

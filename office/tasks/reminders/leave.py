@@ -1,7 +1,5 @@
 """Enters and removes an absence, together with the deputy's rights."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select

@@ -5,8 +5,6 @@ before and after the deadline, for the council or for one unit. A step is one su
 negative before the deadline.
 """
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

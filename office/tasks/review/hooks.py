@@ -5,8 +5,6 @@ A mark is the task's `source_change`: it says what changed, until somebody keeps
 withdraws the task.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from functools import partial
 from typing import TYPE_CHECKING

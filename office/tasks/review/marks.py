@@ -6,8 +6,6 @@ the source's fingerprint when somebody chose to keep the task regardless. These 
 task's marks.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select

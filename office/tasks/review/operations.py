@@ -5,8 +5,6 @@ its `source_change` awaits a decision. Its terms are its quoted words, title, de
 lead, the body that answers for it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select

@@ -5,8 +5,6 @@ marked while a change of its source awaits a decision. Its terms are its words, 
 responsible body.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import false, or_, select

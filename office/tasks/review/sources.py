@@ -4,8 +4,6 @@ A subject is the key of the source that a task comes from, such as `petition:12`
 source's text. A `Relation` says that a later act amends or repeals a resolution.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from functools import cached_property
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ The gold button is the page's one main action. A request is a request for more t
 measure against a late task, and a task's lead is the body that answers for it.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sqlalchemy import Select, select

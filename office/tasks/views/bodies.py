@@ -1,7 +1,5 @@
 """How each body has done with the tasks it leads, and the record of one."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func, select

@@ -1,7 +1,5 @@
 """Five weeks of deadlines, at most three a day."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from datetime import date, timedelta
 from functools import partial

@@ -4,8 +4,6 @@ A task may wait for a verdict on a report, a decision on more time (by its giver
 the council's leaders), or a review because its source has changed.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from sqlalchemy import case, select

@@ -3,8 +3,6 @@
 A subject is the key of the source that a task comes from, such as `petition:12`.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import date
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """Which tasks a board or a calendar shows: whose they are, and the table's other filters."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import TYPE_CHECKING
 

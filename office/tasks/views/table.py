@@ -1,7 +1,5 @@
 """The table of tasks, its saved views and its export."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import TYPE_CHECKING
 

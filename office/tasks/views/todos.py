@@ -1,7 +1,5 @@
 """What waits for whoever has assigned tasks: reports, requests for time, and what is overdue."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote
 

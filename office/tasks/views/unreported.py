@@ -3,8 +3,6 @@
 A task's lead is the body (an agency or committee) that answers for it.
 """
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 from typing import TYPE_CHECKING, NamedTuple
 

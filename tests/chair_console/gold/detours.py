@@ -1,7 +1,5 @@
 """What happens in a sitting beside the gold key."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.agenda.agenda import FinishItem, StartItem

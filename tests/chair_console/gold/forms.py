@@ -1,7 +1,5 @@
 """What is typed into the forms that the gold key opens, and what counters enter."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

@@ -1,7 +1,5 @@
 """The gold key as the desk's TypeScript works it out from the parts that the hub would send."""
 
-from __future__ import annotations
-
 import json
 import select
 import subprocess

@@ -1,7 +1,5 @@
 """Random programmes in the words of offices; beside each line stands which vote it takes."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

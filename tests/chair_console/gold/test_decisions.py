@@ -1,7 +1,5 @@
 """In random sessions, every place agrees on every decision and the advice reaches the closing."""
 
-from __future__ import annotations
-
 import re
 from random import Random
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The gold key alone leads from the opening to the closing: all dealt with, each vote once."""
 
-from __future__ import annotations
-
 from collections import Counter
 from random import Random
 from typing import TYPE_CHECKING

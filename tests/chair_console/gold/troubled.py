@@ -1,7 +1,5 @@
 """A small council's session in which much goes wrong, with its journal and its right decisions."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.batch import EMPTY_CHECKPOINT, Batch, PendingCommand

@@ -1,7 +1,5 @@
 """A session in which whoever presides presses only the gold key; any refusal of it fails."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING
 

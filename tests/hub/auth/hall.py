@@ -1,7 +1,5 @@
 """The vocabulary of the doors' tests: a hall with two delegates, a clerk and an administrator."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

@@ -1,7 +1,5 @@
 """A clock that was wrong locks nobody out, and lets nobody stay, once it is put right."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

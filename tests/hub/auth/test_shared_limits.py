@@ -1,7 +1,5 @@
 """Tries are counted over all hubs while Redis is there, and by each hub when it is away."""
 
-from __future__ import annotations
-
 import time
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The gallery of all parts, served under the rules of the live pages, and a browser to see it."""
 
-from __future__ import annotations
-
 import http.server
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """Looking into a page: what it holds now, and waiting until it holds something."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:

@@ -1,7 +1,5 @@
 """A hub that follows a script: it drops, repeats, reorders, delays and falls silent on demand."""
 
-from __future__ import annotations
-
 import json
 import queue
 import socket

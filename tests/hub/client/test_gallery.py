@@ -1,7 +1,5 @@
 """The shared parts, seen and used in a real browser: shapes, words, keys and focus."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

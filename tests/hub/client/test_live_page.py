@@ -1,7 +1,5 @@
 """A screen in a real browser keeps to what the hub says, finds it again, and never pretends."""
 
-from __future__ import annotations
-
 import time
 from typing import TYPE_CHECKING
 

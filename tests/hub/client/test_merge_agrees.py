@@ -1,7 +1,5 @@
 """Whatever changes in a view: the hub's patch of it gives the screen exactly the new view."""
 
-from __future__ import annotations
-
 import json
 import random
 import subprocess

@@ -1,7 +1,5 @@
 """A real browser, a real hub, and a hub killed while a delegate votes."""
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """A golden journal of who took part from afar: `python -m tests.hub.golden.afar`, once."""
 
-from __future__ import annotations
-
 from hub.meeting.media.admission import Admit, SendOut
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting

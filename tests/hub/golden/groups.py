@@ -1,7 +1,5 @@
 """A golden journal of groups the office shared out: `python -m tests.hub.golden.groups`, once."""
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from hub.meeting.sitting.group_rooms import (

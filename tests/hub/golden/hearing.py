@@ -1,7 +1,5 @@
 """A golden journal of speakers afar: `python -m tests.hub.golden.hearing`, once."""
 
-from __future__ import annotations
-
 from hub.meeting.base import HUB_ACTOR
 from hub.meeting.media.remote_floor import AutoPauseClock, AutoResumeClock, ReleaseFloor
 from hub.meeting.sitting.session import OpenSitting

@@ -1,7 +1,5 @@
 """A golden journal of a machine whose clock is behind: `python -m tests.hub.golden.hours`, once."""
 
-from __future__ import annotations
-
 from hub.meeting.base import HUB_ACTOR, SECOND
 from hub.meeting.sitting.hours import CompareClocks, ConfirmHour
 from hub.meeting.sitting.session import OpenSitting

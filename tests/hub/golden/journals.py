@@ -4,8 +4,6 @@ A file holds a journal's rows, one JSON list a line, and beside it what every ey
 Written files stay as they are: they are what a hub of that time left in its folder.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A golden journal with a loss of events: `python -m tests.hub.golden.losses`, once."""
 
-from __future__ import annotations
-
 from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import AttendanceKind, Choice, Form
 from hub.meeting.rules.settings import Settings

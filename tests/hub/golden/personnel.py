@@ -3,8 +3,6 @@
 Chance seldom comes through a whole election: this sitting is played by a script.
 """
 
-from __future__ import annotations
-
 import random
 from typing import TYPE_CHECKING
 

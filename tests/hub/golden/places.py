@@ -1,7 +1,5 @@
 """A golden journal of hands counted in a remote room: `python -m tests.hub.golden.places`, once."""
 
-from __future__ import annotations
-
 from hub.meeting.kinds import AttendanceKind, Form
 from hub.meeting.sitting.attendance import CheckInCard, RecordAttendance
 from hub.meeting.sitting.session import OpenSitting

@@ -1,7 +1,5 @@
 """A golden journal of presentations: `python -m tests.hub.golden.presenting`, once."""
 
-from __future__ import annotations
-
 from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.base import HUB_ACTOR
 from hub.meeting.sitting.presentations import BlankWall, Present, ShowPage, StopPresenting

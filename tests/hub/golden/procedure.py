@@ -1,7 +1,5 @@
 """A golden journal of the council's procedure: `python -m tests.hub.golden.procedure`, once."""
 
-from __future__ import annotations
-
 from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.agenda.agenda_versions import ProposeAgendaChange, WithdrawAgendaChange
 from hub.meeting.agenda.insertion import InsertItem

@@ -1,7 +1,5 @@
 """A golden journal of questioning, written once: `python -m tests.hub.golden.questioning`."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from db.journal import GENESIS, Chain, Entry, Head

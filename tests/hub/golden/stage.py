@@ -1,7 +1,5 @@
 """A golden journal of a lost quorum and a blind count: `python -m tests.hub.golden.stage`, once."""
 
-from __future__ import annotations
-
 from hub.meeting.kinds import AttendanceKind, Form
 from hub.meeting.sitting.attendance import CheckIn, LeaveEarly, RecordAttendance
 from hub.meeting.sitting.session import OpenSitting

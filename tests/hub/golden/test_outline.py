@@ -1,7 +1,5 @@
 """Lists of sessions are told from a few events, and say what the whole journal says."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Whom an event leaves out sees nothing of their own change by it: their screens are not told."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

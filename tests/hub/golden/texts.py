@@ -1,7 +1,5 @@
 """A golden journal of a vote that names its texts: `python -m tests.hub.golden.texts`, once."""
 
-from __future__ import annotations
-
 from hub.meeting.base import HUB_ACTOR
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import GiveFloorTo

@@ -1,7 +1,5 @@
 """Random people who ask random things of a meeting, most of them such as make sense just then."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING, Any, get_origin
 

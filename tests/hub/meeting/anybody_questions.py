@@ -1,7 +1,5 @@
 """What random people choose among when they wish for something of questioning."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from hub.meeting.agenda.agenda import StartItem

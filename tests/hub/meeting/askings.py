@@ -1,7 +1,5 @@
 """The vocabulary of the tests of questioning: a sitting that questions on two groups of issues."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -3,8 +3,6 @@
 It knows no part and no field of a view, so it holds for those that are added later as well.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

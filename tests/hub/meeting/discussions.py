@@ -1,7 +1,5 @@
 """The vocabulary of the floor's tests: a sitting in the middle of a discussion."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

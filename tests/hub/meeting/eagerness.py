@@ -3,8 +3,6 @@
 Each crowd is bent on something besides: what takes many steps would else seldom come to its end.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:

@@ -1,7 +1,5 @@
 """The vocabulary of elections: posts, and a sitting with eighty present that fills them."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Self
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """What sort of thing a command's field takes."""
 
-from __future__ import annotations
-
 import enum
 from types import NoneType
 from typing import Any, get_args

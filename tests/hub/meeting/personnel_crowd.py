@@ -1,7 +1,5 @@
 """What anybody might put on a personnel ballot, and mark on the one before them."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import TYPE_CHECKING, Any
 

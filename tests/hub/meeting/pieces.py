@@ -1,7 +1,5 @@
 """Pieces of a meeting that a test needs and that are another subject's business."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """What random people can think of where votes belong together: series, amendments, subjects."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any, Protocol
 
 from hub.meeting.agenda.insertion import InsertItem

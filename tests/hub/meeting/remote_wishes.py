@@ -1,7 +1,5 @@
 """Whom anybody at the door might let in, or send back before it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from hub.meeting.media.admission import Admit, SendOut, is_afar

@@ -1,7 +1,5 @@
 """What a remote room's operator would ask for its people, who are too few to meet by chance."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:

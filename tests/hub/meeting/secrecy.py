@@ -1,7 +1,5 @@
 """What nobody may see, said once more and another way: an oracle for whatever a screen holds."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from hub.meeting.kinds import Form, Stage, Visibility, VoteStage

@@ -1,7 +1,5 @@
 """The vocabulary of the rules' tests: given this, when somebody asks that, then this happens."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Self
 
 import pytest

@@ -1,7 +1,5 @@
 """The vocabulary of votes that belong together: a hall of 80, three drafts more, and a series."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

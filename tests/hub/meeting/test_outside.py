@@ -1,7 +1,5 @@
 """What those who were shut out see once the doors are open again: case by case."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 import pytest

@@ -1,7 +1,5 @@
 """The vocabulary of votes: a hall in which people are present, and a vote somewhere on its way."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Self
 
 import pytest

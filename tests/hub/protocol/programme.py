@@ -1,7 +1,5 @@
 """A programme of somebody who has read `docs/integrate/protocol.md` and nothing else."""
 
-from __future__ import annotations
-
 import re
 import ssl
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """The programme that stands in the guide does word for word what the guide says of it."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import re

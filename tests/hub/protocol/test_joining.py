@@ -1,7 +1,5 @@
 """Every door, answer and goodbye is as the guide tells a programme that reads nothing else."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import re

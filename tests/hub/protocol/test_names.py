@@ -1,7 +1,5 @@
 """What the guide says of ids, of the sitting named and of a sitting in private is so."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 import pytest

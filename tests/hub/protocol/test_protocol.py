@@ -1,7 +1,5 @@
 """The written protocol is what the types say, and tools can read it."""
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """What an export of a record is, for tests: read back through its own types."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

@@ -1,7 +1,5 @@
 """A record in which everything has happened once: the journal's rows and the opened boxes."""
 
-from __future__ import annotations
-
 import hashlib
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """What a public export tells of a sitting that was closed for a time."""
 
-from __future__ import annotations
-
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Form
 from hub.meeting.sitting.closed import DecidePrivacy

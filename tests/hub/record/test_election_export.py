@@ -1,7 +1,5 @@
 """An election leaves the house as one object: its posts, names, rounds and results."""
 
-from __future__ import annotations
-
 import msgspec
 
 from hub.meeting.personnel.election_ballots import PrepareElection

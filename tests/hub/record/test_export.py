@@ -1,7 +1,5 @@
 """The whole session stands in its export, as those who were there saw it."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Hands from home are counted again from the presses themselves."""
 
-from __future__ import annotations
-
 import pytest
 
 from hub.meeting.kinds import Choice, Form

@@ -1,7 +1,5 @@
 """A record is proven whole; whatever is altered in it, the first event that is wrong is named."""
 
-from __future__ import annotations
-
 import pytest
 
 from db import journal

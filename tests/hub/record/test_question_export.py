@@ -1,7 +1,5 @@
 """What of questioning leaves the house: all of it for those who follow it up, little for others."""
 
-from __future__ import annotations
-
 import csv
 import io
 from datetime import date, timedelta

@@ -1,7 +1,5 @@
 """Every result is counted again from the ballots themselves, and every box looked into."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

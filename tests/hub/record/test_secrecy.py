@@ -1,7 +1,5 @@
 """What may not be told stands nowhere in the bytes of an export."""
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING, Any
 

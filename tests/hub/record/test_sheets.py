@@ -1,7 +1,5 @@
 """A personnel ballot in the record: counted again line by line, told without any whole ballot."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The vocabulary of the pages' tests: a house to visit, and guests with a browser each."""
 
-from __future__ import annotations
-
 import logging
 import re
 import socket

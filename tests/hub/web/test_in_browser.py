@@ -1,7 +1,5 @@
 """The doors' pages in a real browser: at three sizes, light and dark, by ear and by finger."""
 
-from __future__ import annotations
-
 import re
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """Whichever way somebody signs in, the next page is one that they may see and have use for."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

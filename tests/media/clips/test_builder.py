@@ -1,7 +1,5 @@
 """From recorded tones to clips: each holds its speaker's tone for its time, at one loudness."""
 
-from __future__ import annotations
-
 import random
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """A speech that lies in several recorded films is seen whole, in step with its sound."""
 
-from __future__ import annotations
-
 from itertools import groupby
 from typing import TYPE_CHECKING
 

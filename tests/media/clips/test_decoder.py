@@ -1,7 +1,5 @@
 """A recording whose tags are damaged is heard all the same, whichever PyAV reads it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

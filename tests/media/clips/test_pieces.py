@@ -1,7 +1,5 @@
 """Which pieces of which files make up a clip, and the hall's mix."""
 
-from __future__ import annotations
-
 from hub.meeting.media.clips import Span
 from media.clips.pieces import Piece, SourceFile, mixed, pieces_of, without
 

@@ -1,7 +1,5 @@
 """Recordings of known tones, and what is heard in a file: which tone, from when to when."""
 
-from __future__ import annotations
-
 import array
 import json
 import math
@@ -180,7 +178,7 @@ def _last(graph: av.filter.Graph, found: float) -> float:
     while True:
         try:
             said: Mapping[str, str] = graph.pull().metadata
-        except (av.error.BlockingIOError, av.error.EOFError):
+        except av.error.BlockingIOError, av.error.EOFError:
             return found
         found = float(said.get("lavfi.r128.I", found))
 

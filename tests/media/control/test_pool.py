@@ -1,7 +1,5 @@
 """Several media processes: heard on all of them, cut on all of them, and one dies alone."""
 
-from __future__ import annotations
-
 import asyncio
 import itertools
 import signal

@@ -1,7 +1,5 @@
 """The media process by itself: steered by hubs over its socket, and silent without them."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import re

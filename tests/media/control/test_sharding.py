@@ -1,7 +1,5 @@
 """Which process serves whom, what processes say to each other, and what they all have confirmed."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 import pytest

@@ -1,7 +1,5 @@
 """Real browsers: what is sent arrives in tone and colour, and a cut is a cut."""
 
-from __future__ import annotations
-
 import wave
 from array import array
 from math import pi, sin

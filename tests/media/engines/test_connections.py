@@ -1,7 +1,5 @@
 """Devices come, come again, leave and are shown the door; nothing of them stays behind."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from itertools import count

@@ -1,7 +1,5 @@
 """Real devices on real sockets: they are heard and seen when the chair lets them, and only then."""
 
-from __future__ import annotations
-
 import itertools
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """What comes by way of another process passes a second gate, packet by packet, with real keys."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

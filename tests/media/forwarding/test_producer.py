@@ -1,7 +1,5 @@
 """From the gate to the slots, packet by packet, with real keys and a clock of our own."""
 
-from __future__ import annotations
-
 import itertools
 from typing import TYPE_CHECKING
 

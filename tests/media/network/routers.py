@@ -1,7 +1,5 @@
 """A council's server behind one NAT router, and homes behind others, in network namespaces."""
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -1,7 +1,5 @@
 """Sound and picture are reached at addresses that come later than the process."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 import socket

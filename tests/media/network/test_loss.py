@@ -1,7 +1,5 @@
 """A network that loses one packet of twenty: pictures go on, and nobody storms for new ones."""
 
-from __future__ import annotations
-
 from contextlib import AsyncExitStack, asynccontextmanager
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """A delegate behind a router at home and a server behind another: heard, or told why not."""
 
-from __future__ import annotations
-
 from contextlib import AsyncExitStack, asynccontextmanager
 from typing import TYPE_CHECKING, NamedTuple
 

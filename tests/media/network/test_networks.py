@@ -1,7 +1,5 @@
 """The network changes, the hub falls, the device sleeps: whoever speaks is soon heard again."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import signal

@@ -1,7 +1,5 @@
 """Devices that no UDP reaches come through a relay, by credentials that expire."""
 
-from __future__ import annotations
-
 import asyncio
 import subprocess
 import time

@@ -1,7 +1,5 @@
 """No name leads out of its folder."""
 
-from __future__ import annotations
-
 from urllib.parse import unquote
 
 from hypothesis import given

@@ -1,7 +1,5 @@
 """Files of a sitting: when one ends and the next begins, and what the index says of them."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 from typing import TYPE_CHECKING, Any
 

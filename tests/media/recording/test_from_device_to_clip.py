@@ -1,7 +1,5 @@
 """From real devices through the gate and the recorder to clips: each for their turn."""
 
-from __future__ import annotations
-
 import time
 from typing import TYPE_CHECKING
 

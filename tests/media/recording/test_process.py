@@ -1,7 +1,5 @@
 """Recordings survive what happens to the process that writes them, and to its disk."""
 
-from __future__ import annotations
-
 import asyncio
 import sys
 import time

@@ -1,7 +1,5 @@
 """What has passed the gate of a sitting is in its files, and nothing else is."""
 
-from __future__ import annotations
-
 import stat
 import time
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """When a sample was taken, though packets come late and clocks run wrong."""
 
-from __future__ import annotations
-
 import pytest
 
 from media.rtp.clock import STEP, RtpClock

@@ -1,7 +1,5 @@
 """Who asks how far away they are, and what they are told (RFC 3611, 4.4 and 4.5)."""
 
-from __future__ import annotations
-
 from struct import pack
 
 import pytest

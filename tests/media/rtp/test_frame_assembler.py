@@ -1,7 +1,5 @@
 """Whole pictures, in order, beginning with one that needs none before it."""
 
-from __future__ import annotations
-
 from media.rtp.frame_assembler import MAX_FRAME_PACKETS, MAX_QUEUED, Frame, FrameAssembler
 from media.rtp.retransmission import ForwardedPacket
 

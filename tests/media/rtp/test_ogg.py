@@ -1,7 +1,5 @@
 """Pages as others read them."""
 
-from __future__ import annotations
-
 from media.rtp.ogg import OggWriter, checksum
 from tests.media.recorded import packets
 

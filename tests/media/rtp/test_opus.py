@@ -1,7 +1,5 @@
 """How long a packet of sound lasts is what a decoder makes of it."""
 
-from __future__ import annotations
-
 import pytest
 
 from media.rtp import opus

@@ -1,7 +1,5 @@
 """Second t of a voice's file is the moment t after it began, whatever the network did to it."""
 
-from __future__ import annotations
-
 import itertools
 from random import Random
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Somebody afar in a real browser: tries out, waits, is let in, is heard, is cut, comes back."""
 
-from __future__ import annotations
-
 import asyncio
 from itertools import product
 from pathlib import Path

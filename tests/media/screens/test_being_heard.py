@@ -1,7 +1,5 @@
 """Home, desk and wall in three ordinary browsers: what the screens claim is what the hall hears."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -1,7 +1,5 @@
 """Devices are chosen, pulled out, plugged in and refused, in a browser under its ordinary rules."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

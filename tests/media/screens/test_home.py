@@ -1,7 +1,5 @@
 """A delegate's turn at home, on machines with sound cards and browsers under their usual rules."""
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Following from afar: the door, the four views, a vote, a break; and those who only watch."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """A delegate falls ill: sent home from the desk, signs in there, is heard, raises a hand."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

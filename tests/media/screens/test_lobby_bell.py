@@ -1,7 +1,5 @@
 """The door on a real desk: its bell at a loudspeaker, its names, forty at once."""
 
-from __future__ import annotations
-
 import asyncio
 from pathlib import Path
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """What leaves a delegate's home, and when its microphone and camera are let go."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

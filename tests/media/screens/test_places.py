@@ -1,7 +1,5 @@
 """The hall and a remote room in real browsers: each sends as a place, and never hears itself."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """A delegate at home reads a document, still hears the hall, and takes a turn from the reader."""
 
-from __future__ import annotations
-
 import asyncio
 
 import pytest

@@ -1,7 +1,5 @@
 """More people afar than the wall has tiles: all get their turn, each over their own name."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

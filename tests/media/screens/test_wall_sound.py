@@ -1,7 +1,5 @@
 """The hall hears, or is told that it doesn't: ordinary browsers, listened to at the loudspeaker."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import suppress
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """A guest's loudspeaker plays the hall: after their own press, and never in a closed sitting."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

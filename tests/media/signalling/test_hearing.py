@@ -1,7 +1,5 @@
 """Who may tell the hub of sound, who is told its verdict, and that two hubs agree."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import secrets

@@ -1,7 +1,5 @@
 """Tampered pages before a real hub: they gain nothing, take nobody's place and disturb nobody."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import secrets

@@ -1,7 +1,5 @@
 """Who is told of those at the door, whose word counts that they were seen, who gets their faces."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from typing import TYPE_CHECKING

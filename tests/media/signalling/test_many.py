@@ -1,7 +1,5 @@
 """Twenty take part from afar, each with a tone of their own: heard is whoever has the floor."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

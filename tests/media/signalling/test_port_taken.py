@@ -1,7 +1,5 @@
 """Another program has the port of sound and picture: the sitting goes on, desks are told why."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import signal

@@ -1,7 +1,5 @@
 """Whom each place of a screen shows: names stay on a narrow line, pictures go; walls show rooms."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any
 

@@ -1,7 +1,5 @@
 """A closed sitting that those afar may follow tells a watcher nothing of who speaks."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

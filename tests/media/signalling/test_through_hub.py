@@ -1,7 +1,5 @@
 """A hub, its media process and devices: heard is whom the chair lets speak, and nobody else."""
 
-from __future__ import annotations
-
 import time
 from signal import SIGKILL, SIGSTOP
 from typing import TYPE_CHECKING

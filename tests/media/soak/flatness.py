@@ -1,7 +1,5 @@
 """Whether a process takes no more at the end of a long time than it did in the middle of it."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from statistics import median
 

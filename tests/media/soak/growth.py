@@ -1,7 +1,5 @@
 """Whether what a sitting takes grows by more than its journal explains."""
 
-from __future__ import annotations
-
 from statistics import median
 from typing import NamedTuple
 

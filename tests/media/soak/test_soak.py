@@ -1,7 +1,5 @@
 """An hour of devices that come and go: the media process takes no more at its end than before."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import time

@@ -1,7 +1,5 @@
 """An hour of screens that come and go: neither hub nor media process takes more at its end."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from contextlib import AsyncExitStack

@@ -1,7 +1,5 @@
 """A hybrid sitting of three hours: servers and pages take no more at its end than in its middle."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import time

@@ -1,7 +1,5 @@
 """What the tests of the command line start from: a hub's folder, and one with a session held."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

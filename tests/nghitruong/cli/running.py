@@ -1,7 +1,5 @@
 """A command that goes on running, from its first line until it is stopped."""
 
-from __future__ import annotations
-
 import json
 import os
 import ssl

@@ -1,7 +1,5 @@
 """`nghitruong backup` leaves a proven copy or none, and `restore` puts it back where it belongs."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

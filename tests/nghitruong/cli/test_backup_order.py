@@ -1,7 +1,5 @@
 """The newest copy is the one that was made last, whatever the clock said."""
 
-from __future__ import annotations
-
 import json
 from datetime import datetime, timedelta
 from functools import partial

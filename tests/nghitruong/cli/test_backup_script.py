@@ -1,7 +1,5 @@
 """`deploy/backup` explains itself, and says where a copy has really gone."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """A record goes from the folder to the database and back, and is the same everywhere."""
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING, Any
 

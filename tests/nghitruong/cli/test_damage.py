@@ -1,7 +1,5 @@
 """A damaged file is called damaged, with the cure: not ready, and not a full disk."""
 
-from __future__ import annotations
-
 import os
 import sqlite3
 from contextlib import closing

@@ -1,7 +1,5 @@
 """A database that can't be used is told by what is wrong, never with the secret of its address."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import psycopg

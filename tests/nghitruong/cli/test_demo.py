@@ -1,7 +1,5 @@
 """`nghitruong demo` serves a half-finished session that goes on where it was."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from urllib.request import urlopen

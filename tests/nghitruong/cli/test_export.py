@@ -1,7 +1,5 @@
 """`nghitruong export` writes a proven session as one file, and leaves a row in the audit table."""
 
-from __future__ import annotations
-
 import json
 import sqlite3
 from contextlib import closing

@@ -1,7 +1,5 @@
 """`nghitruong import` stores a session whole, or says what is wrong and stores nothing."""
 
-from __future__ import annotations
-
 import json
 import sqlite3
 from contextlib import closing

@@ -1,7 +1,5 @@
 """`nghitruong outcome` gives what records print, and names the row whose figures can't be."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 from typing import TYPE_CHECKING, Any

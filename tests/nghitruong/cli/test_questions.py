@@ -1,7 +1,5 @@
 """`nghitruong questions` writes what is followed up, and leaves a row in the audit table."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json

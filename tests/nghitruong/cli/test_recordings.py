@@ -1,7 +1,5 @@
 """The command that cuts recordings: what it says when it can't go on."""
 
-from __future__ import annotations
-
 import os
 import resource
 import subprocess

@@ -1,7 +1,5 @@
 """`nghitruong rehearse` holds a sitting with real faults, and says whether the hall is ready."""
 
-from __future__ import annotations
-
 import json
 import signal
 import socket

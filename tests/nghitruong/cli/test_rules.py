@@ -1,7 +1,5 @@
 """`nghitruong rules` prints what is in force: the law's, or what the council put before it."""
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """`nghitruong serve` answers over HTTPS, lets the first administrator in, and stops when told."""
 
-from __future__ import annotations
-
 import sqlite3
 from contextlib import closing
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Whoever starts it makes a slip: one sentence says what is wrong and what helps."""
 
-from __future__ import annotations
-
 import os
 import signal
 import socket

@@ -1,7 +1,5 @@
 """A record that can't be read is told from one that is damaged: by a sentence and by the status."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import pwd

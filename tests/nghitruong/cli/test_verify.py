@@ -1,7 +1,5 @@
 """`nghitruong verify` proves a folder's record, served or copied, and names what was altered."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import sqlite3

@@ -1,7 +1,5 @@
 """What somebody types: a command as a process of its own, and what it answers."""
 
-from __future__ import annotations
-
 import io
 import os
 import subprocess

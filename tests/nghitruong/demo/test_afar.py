@@ -1,7 +1,5 @@
 """The demonstration has people far away who move and speak, whatever the chair does."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import closing
 from typing import TYPE_CHECKING

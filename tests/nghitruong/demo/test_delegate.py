@@ -1,7 +1,5 @@
 """A simulated delegate fills in any ballot as it may be filled in."""
 
-from __future__ import annotations
-
 import random
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What a visitor of the demonstration finds, and can go on with."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """A cluster for tests of edges: two full hubs, two edges, a Redis of each test's own."""
 
-from __future__ import annotations
-
 from contextlib import ExitStack
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -1,7 +1,5 @@
 """Edge hubs for tests: processes of their own that may read the feed on Redis and nothing else."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal
@@ -84,7 +82,7 @@ class Edge:
                 return int(answer.status), answer.read().decode()
         except HTTPError as refused:
             return refused.code, ""
-        except (URLError, OSError):
+        except URLError, OSError:
             return 0, ""
 
     @property

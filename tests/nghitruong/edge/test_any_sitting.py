@@ -1,7 +1,5 @@
 """Whatever is done, and whatever is lost on the way, an edge shows what it should."""
 
-from __future__ import annotations
-
 import random
 from collections import Counter
 from typing import TYPE_CHECKING

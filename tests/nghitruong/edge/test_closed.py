@@ -1,7 +1,5 @@
 """A vote held in private reaches no socket outside: at any hub, over an edge, after a restart."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import AsyncExitStack
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """What a full hub shows the hall and the public, an edge shows too: the same, at once, for ever."""
 
-from __future__ import annotations
-
 import asyncio
 import signal
 from contextlib import AsyncExitStack

@@ -1,7 +1,5 @@
 """What an edge shows is what it was told, whole and in order, whatever was lost on the way."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 import msgspec

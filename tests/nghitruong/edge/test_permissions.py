@@ -1,7 +1,5 @@
 """An edge shows two kinds of eyes and refuses everything else, and so does what it is fed."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Whoever looks at a screen of an edge is told, too, that the sitting is being recorded."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import signal

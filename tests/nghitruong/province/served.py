@@ -1,7 +1,5 @@
 """A real province for tests and benchmarks: its server, its nginx and its councils' processes."""
 
-from __future__ import annotations
-
 import os
 import select
 import shutil

@@ -1,7 +1,5 @@
 """The verdict and every figure of a rehearsal's report follow from what was noted."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """A rehearsal keeps away from every folder in which something real is, or will be."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

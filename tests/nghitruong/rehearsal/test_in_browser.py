@@ -1,7 +1,5 @@
 """A real tablet comes to a rehearsal by the common link, takes part by itself, and is judged."""
 
-from __future__ import annotations
-
 import json
 import re
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """By the common link each tablet gets a seat of its own, in a rehearsal and nowhere else."""
 
-from __future__ import annotations
-
 from contextlib import ExitStack
 from typing import TYPE_CHECKING
 

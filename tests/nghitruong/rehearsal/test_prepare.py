@@ -1,7 +1,5 @@
 """A rehearsal is vouched for by the authority that the tablets trust, and takes nothing away."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 

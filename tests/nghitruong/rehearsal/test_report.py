@@ -1,7 +1,5 @@
 """The report is one page that says what was found, in plain words of both languages."""
 
-from __future__ import annotations
-
 import pytest
 
 from hub.catalogue import LANGUAGES

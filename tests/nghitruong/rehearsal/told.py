@@ -1,7 +1,5 @@
 """Notes of a rehearsal as it might have been, to compute a report from."""
 
-from __future__ import annotations
-
 from nghitruong.rehearsal.notes import (
     Began,
     Ended,

@@ -40,7 +40,7 @@ class Council:
         self.public = Public(self)
         self.public.rebuilt(portal_plain_reports_hour=50)
 
-    def start(self, *commands, by="C1") -> "Council":
+    def start(self, *commands, by="C1") -> Council:
         day = localtime(self.now + 3 * DAY).date()
         sitting = Sitting(id="B1", title="Sáng", starts=f"{day}T08:00", ends=f"{day}T11:30")
         planned = plan(items=AGENDA, people=PEOPLE, sittings=(sitting,))

@@ -1,7 +1,5 @@
 """Every sample file from the clerk's desktop to a tablet whose hub is off, in real browsers."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 import subprocess

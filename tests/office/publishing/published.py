@@ -4,8 +4,6 @@
 stay inside begins with `PLANTED`.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Accounts of recorded and of golden journals, made without a hub."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

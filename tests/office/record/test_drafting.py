@@ -1,7 +1,5 @@
 """The draft says what the journal says, in its order, and nothing its readers may not know."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

@@ -1,7 +1,5 @@
 """The real session from its import to a signed archive, by sockets, pages and commands."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import shutil

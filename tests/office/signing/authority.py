@@ -73,7 +73,7 @@ class Authority:
         return FileKey(self.file(name), PASSWORD)
 
     @contextmanager
-    def serving(self) -> Iterator["Authority"]:
+    def serving(self) -> Iterator[Authority]:
         thread = Thread(target=self._server.serve_forever, args=(0.05,))
         thread.start()
         try:

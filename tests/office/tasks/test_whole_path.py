@@ -1,7 +1,5 @@
 """The demonstration's resolution, promise and petition run to the end in four browsers."""
 
-from __future__ import annotations
-
 import time
 from datetime import timedelta
 from typing import TYPE_CHECKING, NamedTuple

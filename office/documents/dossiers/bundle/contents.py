@@ -6,8 +6,6 @@ An order is the request for a ZIP, and a member is one file in it. `restricted` 
 documents that are only for named people, and `unissued` those not yet released to readers.
 """
 
-from __future__ import annotations
-
 from hashlib import sha256
 from pathlib import PurePath
 from typing import TYPE_CHECKING

@@ -3,8 +3,6 @@
 An order is the request for a ZIP, and a member is one file in it.
 """
 
-from __future__ import annotations
-
 from tempfile import TemporaryFile
 from typing import IO, TYPE_CHECKING
 from urllib.parse import urlencode

@@ -3,8 +3,6 @@
 A ZIP is named after its whole content. One that is out of date is therefore never found.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The pages that request a session's ZIP, and download it while it is up to date."""
 
-from __future__ import annotations
-
 from math import ceil
 from textwrap import shorten
 from typing import TYPE_CHECKING

@@ -5,8 +5,6 @@ The letterhead stands above it and the title below. `GRID` is the page's width a
 match text in lower case without diacritics.
 """
 
-from __future__ import annotations
-
 import re
 from contextlib import suppress
 from datetime import date

@@ -4,8 +4,6 @@ A point is an agenda item with its number and title. An offer proposes one of th
 no clerk needs to confirm it.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Tells the same text in another format, and a revised one, from a text that merely looks alike."""
 
-from __future__ import annotations
-
 import re
 from enum import StrEnum, auto
 from itertools import pairwise

@@ -3,8 +3,6 @@
 Their order in a PDF or from OCR is unreliable.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple

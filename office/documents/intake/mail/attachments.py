@@ -1,7 +1,5 @@
 """Tells the documents among an e-mail's attachments from logos, cards and signatures."""
 
-from __future__ import annotations
-
 import re
 from io import BytesIO
 from typing import NamedTuple

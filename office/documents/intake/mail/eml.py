@@ -1,7 +1,5 @@
 """Reads the attachments of a MIME message (.eml), and of the messages forwarded in it."""
 
-from __future__ import annotations
-
 import codecs
 import re
 from base64 import b64decode

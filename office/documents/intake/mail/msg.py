@@ -1,7 +1,5 @@
 """Reads the attachments of an Outlook message (.msg), as [MS-OXMSG] lays them out."""
 
-from __future__ import annotations
-
 import struct
 from typing import IO, TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Recognises a saved e-mail of either format, and returns the documents attached to it."""
 
-from __future__ import annotations
-
 from io import BytesIO
 from typing import IO
 

@@ -1,7 +1,5 @@
 """Reads and replaces the XML parts of a zipped office file."""
 
-from __future__ import annotations
-
 import io
 import re
 import shutil

@@ -3,8 +3,6 @@
 LibreOffice can't be left to do it: it ignores deleted cells, and these marks in grouped shapes.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.documents.rendering.cleaning.archive import (

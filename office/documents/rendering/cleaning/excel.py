@@ -4,8 +4,6 @@ Such a formula is volatile: it would give another value when the file is convert
 to keep only its saved value.
 """
 
-from __future__ import annotations
-
 import re
 import struct
 from typing import IO, TYPE_CHECKING

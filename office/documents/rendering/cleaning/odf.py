@@ -1,7 +1,5 @@
 """Replaces the automatic fields and formulas of an OpenDocument file by their saved values."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Writes a copy of a PDF without what its pages do not show."""
 
-from __future__ import annotations
-
 import mmap
 import re
 from contextlib import closing

@@ -1,7 +1,5 @@
 """Replaces the automatic dates of a PPTX by the text that was saved."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.documents.rendering.cleaning.archive import qualified_name, remove

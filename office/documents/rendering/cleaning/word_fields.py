@@ -4,8 +4,6 @@ This is called freezing. Otherwise LibreOffice would fill them in anew, for exam
 date.
 """
 
-from __future__ import annotations
-
 import re
 import struct
 from dataclasses import dataclass, field

@@ -4,8 +4,6 @@ A grid is one sheet as plain rows of values. A book is the form that the parsers
 still has the fonts.
 """
 
-from __future__ import annotations
-
 import re
 import struct
 import zlib

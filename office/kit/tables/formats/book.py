@@ -3,8 +3,6 @@
 A span, like a run, is a piece of text in one font.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -4,8 +4,6 @@ An index is a superscript or subscript. A span is a piece of text with its font,
 whether it is raised or lowered.
 """
 
-from __future__ import annotations
-
 import re
 from itertools import groupby
 from typing import TYPE_CHECKING

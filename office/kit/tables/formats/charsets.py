@@ -1,7 +1,5 @@
 """Detects the character set of a text file."""
 
-from __future__ import annotations
-
 import codecs
 import re
 

@@ -1,7 +1,5 @@
 """Parses DOCX paragraphs and tables in document order."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.tables.formats.docx_layout import Block, Table, TableCell, lay_out

@@ -4,8 +4,6 @@ A field is a code whose result Word computes, such as a number, a date or a chec
 instruction is that code. A note is a placeholder that refers the reader to the original file.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING

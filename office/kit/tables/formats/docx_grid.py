@@ -4,8 +4,6 @@ Each cell border in any row starts a column of the table's grid, which the other
 border that was dragged slightly out of line makes a column too narrow to see.
 """
 
-from __future__ import annotations
-
 from itertools import accumulate
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A sheet is a grid of rows and columns, as in a spreadsheet. A block is a table, 
 list of spans: pieces of text with their fonts.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A list's `name` is its `numId`, and `depth` is a level of it, from 0. A series i
 numbering, named by how it writes one: "1", "01", "a", "A", "i" or "I".
 """
 
-from __future__ import annotations
-
 import re
 from xml.etree.ElementTree import Element
 

@@ -5,8 +5,6 @@ index is a superscript or subscript, and its shift says which. The font name `DE
 that is Unicode already, and must not be converted from an old Vietnamese font.
 """
 
-from __future__ import annotations
-
 import re
 from itertools import groupby
 from typing import TYPE_CHECKING

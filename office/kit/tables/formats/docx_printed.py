@@ -3,8 +3,6 @@
 A story is a container of paragraphs, such as the body, a table's cell or a text box.
 """
 
-from __future__ import annotations
-
 from itertools import pairwise
 from typing import TYPE_CHECKING
 from xml.etree.ElementTree import SubElement

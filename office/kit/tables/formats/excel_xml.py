@@ -1,7 +1,5 @@
 """Parses "XML Spreadsheet 2003", which personnel software often exports as .xls."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.tables.formats.book import (

@@ -4,8 +4,6 @@ A grid is one sheet as plain rows of values, without fonts. A passage is one tex
 the converter of old Vietnamese encodings takes it.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 Strict and ordinary Open XML differ only in their namespaces, so both then read the same.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cache
 from xml.etree.ElementTree import Element, TreeBuilder

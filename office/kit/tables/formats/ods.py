@@ -1,7 +1,5 @@
 """Reads LibreOffice's spreadsheets, zipped (ODS) or flat (FODS)."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from office.kit.tables.formats.book import (

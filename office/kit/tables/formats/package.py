@@ -3,8 +3,6 @@
 A part is one file inside the container.
 """
 
-from __future__ import annotations
-
 import io
 import posixpath
 from typing import TYPE_CHECKING, NamedTuple

@@ -1,7 +1,5 @@
 """Recognises unsupported formats by their first bytes, for a specific error message."""
 
-from __future__ import annotations
-
 import re
 
 from office.kit.tables.formats.charsets import decode_start

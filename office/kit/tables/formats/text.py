@@ -3,8 +3,6 @@
 A record is one line split into fields, or several lines if a quoted field spans them.
 """
 
-from __future__ import annotations
-
 import csv
 import re
 from collections import Counter

@@ -1,7 +1,5 @@
 """Converts numbers, dates and times as spreadsheets store them."""
 
-from __future__ import annotations
-
 import math
 import re
 from datetime import datetime, time, timedelta
@@ -105,7 +103,7 @@ def iso_value(text: str) -> Value:
         dated = text if "-" in text[:5] else f"{_EPOCH.date()}T{text.removeprefix('T')}"
         rounded = datetime.fromisoformat(dated) + timedelta(seconds=0.5)
         return _moment(rounded.replace(microsecond=0))
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return text
 
 

@@ -1,7 +1,5 @@
 """Reads the workbooks of Excel 5 to 2003, with xlrd."""
 
-from __future__ import annotations
-
 import io
 import struct
 from dataclasses import dataclass, field
@@ -71,7 +69,7 @@ def read_xls(data: bytes, book: Book) -> None:
             ragged_rows=True,
             logfile=io.StringIO(),
         )
-    except (Unreadable, MemoryError):
+    except Unreadable, MemoryError:
         raise
     except Exception as error:  # both libraries fail in every way, down to a bare Exception
         raise ValueError("no workbook") from error

@@ -1,7 +1,5 @@
 """Reads Excel's workbooks since 2007, ordinary or strict, with or without macros."""
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from typing import TYPE_CHECKING

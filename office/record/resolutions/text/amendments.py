@@ -5,8 +5,6 @@ clause or point, and a place is its address. A piece is one paragraph, table or 
 with a lasting key.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

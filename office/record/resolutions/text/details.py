@@ -1,7 +1,5 @@
 """Reads the title above a draft's body and the recipients below it."""
 
-from __future__ import annotations
-
 import re
 from itertools import takewhile, zip_longest
 from typing import TYPE_CHECKING

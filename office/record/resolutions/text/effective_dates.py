@@ -4,8 +4,6 @@ A piece is one paragraph, table or picture of the text, with a lasting key. `ado
 the vote, from which a phrase such as "after ten days" is counted.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import date, timedelta
 from typing import TYPE_CHECKING, NamedTuple

@@ -4,8 +4,6 @@ The enacting clause is the closing sentence that says which council adopted the 
 when. A piece is one paragraph, table or picture of the text, with a lasting key.
 """
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A piece is one paragraph, table or picture of the text, with a lasting key. The 
 opening paragraphs ("Căn cứ …") that cite a resolution's grounds.
 """
 
-from __future__ import annotations
-
 import re
 from itertools import groupby, pairwise
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ A piece is one paragraph, table or picture of the text, with a lasting key. An i
 about the draft that the council voted on separately.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import Struct

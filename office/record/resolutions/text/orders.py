@@ -4,8 +4,6 @@ An order says what to change and where. A unit is an article (điều), clause (
 and a place is its address.
 """
 
-from __future__ import annotations
-
 import re
 from enum import Enum, auto
 

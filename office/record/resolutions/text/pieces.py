@@ -4,8 +4,6 @@ A unit is an article (level 1), a clause (2) or a point (3), and a place is its 
 the number that it begins with.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from itertools import groupby, pairwise

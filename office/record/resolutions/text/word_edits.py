@@ -4,8 +4,6 @@ A piece is one paragraph, table or picture of the text, with a lasting key. Prin
 such as the sentence on adoption, which cannot be edited.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from difflib import SequenceMatcher
 from itertools import pairwise, product, zip_longest

@@ -4,8 +4,6 @@ After a secretary corrects a phrase in one transcript, the page offers to correc
 session's other places too.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import TYPE_CHECKING
 

@@ -4,8 +4,6 @@ A place is one occurrence of the phrase in a transcript. A confirmed transcript 
 has checked.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import convert, to_builtins

@@ -4,8 +4,6 @@ A correction is a wrong phrase with its replacement, and a place is one occurren
 batch is all that one submitted form replaced.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from itertools import groupby, islice
 from typing import TYPE_CHECKING, NamedTuple

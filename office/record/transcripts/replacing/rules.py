@@ -4,8 +4,6 @@ A correction is the wrong phrase with its replacement. A passage is a few consec
 transcript.
 """
 
-from __future__ import annotations
-
 import unicodedata
 from difflib import SequenceMatcher
 from functools import lru_cache

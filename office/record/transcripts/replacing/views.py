@@ -4,8 +4,6 @@ A correction is a wrong phrase with its replacement, and a place is one occurren
 a transcript. A batch is all that one submitted form replaced.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 

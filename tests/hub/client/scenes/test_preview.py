@@ -1,7 +1,5 @@
 """The picture on the desk is the hall's own, only smaller; no word covers a camera."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 

@@ -1,7 +1,5 @@
 """The programme is adopted and changed by vote; every version is kept, with what it changed."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

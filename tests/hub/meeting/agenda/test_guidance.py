@@ -1,7 +1,5 @@
 """For each kind of item the usual next step is offered, by the command that does it."""
 
-from __future__ import annotations
-
 import pytest
 from msgspec.structs import replace
 

@@ -1,7 +1,5 @@
 """Where persons are elected the chair is led from the list to the last round."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Self
 
 import pytest

@@ -1,7 +1,5 @@
 """Only what is dealt with is ticked, and the advice comes back to the rest."""
 
-from __future__ import annotations
-
 import pytest
 from msgspec.structs import replace
 

@@ -1,7 +1,5 @@
 """The next item, a prepared vote and a break are taken back without a reason, and leave no mark."""
 
-from __future__ import annotations
-
 import pytest
 
 from hub.meeting import views

@@ -1,7 +1,5 @@
 """Who joins from afar waits before the door: seen, heard and told of nothing until let in."""
 
-from __future__ import annotations
-
 import pytest
 from msgspec import convert
 from msgspec.structs import replace

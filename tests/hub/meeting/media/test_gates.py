@@ -1,7 +1,5 @@
 """Sound and picture pass for whom the chair lets speak, and for nobody else."""
 
-from __future__ import annotations
-
 import random
 from collections import Counter
 from typing import TYPE_CHECKING

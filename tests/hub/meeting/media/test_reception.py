@@ -1,7 +1,5 @@
 """As whom somebody sends, and what a screen is to show and let hear."""
 
-from __future__ import annotations
-
 import pytest
 
 from hub.errors import UserError

@@ -1,7 +1,5 @@
 """A sitting is recorded while it is open and public, and at no other time."""
 
-from __future__ import annotations
-
 from hub.meeting.media.recording import Recorded, recorded
 from hub.meeting.people import Party
 from hub.meeting.rules.settings import Settings

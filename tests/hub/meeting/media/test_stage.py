@@ -1,7 +1,5 @@
 """Whom a room looks at: one who speaks, two in questioning, and otherwise whoever presides."""
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from hub.meeting.base import HALL

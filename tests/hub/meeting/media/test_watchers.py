@@ -1,7 +1,5 @@
 """Guests and observers follow in sound and picture from anywhere, unless they are shut out."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

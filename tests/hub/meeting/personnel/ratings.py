@@ -1,7 +1,5 @@
 """The vocabulary of personnel ballots: thirty office-holders, and a sheet somewhere on its way."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Self
 from unittest.mock import patch
 

@@ -1,7 +1,5 @@
 """Elections: nominated, closed by an open vote, elected by a majority of all, and approved."""
 
-from __future__ import annotations
-
 import pytest
 from msgspec.structs import replace
 

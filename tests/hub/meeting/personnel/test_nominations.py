@@ -1,7 +1,5 @@
 """A delegate nominates at the tablet: who may, whom, by which name, and how it is taken back."""
 
-from __future__ import annotations
-
 import pytest
 from msgspec.structs import replace
 

@@ -1,7 +1,5 @@
 """Ratings and confidence votes: prepared, marked in secret, counted person by person, declared."""
 
-from __future__ import annotations
-
 import pytest
 from msgspec.structs import replace
 

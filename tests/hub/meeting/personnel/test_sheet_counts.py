@@ -1,7 +1,5 @@
 """Paper sheets: two people enter the count, their differences are shown, and then it stands."""
 
-from __future__ import annotations
-
 import pytest
 from msgspec.structs import replace
 

@@ -1,7 +1,5 @@
 """Which ballots are valid, for what, and what is counted of them: DOMAIN's cases as tables."""
 
-from __future__ import annotations
-
 import random
 
 import pytest

@@ -1,7 +1,5 @@
 """Promises: put down in an answer, with the moment in the record, and corrected, never erased."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.base import SECOND

@@ -1,7 +1,5 @@
 """Who can be questioned, and the groups of issues the council decides on."""
 
-from __future__ import annotations
-
 from msgspec.structs import replace
 
 from hub.meeting.agenda.agenda import FinishItem, StartItem

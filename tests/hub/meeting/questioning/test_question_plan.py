@@ -1,7 +1,5 @@
 """A plan may say who can be questioned, and on what; planned anew, entries by hand stay."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """Registering to question, being answered, asking again, and the order and clocks of all that."""
 
-from __future__ import annotations
-
 import pytest
 
 from hub.meeting.agenda.agenda import FinishItem, StartItem

@@ -1,7 +1,5 @@
 """Rounds: so many ask one after another, nobody twice, and none of their questions gets lost."""
 
-from __future__ import annotations
-
 import random
 from typing import TYPE_CHECKING
 

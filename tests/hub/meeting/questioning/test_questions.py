@@ -1,7 +1,5 @@
 """Question forms: handed in by delegates or entered from paper, sorted into groups, withdrawn."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from msgspec.structs import replace

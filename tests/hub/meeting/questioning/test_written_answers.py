@@ -1,7 +1,5 @@
 """Answers in writing: until when they are owed, and what comes of it."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

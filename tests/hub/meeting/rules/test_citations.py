@@ -1,7 +1,5 @@
 """A council words anew where something is laid down: by day, on record, refused if senseless."""
 
-from __future__ import annotations
-
 import pytest
 from msgspec.structs import replace
 

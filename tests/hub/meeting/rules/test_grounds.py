@@ -1,7 +1,5 @@
 """Whoever is refused can ask why: each refusal has its rule, or says all there is to say."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

@@ -1,7 +1,5 @@
 """What figures decide: the records' own figures, and exact fractions for all others."""
 
-from __future__ import annotations
-
 from decimal import ROUND_HALF_UP, Decimal
 from fractions import Fraction
 

@@ -1,7 +1,5 @@
 """Groups discuss side by side, each in its room, and their summaries come back to the plenary."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """The office shares the delegates out among the groups' rooms, renames rooms and gives them up."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

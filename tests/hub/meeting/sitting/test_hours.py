@@ -1,7 +1,5 @@
 """The journal's time goes on steadily; what o'clock it is, is as right as can be known."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 import pytest

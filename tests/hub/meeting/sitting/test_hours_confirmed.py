@@ -1,7 +1,5 @@
 """A time that screens have confirmed stays, whatever is pressed, set or started afterwards."""
 
-from __future__ import annotations
-
 import random
 
 import pytest

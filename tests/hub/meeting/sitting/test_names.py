@@ -1,7 +1,5 @@
 """Lists of people are in the order Vietnamese lists have, and a few plain letters find a name."""
 
-from __future__ import annotations
-
 import unicodedata
 
 from hypothesis import given as for_any

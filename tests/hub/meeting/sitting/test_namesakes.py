@@ -1,7 +1,5 @@
 """Two delegates of one name are told apart, by the same words everywhere."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

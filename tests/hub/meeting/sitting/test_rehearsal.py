@@ -1,7 +1,5 @@
 """In a rehearsal, and nowhere else, a tablet tells what it has shown; nothing follows from it."""
 
-from __future__ import annotations
-
 import pytest
 
 from hub.meeting.kinds import Mark

@@ -1,7 +1,5 @@
 """An operator enters the raised hands of their own room, and of no other."""
 
-from __future__ import annotations
-
 import pytest
 
 from hub.meeting.sitting.attendance import CheckIn

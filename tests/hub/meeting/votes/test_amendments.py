@@ -1,7 +1,5 @@
 """Amendments are voted on before the draft as a whole, in their order, or withdrawn."""
 
-from __future__ import annotations
-
 import pytest
 from msgspec.structs import replace
 

@@ -1,7 +1,5 @@
 """The counting committee is chosen openly, and nobody who stands on a ballot sits in it."""
 
-from __future__ import annotations
-
 import pytest
 from msgspec.structs import replace
 

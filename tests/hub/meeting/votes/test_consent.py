@@ -1,7 +1,5 @@
 """Several drafts voted on at once, unless a delegate asks to have one taken out."""
 
-from __future__ import annotations
-
 from hypothesis import given as for_any
 from hypothesis import strategies as st
 from msgspec.structs import replace

@@ -1,7 +1,5 @@
 """A matter has one standing result, whichever way a second one comes about."""
 
-from __future__ import annotations
-
 import pytest
 
 from hub.meeting.agenda.agenda import FinishItem, ReopenItem, StartItem, agenda_part

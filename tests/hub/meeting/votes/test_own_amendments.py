@@ -1,7 +1,5 @@
 """A delegate proposes amendments at the tablet: in their own name, while the draft waits."""
 
-from __future__ import annotations
-
 import pytest
 from msgspec.structs import replace
 

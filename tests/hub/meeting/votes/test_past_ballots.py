@@ -1,7 +1,5 @@
 """What screens know of a vote beside its figures: my ballot, its round, its clock, its privacy."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from hub.meeting import views

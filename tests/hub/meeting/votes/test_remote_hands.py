@@ -1,7 +1,5 @@
 """A show of hands counts the hall, the remote rooms and those at home, each of them once."""
 
-from __future__ import annotations
-
 import pytest
 
 from hub.meeting.kinds import AttendanceKind, Choice, Form

@@ -1,7 +1,5 @@
 """A remote room counts its own hands; the desk sees them and enters the whole."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """Votes that belong together: issue by issue and then the whole, or several drafts at once."""
 
-from __future__ import annotations
-
 import pytest
 from msgspec.structs import replace
 

@@ -1,7 +1,5 @@
 """Those who were cut off, or whose room never reported, are counted apart from who declined."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """A tampered device, or a stranger on the network, gains nothing and disturbs nobody."""
 
-from __future__ import annotations
-
 import asyncio
 import socket
 from itertools import pairwise

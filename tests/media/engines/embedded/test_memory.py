@@ -1,7 +1,5 @@
 """Of whoever has left nothing stays in memory, and nobody has to look for it first."""
 
-from __future__ import annotations
-
 import asyncio
 import gc
 from collections import Counter

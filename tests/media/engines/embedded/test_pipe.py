@@ -1,7 +1,5 @@
 """Between processes nobody waits for anybody, and nonsense ends a link, which then begins anew."""
 
-from __future__ import annotations
-
 import asyncio
 import contextlib
 from collections import defaultdict

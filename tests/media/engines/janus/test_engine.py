@@ -1,7 +1,5 @@
 """Through Janus: devices come and go as ever, and a Janus that fails lets nothing pass."""
 
-from __future__ import annotations
-
 import asyncio
 import os
 import signal

@@ -1,7 +1,5 @@
 """Peers that know only the announced candidate reach Janus through the single port."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

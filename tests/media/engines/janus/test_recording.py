@@ -1,7 +1,5 @@
 """What has passed the gates of Janus is recorded like what passes through ourselves."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

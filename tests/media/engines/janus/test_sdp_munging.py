@@ -1,7 +1,5 @@
 """What is said between devices and Janus: the undeclared is refused, slots are told apart."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

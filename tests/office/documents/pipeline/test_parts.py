@@ -3,8 +3,6 @@
 That these suffice is shown where the installation guide is typed on a clean Debian (tests/docs).
 """
 
-from __future__ import annotations
-
 import pytest
 
 from office.documents.pipeline.parts import (

@@ -1,7 +1,5 @@
 """A secretary or a speaker presents, the wall shows it and a tablet follows, in real browsers."""
 
-from __future__ import annotations
-
 import asyncio
 from contextlib import AsyncExitStack
 from typing import TYPE_CHECKING

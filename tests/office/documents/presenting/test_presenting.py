@@ -1,7 +1,5 @@
 """Presenting on a real hub: what may go on the wall, what a display gets, and the pointer."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 import time

@@ -1,7 +1,5 @@
 """Old text becomes Unicode, and Unicode stays what it is."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Whatever happens to the child process, the caller gets a result or a sentence."""
 
-from __future__ import annotations
-
 import os
 import time
 from concurrent.futures import ThreadPoolExecutor

@@ -1,7 +1,5 @@
 """The reader serves an import that it has never heard of, given its rules as data."""
 
-from __future__ import annotations
-
 import msgspec
 import pytest
 

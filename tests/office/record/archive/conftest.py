@@ -1,7 +1,5 @@
 """Two data folders and their archives, made once; a test that changes one takes a copy."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

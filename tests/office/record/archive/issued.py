@@ -1,7 +1,5 @@
 """What the office does after the session: it issues minutes and resolution, or marks a secret."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace

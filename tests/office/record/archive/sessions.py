@@ -1,7 +1,5 @@
 """A session with speeches and a resolution, in a data folder, and what is asked of its archive."""
 
-from __future__ import annotations
-
 import io
 import subprocess
 import sys

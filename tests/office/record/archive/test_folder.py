@@ -1,7 +1,5 @@
 """The command writes one folder that needs nothing, and `restore` reads it back."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import subprocess

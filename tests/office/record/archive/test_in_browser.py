@@ -1,7 +1,5 @@
 """index.html from a disk, without a network: search, play, scrub, link and check."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from pathlib import Path

@@ -1,7 +1,5 @@
 """What an archive's journal withholds, and that the rest can still be checked."""
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """verify.py agrees with the hub on every form of vote, and names the event that does not fit."""
 
-from __future__ import annotations
-
 import itertools
 import json
 from collections import Counter

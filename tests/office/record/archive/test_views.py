@@ -1,7 +1,5 @@
 """The office's page: a job makes the ZIP, and only who may have it gets it."""
 
-from __future__ import annotations
-
 import io
 import re
 import shutil

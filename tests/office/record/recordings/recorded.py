@@ -1,7 +1,5 @@
 """A sitting that is over and was recorded: two speeches, a vote, a film, in a hub's folder."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.app.operations import create_session, enrol

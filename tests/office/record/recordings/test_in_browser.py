@@ -1,7 +1,5 @@
 """Hearing a sitting again in a real browser: played from any moment, fit to be seen everywhere."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Which speeches and votes of a sitting can be heard again, and from when to when."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """The page on which a sitting is heard again: made by the hub, served in parts, for whom it is."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal

@@ -1,7 +1,5 @@
 """Looking back at a record in the test's own process."""
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING, Any
 

@@ -1,7 +1,5 @@
 """Looking back in a real browser: the screens' own bundles draw the past and can do nothing."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

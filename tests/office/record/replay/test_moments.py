@@ -1,7 +1,5 @@
 """Finding a moment: by event, by a typed time, and in journals of every kind."""
 
-from __future__ import annotations
-
 import json
 from datetime import date
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """A visitor sees no more of a past moment than they may."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import msgspec

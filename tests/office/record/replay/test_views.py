@@ -1,7 +1,5 @@
 """The page on a real hub, beside real screens."""
 
-from __future__ import annotations
-
 import html
 import json
 import re

@@ -1,7 +1,5 @@
 """A recorded sitting with its speeches, and the worker that writes them down."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from msgspec import json

@@ -3,8 +3,6 @@
 Its decoder's layers add nothing, so each token decides the next one by itself.
 """
 
-from __future__ import annotations
-
 import io
 import json
 import subprocess

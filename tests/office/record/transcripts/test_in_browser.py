@@ -1,7 +1,5 @@
 """From a recorded voice to a confirmed text, in a real browser."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """The job writes down what was said in the open, and nothing else."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

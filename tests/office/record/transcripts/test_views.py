@@ -1,7 +1,5 @@
 """A secretary corrects, confirms, types and finds speeches; a secret takes its words with it."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

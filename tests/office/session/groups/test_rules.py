@@ -1,7 +1,5 @@
 """How delegates are shared out fairly, and what a filled-in form asks for."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 import pytest

@@ -1,7 +1,5 @@
 """The groups in the office: made, led, shared out, before the session and during it."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """A programme and a list as text, and a clerk's presses in their preview."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

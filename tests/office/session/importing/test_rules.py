@@ -1,7 +1,5 @@
 """What a new plan keeps of the session before, and what it would change."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """A session comes in by the office's pages: looked over first, stored once, served at once."""
 
-from __future__ import annotations
-
 import asyncio
 import json
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """The counting minutes of an electronic secret vote."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

@@ -1,7 +1,5 @@
 """Every paper bears the day and the hour of the hall, wherever the machine believes to stand."""
 
-from __future__ import annotations
-
 import io
 import re
 import time

@@ -1,7 +1,5 @@
 """At another's desk only card and PIN open a count, for one entry, in one's own name."""
 
-from __future__ import annotations
-
 import json
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The office's page adds the hands of those at home, unless it is given the sums of all places."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import Choice, Form

@@ -1,7 +1,5 @@
 """What was voted on in parts, and the programme's versions, stand on paper as declared."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

@@ -1,7 +1,5 @@
 """The paper ballot of a personnel vote names its persons, in the style the council marks it in."""
 
-from __future__ import annotations
-
 import pytest
 from msgspec.structs import replace
 

@@ -1,7 +1,5 @@
 """A rating on paper: counted by two who don't see each other's figures, and its record printed."""
 
-from __future__ import annotations
-
 import asyncio
 import io
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Paper is printed from the meeting as it stands, and its counts come back through two people."""
 
-from __future__ import annotations
-
 import asyncio
 from typing import TYPE_CHECKING
 

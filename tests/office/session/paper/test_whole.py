@@ -1,7 +1,5 @@
 """Nothing is lost on paper: no letter, no sign, and no text above the signatures."""
 
-from __future__ import annotations
-
 import io
 import subprocess
 import unicodedata

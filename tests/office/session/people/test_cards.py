@@ -1,7 +1,5 @@
 """Cards on paper: what stands on them lets in, what stood on the earlier ones does not."""
 
-from __future__ import annotations
-
 import io
 import re
 import subprocess

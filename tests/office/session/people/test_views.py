@@ -1,7 +1,5 @@
 """People are listed, added, changed; whoever joins a session can sign in."""
 
-from __future__ import annotations
-
 import asyncio
 import time
 from typing import TYPE_CHECKING

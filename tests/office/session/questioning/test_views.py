@@ -1,7 +1,5 @@
 """Questioning in the office: prepared by the clerk, decided by the chair, followed up, printed."""
 
-from __future__ import annotations
-
 from datetime import date
 from typing import TYPE_CHECKING
 

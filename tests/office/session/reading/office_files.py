@@ -1,7 +1,5 @@
 """The vocabulary of these tests: a small session as a file, read, and what is said of it."""
 
-from __future__ import annotations
-
 import io
 import json
 from copy import deepcopy

@@ -1,7 +1,5 @@
 """Whatever stands in a sheet and whatever is decided, reading ends and accounts for each row."""
 
-from __future__ import annotations
-
 from random import Random
 
 import pytest

@@ -1,7 +1,5 @@
 """Whatever an office writes into a cell is understood as it was meant, or said to be unreadable."""
 
-from __future__ import annotations
-
 import unicodedata
 from datetime import date, datetime, time, timedelta
 

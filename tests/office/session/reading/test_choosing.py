@@ -1,7 +1,5 @@
 """Of a workbook that grew over years, the tables of this session are read, and no others."""
 
-from __future__ import annotations
-
 import pytest
 
 from office.kit.tables.review import Decisions

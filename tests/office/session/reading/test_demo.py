@@ -1,7 +1,5 @@
 """The demonstration council is whole: nobody real, nothing amiss, everybody on the plan."""
 
-from __future__ import annotations
-
 from collections import Counter
 from importlib.resources import files
 

@@ -1,7 +1,5 @@
 """Whatever stands in a file, reading it ends with a list of problems and never with a fall."""
 
-from __future__ import annotations
-
 import io
 import json
 from datetime import date, datetime, time, timedelta

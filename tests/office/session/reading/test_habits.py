@@ -1,7 +1,5 @@
 """Offices have habits of their own; what the cells hold tells more than what they are called."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.office.session.reading.office_files import asked, left_out

@@ -1,7 +1,5 @@
 """Who can be questioned, and on what, comes in with the session's file; what is wrong is told."""
 
-from __future__ import annotations
-
 import io
 from typing import TYPE_CHECKING, Any
 

@@ -1,7 +1,5 @@
 """A session's JSON file is read as far as it can be, and what cannot be read is told."""
 
-from __future__ import annotations
-
 import json
 import unicodedata
 from datetime import time

@@ -1,7 +1,5 @@
 """A workbook as offices write them is read: titles, merged cells, hidden rows, formulas and all."""
 
-from __future__ import annotations
-
 import unicodedata
 from datetime import date, datetime, time
 from typing import TYPE_CHECKING

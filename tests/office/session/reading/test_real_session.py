@@ -1,7 +1,5 @@
 """The real session is read whole and without a complaint, the same from both its files."""
 
-from __future__ import annotations
-
 import json
 from datetime import date, time
 

@@ -1,7 +1,5 @@
 """Nobody gets a vote by accident, nobody loses one silently, and names are whole."""
 
-from __future__ import annotations
-
 import pytest
 from msgspec.structs import replace
 

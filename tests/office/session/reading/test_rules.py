@@ -1,7 +1,5 @@
 """A session that contradicts itself is told so, at the row where it does."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

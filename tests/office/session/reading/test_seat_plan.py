@@ -1,7 +1,5 @@
 """Where the office has no plan of its hall, a plausible one is drawn with a seat for everybody."""
 
-from __future__ import annotations
-
 from itertools import combinations
 from math import hypot
 

@@ -1,7 +1,5 @@
 """Everything that can be wrong with a file has a sentence in both languages and a severity."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The office gets a workbook that can be filled in, and what it filled in comes back as it was."""
 
-from __future__ import annotations
-
 import io
 from datetime import date
 

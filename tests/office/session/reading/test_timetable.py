@@ -1,7 +1,5 @@
 """A programme keeps its order, days and hours, wherever and however they are written."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

@@ -1,7 +1,5 @@
 """The title lines above a table tell which session it is and on which days it sits."""
 
-from __future__ import annotations
-
 import pytest
 
 from office.session.reading.titles import parse_titles

@@ -1,7 +1,5 @@
 """One session, written in the ways that once were misread, always comes out the same."""
 
-from __future__ import annotations
-
 import pytest
 
 from office.session.reading import Reading, read_session

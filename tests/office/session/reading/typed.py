@@ -3,8 +3,6 @@
 A row that begins with `¶` is a paragraph, with `?` hidden, with `~` struck out.
 """
 
-from __future__ import annotations
-
 from itertools import takewhile
 
 from hub.catalogue import LANGUAGES, text

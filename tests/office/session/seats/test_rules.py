@@ -1,7 +1,5 @@
 """Seats are given and exchanged one by one; a plan is made for everybody."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

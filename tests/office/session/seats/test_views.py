@@ -1,7 +1,5 @@
 """The hall's plan is changed seat by seat, or replaced after a look at the new one."""
 
-from __future__ import annotations
-
 from importlib.resources import files
 from typing import TYPE_CHECKING
 

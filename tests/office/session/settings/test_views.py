@@ -1,7 +1,5 @@
 """Settings and voting rules are seen with their law, and changed by whoever may."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 import pytest

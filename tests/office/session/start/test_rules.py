@@ -1,7 +1,5 @@
 """What is to be done before a session sits, in order."""
 
-from __future__ import annotations
-
 from datetime import date, time
 
 from msgspec.structs import replace

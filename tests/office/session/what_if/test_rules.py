@@ -1,7 +1,5 @@
 """Typed figures come to what the rules say; what can't be is told beside its own field."""
 
-from __future__ import annotations
-
 import pytest
 
 from hub.meeting.personnel.consequences import Consequence

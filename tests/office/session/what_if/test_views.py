@@ -1,7 +1,5 @@
 """The calculator shows outcome, law and needed numbers, keeps what was typed, stores nothing."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 

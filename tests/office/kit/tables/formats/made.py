@@ -3,8 +3,6 @@
 Only `workbook.xml` was typed, as LibreOffice failed to export it. `locked.*` open with "mau".
 """
 
-from __future__ import annotations
-
 import io
 from datetime import date, datetime, time, timedelta
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A Word document is one grid, as it would be printed."""
 
-from __future__ import annotations
-
 import pytest
 
 from office.kit.tables.formats import open_file

@@ -1,7 +1,5 @@
 """What cannot be read is called what it is, and nothing else comes of a broken file."""
 
-from __future__ import annotations
-
 import random
 import re
 import struct

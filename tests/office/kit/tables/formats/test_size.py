@@ -1,7 +1,5 @@
 """Empty rows cost next to nothing, and what would swell is refused with its limit."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """CSV is split whatever its separator and encoding; sentences are not."""
 
-from __future__ import annotations
-
 import csv
 import io
 

@@ -1,7 +1,5 @@
 """The same workbook gives the same grids in every format."""
 
-from __future__ import annotations
-
 from datetime import date, time
 
 import pytest
