@@ -8,7 +8,7 @@ and deletes the ciphertexts. Then the key is destroyed. Every step is safe to re
 import hashlib
 import secrets
 from operator import itemgetter
-from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, TypeVar
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
 from nacl.exceptions import CryptoError
 from nacl.secret import SecretBox as Seal
@@ -31,7 +31,6 @@ if TYPE_CHECKING:
     from hub.meeting.base import Event, SealedBallot
     from hub.meeting.personnel.sheets import Sheet
 
-Paper = TypeVar("Paper")
 
 # Both tables are ordered by a random key, so neither a row id nor a position reveals a time.
 sealed_ballot = Table(
@@ -220,7 +219,7 @@ class SecretBox:
             connection, sealed_ballot, name
         )
 
-    def _decrypt_all(
+    def _decrypt_all[Paper](
         self, connection: Connection, name: BoxName, parse: Callable[[bytes], Paper]
     ) -> list[Paper]:
         """Decrypt and parse all ballots. One bad ballot makes the whole box lost."""

@@ -13,7 +13,6 @@ import time
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import AbstractContextManager, closing, contextmanager
 from pathlib import Path
-from typing import TypeVar
 
 from sqlalchemy import URL, Connection, Engine, NullPool, RootTransaction, create_engine, event
 from sqlalchemy.exc import OperationalError
@@ -33,7 +32,6 @@ POOL_SECONDS = 10
 CACHED_STATEMENTS = 1500  # the office has more than either default holds
 CHUNK_SIZE = 500
 DEFAULT_LOCK = 0  # for everything but the journals, whose lock ids are their meetings' numbers
-T = TypeVar("T")
 _PRAGMAS = (
     "PRAGMA synchronous = FULL",
     "PRAGMA foreign_keys = ON",
@@ -148,7 +146,7 @@ def truncate_wal(engine: Engine, seconds: float = READER_SECONDS) -> bool:
     return engine.dialect.name != "sqlite" or clear_wal(str(engine.url.database), seconds)
 
 
-def chunked(values: Iterable[T]) -> Iterator[list[T]]:
+def chunked[T](values: Iterable[T]) -> Iterator[list[T]]:
     """Split values into chunks that fit the limit on a query's parameters."""
     items = list(values)
     for start in range(0, len(items), CHUNK_SIZE):

@@ -15,7 +15,7 @@ from collections import deque
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from time import perf_counter, sleep
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 from sqlalchemy.exc import SQLAlchemyError
@@ -53,7 +53,6 @@ if TYPE_CHECKING:
 
     CommitListener = Callable[[Meeting, Sequence[Event]], None]
 
-Result = TypeVar("Result")
 
 log = logging.getLogger(__name__)
 
@@ -148,7 +147,7 @@ class MeetingProcessor:
         """Call `listener(readable)` when the database becomes unreachable or reachable."""
         self._reachability_listeners.append(listener)
 
-    async def in_writer(self, work: Callable[[Engine], Result]) -> Result:
+    async def in_writer[Result](self, work: Callable[[Engine], Result]) -> Result:
         """Run other database work in the writer thread, between two batches."""
         return await asyncio.get_running_loop().run_in_executor(self._executor, work, self._engine)
 

@@ -6,14 +6,12 @@ A step's key names its label in the catalogue. Steps nest, and the innermost one
 from contextlib import contextmanager
 from contextvars import ContextVar
 from operator import length_hint
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator
 
     Listener = Callable[["Step | None"], None]
-
-T = TypeVar("T")
 
 
 class Step:
@@ -70,7 +68,7 @@ def paused() -> Iterator[None]:
     listener(steps[-1] if steps else None)
 
 
-def track(key: str, items: Iterable[T], total: int = 0, **values: object) -> Iterator[T]:
+def track[T](key: str, items: Iterable[T], total: int = 0, **values: object) -> Iterator[T]:
     """Yield the items as one step, and count each when the next is requested."""
     with step(key, total or length_hint(items), **values) as current:
         for item in items:

@@ -6,7 +6,7 @@ that the state does not flap with every command.
 
 import asyncio
 import logging
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import SQLAlchemyError
 
@@ -15,7 +15,6 @@ from db.faults import StorageFault, classify_error
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-Result = TypeVar("Result")
 
 log = logging.getLogger(__name__)
 
@@ -43,7 +42,7 @@ class StorageMonitor:
         """Return the reason for refusing commands, or an empty string."""
         return self.disk or ("" if readable else StorageFault.AWAY)
 
-    def call(self, work: Callable[[], Result]) -> Result:
+    def call[Result](self, work: Callable[[], Result]) -> Result:
         """Run database work in the calling thread, and probe at once if the disk fails it."""
         try:
             return work()

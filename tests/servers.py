@@ -8,7 +8,7 @@ import tempfile
 import time
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 import psycopg
 import pytest
@@ -21,7 +21,6 @@ from tests.ports import free_port
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
 
-Some = TypeVar("Some", bound="Server")
 
 START_SECONDS = 60.0
 AS_ROOT = os.geteuid() == 0
@@ -32,7 +31,7 @@ REPEATED_ON_POSTGRES = pytest.param("postgres", marks=[*ON_POSTGRES.marks, pytes
 
 
 @contextmanager
-def running(server: Some) -> Iterator[Some]:
+def running[Some: Server](server: Some) -> Iterator[Some]:
     """Give a server that runs, and is ended for good at the end."""
     try:
         server.start()

@@ -3,13 +3,10 @@
 import sys
 from contextlib import contextmanager
 from functools import wraps
-from typing import TYPE_CHECKING, ParamSpec, TypeVar
+from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
-
-Given = ParamSpec("Given")
-Result = TypeVar("Result")
 
 
 @contextmanager
@@ -23,7 +20,7 @@ def without_coverage() -> Iterator[None]:
         sys.settrace(tracing)
 
 
-def untraced(function: Callable[Given, Result]) -> Callable[Given, Result]:
+def untraced[**Given, Result](function: Callable[Given, Result]) -> Callable[Given, Result]:
     """Return a function whose calls are not traced, whoever makes them.
 
     Tracing stops and goes on in one frame. With a context manager the tracer misses a return,

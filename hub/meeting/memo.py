@@ -6,14 +6,11 @@ proportion to what it changes, not to the size of the meeting.
 
 from itertools import compress
 from operator import is_, ne
-from typing import TYPE_CHECKING, Any, Generic, TypeVar, TypeVarTuple
+from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping
 
-Pieces = TypeVarTuple("Pieces")
-Piece = TypeVar("Piece")
-Result = TypeVar("Result")
 
 # A hub serves several meetings, and each one also as those outside a closed sitting know it.
 RESULTS_KEPT = 4
@@ -29,7 +26,7 @@ def changed_keys(before: Mapping[str, object], after: Mapping[str, object]) -> I
     return compress(after, map(ne, after.values(), map(before.get, after)))
 
 
-def memoize_last(
+def memoize_last[*Pieces, Result](
     compute: Callable[[*Pieces], Result], *, stable: bool = False
 ) -> Callable[[*Pieces], Result]:
     """Cache a function's last few results, keyed by the identity of its arguments."""
@@ -51,7 +48,9 @@ def memoize_last(
     return wrapper
 
 
-def memoize_stable(compute: Callable[[*Pieces], Result]) -> Callable[[*Pieces], Result]:
+def memoize_stable[*Pieces, Result](
+    compute: Callable[[*Pieces], Result],
+) -> Callable[[*Pieces], Result]:
     """Like `memoize_last`, but return an earlier result in place of an equal one.
 
     What is derived from the result then stays cached. Equal dictionaries may differ in order.
@@ -59,7 +58,7 @@ def memoize_stable(compute: Callable[[*Pieces], Result]) -> Callable[[*Pieces], 
     return memoize_last(compute, stable=True)
 
 
-class MemoizedMap(Generic[Piece, Result]):
+class MemoizedMap[Piece, Result]:
     """Maps a function over a dictionary's values, reusing the results for unchanged ones."""
 
     def __init__(self, compute: Callable[[Piece], Result]) -> None:

@@ -3,7 +3,7 @@
 import fcntl
 import os
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 import msgspec
 
@@ -13,7 +13,6 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
     from pathlib import Path
 
-Kind = TypeVar("Kind")
 
 LOCK, UNFINISHED = ".lock", ".unfinished-"
 MAX_ATTEMPTS = 3  # a clip that crashed the builder this often is skipped
@@ -102,7 +101,7 @@ class Workspace:
         (self.folder / f".tries-{clip}").unlink(missing_ok=True)
 
 
-def read(file: Path, kind: type[Kind]) -> Kind | None:
+def read[Kind](file: Path, kind: type[Kind]) -> Kind | None:
     """Return a stored JSON value, or None if it is missing or unreadable."""
     try:
         return msgspec.json.decode(file.read_bytes(), type=kind)

@@ -5,7 +5,7 @@ import time
 from abc import ABC, abstractmethod
 from collections import defaultdict
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from hub.meeting.media.gates import Track
 from media.engines.interface import (
@@ -27,7 +27,6 @@ if TYPE_CHECKING:
     from media.forwarding.policy import SourceKey
 
 log = logging.getLogger("media")
-R = TypeVar("R", bound=Router[Any, Any])
 MAX_CONNECTIONS = 1000
 MAX_SUBSCRIBERS_PER_PERSON, MAX_SUBSCRIBERS_PER_ROOM = 8, 64
 ANSWER_SECONDS = 30.0  # for the answer to our offer
@@ -35,7 +34,7 @@ INACTIVE_SECONDS = 3.0  # without a packet, a track counts as stopped
 CAMERA_TRACKS = frozenset({Track.THUMBNAIL, Track.FULL})
 
 
-class BaseEngine(ABC, Generic[R]):
+class BaseEngine[R: Router[Any, Any]](ABC):
     """The routers of all meetings, and which meeting each connection belongs to."""
 
     def __init__(self, new_router: Callable[[], R], on_event: Callable[[EngineEvent], None]):

@@ -1,7 +1,7 @@
 """What both engines keep for one meeting: its lease, publishers and subscribers."""
 
 from abc import ABC, abstractmethod
-from typing import TYPE_CHECKING, Generic, Protocol, TypeVar
+from typing import TYPE_CHECKING, Protocol
 
 from hub.meeting.media.gates import Track
 from media.forwarding.policy import CLOSED, Lease
@@ -30,11 +30,7 @@ class SubscriberLike(Protocol):
     def slots(self) -> Sequence[SelectableSlot]: ...
 
 
-P = TypeVar("P", bound=PublisherLike)
-S = TypeVar("S", bound=SubscriberLike)
-
-
-class Router(ABC, Generic[P, S]):
+class Router[P: PublisherLike, S: SubscriberLike](ABC):
     """One meeting's peers, by connection name. A subclass enforces the lease's policy."""
 
     def __init__(self) -> None:

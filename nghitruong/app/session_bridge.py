@@ -3,7 +3,7 @@
 import asyncio
 import time
 from concurrent.futures import CancelledError
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
 
@@ -28,7 +28,6 @@ if TYPE_CHECKING:
     from nghitruong.app.application import Application
     from nghitruong.app.live import LiveMeeting
 
-Result = TypeVar("Result")
 
 ANSWER_SECONDS = 10.0
 LOAD_WAIT_SECONDS = 1.0  # seconds, after which a page shows the loading progress
@@ -151,7 +150,7 @@ class SessionBridge:
             percent = pending.opening.percent if pending else 0
             raise SessionLoading(number, percent) from error
 
-    def _run_on_loop(
+    def _run_on_loop[Result](
         self, work: Coroutine[Any, Any, Result], patience: float = ANSWER_SECONDS
     ) -> Result:
         if self._loop is None:

@@ -1,7 +1,7 @@
 """What a rehearsal writes down while it goes on; its report is computed from nothing else."""
 
 from enum import StrEnum
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec import Struct
@@ -163,10 +163,8 @@ AnyNote = (
     | Ended
 )
 
-Kind = TypeVar("Kind", bound=Note)
 
-
-def notes_of_kind(kind: type[Kind], notes: Iterable[Note]) -> list[Kind]:
+def notes_of_kind[Kind: Note](kind: type[Kind], notes: Iterable[Note]) -> list[Kind]:
     """Return the notes of one kind, in order."""
     return [note for note in notes if isinstance(note, kind)]
 

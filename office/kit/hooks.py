@@ -6,7 +6,7 @@ about, such as `petition:12`. A paper is an official document in the incoming or
 
 from datetime import date
 from enum import Enum, IntEnum, StrEnum, auto
-from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from msgspec import Struct
 
@@ -20,10 +20,8 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
     from office.kit.register.history import HistoryEvent
 
-FunctionT = TypeVar("FunctionT")
 
-
-class Hook(Generic[FunctionT]):
+class Hook[FunctionT]:
     """A point at which other packages add functions. The type argument is the function's type.
 
     The declaring package gets the functions from `office.kit.registry.implementations_of`.

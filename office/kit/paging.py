@@ -1,7 +1,7 @@
 """Split a list into pages. The macro `pager` of `office/parts.html` draws the links."""
 
 from math import ceil
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 from urllib.parse import urlencode
 
 from sqlalchemy import func, select
@@ -15,7 +15,6 @@ if TYPE_CHECKING:
 
     from hub.web.requests import PageRequest
 
-T = TypeVar("T")
 PAGE_SIZE = 50
 # These announce the result of an action, which the next page must not repeat.
 ONE_TIME_PARAMETERS = frozenset({"done", "saved", "did", "delivered", "protected"})
@@ -56,7 +55,7 @@ class Paginator:
             return ""
         return f"{self._path}?{urlencode({**self._query, 'page': number - 1 + self._first})}"
 
-    def slice(self, rows: Sequence[T]) -> Sequence[T]:
+    def slice[T](self, rows: Sequence[T]) -> Sequence[T]:
         """Return this page's part of all rows."""
         return rows[self.offset : self.end]
 

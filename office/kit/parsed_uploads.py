@@ -7,7 +7,7 @@ The live database is the hub's own, not the office's. A session here is a user's
 
 import secrets
 import zlib
-from typing import TYPE_CHECKING, Generic, TypeVar
+from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec import Struct
@@ -28,17 +28,15 @@ MAX_UPLOADS = 20
 MAX_BYTES = 4 * 2**20  # compressed; a province's session needs a hundredth of this
 COMPRESSION_LEVEL = 1
 
-Content = TypeVar("Content")
 
-
-class ParsedUpload(Struct, Generic[Content], frozen=True):
+class ParsedUpload[Content](Struct, frozen=True):
     """A file's name and its parsed content."""
 
     name: str
     read: Content
 
 
-class ParsedUploads(Generic[Content]):
+class ParsedUploads[Content]:
     """Temporary uploads of one kind: one per signed-in session, and twenty in total."""
 
     def __init__(self, kind: str, content_type: type[Content], kept_for: int = RETENTION) -> None:

@@ -9,14 +9,12 @@ for piece in pieces(ids):
 from collections import deque
 from collections.abc import Iterable, Iterator
 from time import monotonic
-from typing import TypeVar
 
 MAX_ITEMS = 100
 MAX_SECONDS = 0.25  # leaves most of a second for the last item, the hooks and the commit
-T = TypeVar("T")
 
 
-def pieces(items: Iterable[T]) -> Iterator[Iterator[T]]:
+def pieces[T](items: Iterable[T]) -> Iterator[Iterator[T]]:
     """Yield the items in pieces. Each ends after `MAX_ITEMS`, or when its time is used up.
 
     A piece's time starts with its first item, so waiting for the lock does not count.
@@ -28,7 +26,7 @@ def pieces(items: Iterable[T]) -> Iterator[Iterator[T]]:
             raise RuntimeError("a piece was not read")
 
 
-def _piece(left: deque[T]) -> Iterator[T]:
+def _piece[T](left: deque[T]) -> Iterator[T]:
     deadline = monotonic() + MAX_SECONDS
     for _ in range(min(len(left), MAX_ITEMS)):
         yield left.popleft()

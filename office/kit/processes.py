@@ -19,7 +19,7 @@ from contextlib import closing, contextmanager, suppress
 from queue import Empty, LifoQueue
 from subprocess import DEVNULL, PIPE, Popen
 from threading import Event, Thread, Timer
-from typing import IO, TYPE_CHECKING, TypeVar, TypeVarTuple, cast
+from typing import IO, TYPE_CHECKING, cast
 
 from msgspec import Raw, msgpack
 
@@ -31,8 +31,6 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping, Sequence
     from multiprocessing.connection import Connection
 
-Result = TypeVar("Result")
-Arguments = TypeVarTuple("Arguments")
 
 POOL_SIZE = 2
 POOL_WAIT_SECONDS = 30.0
@@ -163,7 +161,7 @@ class FunctionChild:
         self._idle_seconds = idle_seconds
         self._running: tuple[Popen[bytes], Connection] | None = None
 
-    def call(
+    def call[*Arguments](
         self, seconds: float, function: Callable[[*Arguments], bytes], *args: *Arguments
     ) -> bytes:
         """Return `function(*args)`, or raise `ChildTimeout` or `ChildCrashed`."""
@@ -213,7 +211,9 @@ class FunctionChild:
         pipe.close()
 
 
-def call_once(seconds: float, function: Callable[[*Arguments], bytes], *args: *Arguments) -> bytes:
+def call_once[*Arguments](
+    seconds: float, function: Callable[[*Arguments], bytes], *args: *Arguments
+) -> bytes:
     """Return `function(*args)` from a new process, or raise `ChildTimeout` or `ChildCrashed`."""
     with closing(FunctionChild()) as child:
         return child.call(seconds, call_with_profile, current_profile(), function, *args)
@@ -226,7 +226,7 @@ for _ in range(POOL_SIZE):
     _pool.put(_child)
 
 
-def make_file(function: Callable[[*Arguments], bytes], *args: *Arguments) -> bytes:
+def make_file[*Arguments](function: Callable[[*Arguments], bytes], *args: *Arguments) -> bytes:
     """Return the bytes that a module-level function returns in a pooled child process.
 
     Import heavy libraries inside the function, so that the hub never loads them.
@@ -243,7 +243,9 @@ def make_file(function: Callable[[*Arguments], bytes], *args: *Arguments) -> byt
         _pool.put(child)
 
 
-def apart(shape: object, function: Callable[[*Arguments], Result], *args: *Arguments) -> Result:
+def apart[*Arguments, Result](
+    shape: object, function: Callable[[*Arguments], Result], *args: *Arguments
+) -> Result:
     """Call a function in a pooled child process, and return its result as the type `shape`.
 
     A `UserError` in the child is raised again here.

@@ -1,6 +1,6 @@
 """Short answers for handlers: 404 for something missing, a redirect for a page that has moved."""
 
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 from urllib.parse import parse_qsl, quote, urlencode, urlsplit
 
 from hub.errors import NotFound
@@ -12,17 +12,15 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.kit.slice import Handler
 
-T = TypeVar("T")
 
-
-def or_404(value: T | None) -> T:
+def or_404[T](value: T | None) -> T:
     """Return the value, or raise NotFound if it is `None`."""
     if value is None:
         raise NotFound
     return value
 
 
-def truthy_or_404(value: T | None) -> T:
+def truthy_or_404[T](value: T | None) -> T:
     """Return the value, or raise NotFound if it is `None`, empty, zero or false."""
     return or_404(value or None)
 

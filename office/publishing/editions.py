@@ -14,7 +14,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from enum import StrEnum, auto
 from hashlib import sha256
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any
 
 import msgspec
 from msgspec import Struct
@@ -34,7 +34,6 @@ if TYPE_CHECKING:
 
     from office.kit.changes import Change
 
-Content = TypeVar("Content")
 
 HEADS = select(*editions.c["id", "kind", "key", "version", "state", "title", "day"]).add_columns(
     editions.c.shows_at, editions.c.digest
@@ -92,7 +91,7 @@ class EditionHead(Record, frozen=True):
     digest: str
 
 
-class Edition(Struct, Generic[Content], frozen=True):
+class Edition[Content](Struct, frozen=True):
     """One stored version of a public thing, with its decoded content."""
 
     kind: str
@@ -134,7 +133,7 @@ def _newest_public(kind: str) -> Select[*tuple[Any, ...]]:
     return wanted.order_by(editions.c.day.desc(), editions.c.key.desc())
 
 
-def every(
+def every[Content](
     connection: Connection, kind: str, now: int, shape: type[Content]
 ) -> list[Edition[Content]]:
     """Return the newest public version of everything of a kind, the latest day first."""
@@ -142,7 +141,7 @@ def every(
     return opened(connection, [EditionHead(*row) for row in rows], shape)
 
 
-def one(
+def one[Content](
     connection: Connection, kind: str, key: str, now: int, shape: type[Content], version: int = 0
 ) -> Edition[Content] | None:
     """Return a public version, the newest unless one is named."""
@@ -162,7 +161,7 @@ def versions(connection: Connection, kind: str, key: str, now: int) -> dict[int,
     return {row.version: row.shows_at for row in connection.execute(wanted)}
 
 
-def opened(
+def opened[Content](
     connection: Connection, heads: Sequence[EditionHead], shape: type[Content]
 ) -> list[Edition[Content]]:
     """Return the editions of some heads with their decoded content, leaving out erased ones.

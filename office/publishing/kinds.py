@@ -7,7 +7,7 @@ people wrote, which may hold personal data.
 
 from collections.abc import Callable, Iterable, Mapping
 from importlib import import_module
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from msgspec import Struct
 from sqlalchemy import Connection
@@ -88,10 +88,7 @@ class HasPath(Protocol):
     def path(self) -> str: ...
 
 
-Thing = TypeVar("Thing", bound=HasPath)
-
-
-def make_offers(
+def make_offers[Thing: HasPath](
     read: Callable[[Connection, PageRequest], Iterable[Thing]],
     draft_of: Callable[[Thing], EditionDraft],
 ) -> Callable[[PageRequest], list[Offer]]:

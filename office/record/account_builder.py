@@ -6,7 +6,7 @@ item (a state secret), an account tells only its position on the agenda and its 
 `visible_events` are the numbers of the journal events that may be disclosed.
 """
 
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
 
@@ -52,7 +52,6 @@ if TYPE_CHECKING:
     from hub.record.replay import Step
     from hub.record.shapes import Export
 
-RecordT = TypeVar("RecordT")
 
 BALLOTS = frozenset(
     {"BallotCast", "SecretBallotGiven", "ReadyTold", "CredentialEnrolled", "BallotSpoiled"}
@@ -311,7 +310,7 @@ def _without_secrets(
     Totals such as speaking times would betray such an item, so they are left out too.
     """
 
-    def kept(records: Iterable[RecordT]) -> tuple[RecordT, ...]:
+    def kept[RecordT](records: Iterable[RecordT]) -> tuple[RecordT, ...]:
         """Return the records that neither belong to a secret item nor began during one."""
         found: Iterable[Any] = records
         return tuple(

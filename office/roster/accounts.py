@@ -6,7 +6,6 @@ those that it has outside any session.
 """
 
 from collections.abc import Callable, Collection
-from typing import TypeVar
 
 from sqlalchemy import Connection, select
 
@@ -22,10 +21,10 @@ from office.kit.rights.tables import post, unit
 from office.roster.queries import list_mandates
 from office.roster.tables import details, mandates
 
-Result = TypeVar("Result")
 
-
-def change_roster(request: PageRequest, work: Callable[[Change], Result | None]) -> Result | None:
+def change_roster[Result](
+    request: PageRequest, work: Callable[[Change], Result | None]
+) -> Result | None:
     """Run a form's change once, then create or rename the accounts of those it touched.
 
     Only administrators may give themselves a post that carries rights.

@@ -6,7 +6,7 @@ import os
 from queue import Empty, SimpleQueue
 from threading import BoundedSemaphore, Lock, Thread
 from time import monotonic
-from typing import TYPE_CHECKING, Any, TypeVar, TypeVarTuple
+from typing import TYPE_CHECKING, Any
 
 from msgspec import msgpack
 
@@ -17,8 +17,6 @@ if TYPE_CHECKING:
     from collections.abc import Callable
     from pathlib import Path
 
-Result = TypeVar("Result")
-Arguments = TypeVarTuple("Arguments")
 log = logging.getLogger(__name__)
 
 PAGE_SECONDS = 6.0  # enough to load the model; then a page makes do with words
@@ -44,7 +42,7 @@ class ModelProcess:
         self._waiting = BoundedSemaphore(MOST_WAITING)
         self._retry_at: dict[Path, float] = {}
 
-    def call(
+    def call[Result, *Arguments](
         self,
         shape: type[Result],
         function: Callable[[Path, *Arguments], Result],
@@ -59,7 +57,7 @@ class ModelProcess:
         """
         return self.start(shape, function, model, *args, patient=patient)()
 
-    def start(
+    def start[Result, *Arguments](
         self,
         shape: type[Result],
         function: Callable[[Path, *Arguments], Result],

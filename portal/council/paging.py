@@ -1,7 +1,7 @@
 """Paginate lists and build their URLs."""
 
 from math import ceil
-from typing import TYPE_CHECKING, Generic, TypeVar
+from typing import TYPE_CHECKING
 from urllib.parse import parse_qsl, urlencode
 
 from office.kit.formats import parse_id
@@ -11,11 +11,10 @@ if TYPE_CHECKING:
 
     from portal.kit.requests import PortalRequest
 
-Row = TypeVar("Row")
 SIZE = 20
 
 
-class Paged(Generic[Row]):
+class Paged[Row]:
     """The requested page of a list. A number beyond the end gives the last page."""
 
     def __init__(self, request: PortalRequest, rows: Sequence[Row], size: int = SIZE) -> None:

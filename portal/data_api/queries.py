@@ -5,7 +5,7 @@ count of cases, such as those received or overdue. The scope is the province, a 
 """
 
 from datetime import date
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import func
 
@@ -28,7 +28,6 @@ if TYPE_CHECKING:
     from office.centre.periods import Period
     from portal.kit.requests import PortalRequest
 
-Word = TypeVar("Word", bound=str)
 GROUPS = ("month", "body", "commune")
 USUAL, MOST = 200, 1000
 _COLUMNS = ("id", "code", "commune", "state", "received_on", "due", "stopped_on")
@@ -143,7 +142,7 @@ def _case(work: Work, facts: _CaseFacts) -> Case:
     )
 
 
-def _one_of(name: str, raw_value: str, known: Iterable[Word]) -> Word:
+def _one_of[Word: str](name: str, raw_value: str, known: Iterable[Word]) -> Word:
     """Return the known value that an argument names, or raise an error that lists them."""
     for word in known:
         if word == raw_value:

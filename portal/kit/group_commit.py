@@ -3,7 +3,7 @@
 import time
 from concurrent.futures import Future, wait
 from threading import Lock, Thread
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from db.engine import write
 from hub.errors import UserError
@@ -14,8 +14,6 @@ if TYPE_CHECKING:
 
     from sqlalchemy import Connection, Engine
 
-Item = TypeVar("Item")
-Result = TypeVar("Result")
 Outcome = tuple[Any, Exception | None]
 WAIT_SECONDS = 30
 PAUSE_SECONDS = 0.1  # between commits, so that writes accumulate and the office gets the lock
@@ -36,7 +34,7 @@ class GroupWriter:
         self._lock = Lock()
         self._writing = False
 
-    def write(
+    def write[Item, Result](
         self, work: Callable[[Connection, list[Item]], Sequence[Result]], item: Item
     ) -> Result:
         """Return an item's result once it is committed.

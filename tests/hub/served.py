@@ -10,7 +10,7 @@ import time
 import urllib.request
 from collections.abc import Callable
 from contextlib import contextmanager, suppress
-from typing import TYPE_CHECKING, Any, Protocol, TypeVar
+from typing import TYPE_CHECKING, Any, Protocol
 from urllib.error import HTTPError
 
 from sqlalchemy.exc import InternalError, OperationalError
@@ -44,8 +44,6 @@ if TYPE_CHECKING:
 
     Told = Command | Callable[[Meeting], Command]
 
-Sort = TypeVar("Sort", bound=SocketScreen)
-Done = TypeVar("Done")
 Launch = Callable[[list[str], dict[str, str]], "Process"]
 
 START_SECONDS = PATIENCE
@@ -79,7 +77,7 @@ def at(device: str, door: Door) -> ClientInfo:
     return ClientInfo(device=f"{device}-{door}", address="127.0.0.1")
 
 
-def in_peace(deed: Callable[[], Done]) -> Done:
+def in_peace[Done](deed: Callable[[], Done]) -> Done:
     """Do something in one transaction; anew where a busy machine held us up while we held its lock.
 
     PostgreSQL takes the lock from whoever is idle with it for a second; of why, nothing need be
@@ -203,7 +201,9 @@ class Hub:
         """Return a screen that comes with cookies it already has."""
         return self.screen_of(PatientScreen, cookies, kind, **more)
 
-    def screen_of(self, sort: type[Sort], cookies: dict[str, str], kind: str, **more: str) -> Sort:
+    def screen_of[Sort: SocketScreen](
+        self, sort: type[Sort], cookies: dict[str, str], kind: str, **more: str
+    ) -> Sort:
         """Return a screen of a test's own sort."""
         query = "&".join(f"{key}={value}" for key, value in {"screen": kind, **more}.items())
         return sort(f"ws://127.0.0.1:{self.port}/live?{query}", cookies, self.url)

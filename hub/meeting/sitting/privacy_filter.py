@@ -1,6 +1,6 @@
 """Takes out of any collection of a meeting what was put in or changed behind some veils."""
 
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -12,7 +12,6 @@ if TYPE_CHECKING:
     from hub.meeting.state.privacy_state import ClosedPeriod, Matter
     from hub.meeting.viewers import ViewerKind
 
-Thing = TypeVar("Thing", bound=Struct)
 
 # Why something was done stays behind the veil, also when the matter is taken up in public.
 REASONS = ("reason", "withdrawn", "dropped", "decision")
@@ -37,7 +36,7 @@ class PrivacyFilter:
         """Say whether a matter was taken up before these eyes after a closed time."""
         return self._aired.get(matter, 0) > veil.after.number
 
-    def sift(
+    def sift[Thing: Struct](
         self,
         kind: str,
         shelf: Callable[[Meeting], dict[str, Thing]],
@@ -73,7 +72,7 @@ def those_among(keys: tuple[str, ...], known: Collection[str]) -> tuple[str, ...
     return tuple(key for key in keys if key in known)
 
 
-def _changed(
+def _changed[Thing: Struct](
     before: dict[str, Thing], after: dict[str, Thing], known: Collection[str]
 ) -> list[str]:
     if before is after:
@@ -81,7 +80,7 @@ def _changed(
     return [key for key, entry in after.items() if before.get(key) is not entry and key in known]
 
 
-def _unsaid(
+def _unsaid[Thing: Struct](
     now: Thing, then: Thing, was: Thing | None, standing: Collection[str], *, aired: bool
 ) -> Thing:
     """Return a thing with each field as it `was`, unless somebody has changed it since `then`."""

@@ -5,7 +5,7 @@ import logging
 import time
 import zlib
 from functools import partial
-from typing import TYPE_CHECKING, Self, TypeVar
+from typing import TYPE_CHECKING, Self
 
 from media.engines.base import BaseEngine, parse_sdp, refusing_bad_sdp
 from media.engines.interface import (
@@ -35,7 +35,6 @@ if TYPE_CHECKING:
     from media.transport.udp import UdpPort
 
 log = logging.getLogger("media")
-T = TypeVar("T")
 TICK_SECONDS = 0.05
 STARTUP_SECONDS = 3.0  # how long a request waits for a Janus that is starting
 TEARDOWN_SECONDS = SESSION_TIMEOUT_SECONDS + 3.0  # until a lost Janus has surely ended our session
@@ -246,7 +245,7 @@ class JanusEngine(BaseEngine[JanusRouter]):
             self._report_expired(meeting)
 
 
-async def _call(request: Coroutine[None, None, T]) -> T:
+async def _call[T](request: Coroutine[None, None, T]) -> T:
     """Await a request to Janus, and turn its errors into RequestError."""
     try:
         with refusing_bad_sdp():

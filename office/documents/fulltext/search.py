@@ -7,7 +7,7 @@ rendition, the pages made from its file. `span` limits the search to a range of 
 
 from datetime import date
 from functools import cache, partial
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -121,9 +121,6 @@ class _PageText(Record, frozen=True):
     id: int
     number: int
     text: str
-
-
-MatchT = TypeVar("MatchT", bound=_Match)
 
 
 def find(
@@ -301,7 +298,7 @@ def _page_searches(
         yield _join_versions(current, matches.add_columns(page_terms.c.id, *_FACTS))
 
 
-def _add_matches(
+def _add_matches[MatchT: _Match](
     connection: Connection,
     kind: type[MatchT],
     result: dict[int, MatchT],

@@ -1,7 +1,7 @@
 """The child process that parses a document, and the errors that its failures become."""
 
 from contextlib import contextmanager, suppress
-from typing import IO, TYPE_CHECKING, TypeVar
+from typing import IO, TYPE_CHECKING
 
 from msgspec import msgpack
 
@@ -14,7 +14,6 @@ from office.kit.jobs import Retry
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-Result = TypeVar("Result")
 
 MEMORY = 1024 << 20
 SECONDS = 300  # for one task, such as a page, at the worker's low priority
@@ -44,7 +43,7 @@ class DocumentParser:
         """End the process, and with it a task that another thread waits for."""
         self._child.kill()
 
-    def ask(self, result: type[Result], task: str, *args: object) -> Result:
+    def ask[Result](self, result: type[Result], task: str, *args: object) -> Result:
         """Run a task in the child and return its result.
 
         Raise UserError if the file cannot be read.

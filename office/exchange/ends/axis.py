@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from http.client import HTTPResponse
 from io import BytesIO
-from typing import IO, Generic, TypeVar
+from typing import IO
 
 import msgspec
 from msgspec import Struct
@@ -20,13 +20,12 @@ from office.exchange.ends.packages import chunks_of, digest_of
 from office.exchange.ends.port import LISTED, Agency, Away, Kind, Progress, Rejected
 from office.exchange.ends.transport import SILENT_SECONDS, Server, read_chunks
 
-Data = TypeVar("Data")
 LONGEST_ANSWER = 256 << 20  # the list of bodies
 LONGEST_REASON = 300
 FINAL = (410, 413, 422)  # about one package; any other failure may be the line's or a setting's
 
 
-class Answer(Struct, Generic[Data]):
+class Answer[Data](Struct):
     data: Data
 
 
@@ -113,7 +112,7 @@ class AxisEnd:
         """Return our own entry and those of the bodies below us."""
         return self._ask("getSynchronizeUnit", Answer[list[Agency]])
 
-    def _ask(self, operation: str, shape: type[Answer[Data]], **asked: str) -> Data:
+    def _ask[Data](self, operation: str, shape: type[Answer[Data]], **asked: str) -> Data:
         """Post an operation's arguments as JSON, and return the answer's data."""
         with self._posted(operation, _json(asked), {}) as answer:
             return _decoded(answer, shape).data
@@ -141,7 +140,7 @@ def _json(asked: dict[str, str]) -> IO[bytes]:
     return BytesIO(msgspec.json.encode(asked))
 
 
-def _decoded(answer: HTTPResponse, shape: type[Data]) -> Data:
+def _decoded[Data](answer: HTTPResponse, shape: type[Data]) -> Data:
     """Read a response as JSON of this shape. Raise Away if it is anything else."""
     try:
         digest_of(read_chunks(answer), LONGEST_ANSWER, body := BytesIO())

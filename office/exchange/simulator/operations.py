@@ -8,7 +8,7 @@ identifier. `Faults` are the failures that the simulator is set to imitate.
 from collections.abc import Callable
 from io import BytesIO
 from pathlib import Path
-from typing import IO, TypeVar
+from typing import IO
 
 import msgspec
 from msgspec import Struct
@@ -26,8 +26,6 @@ from office.exchange.simulator.faults import Faults
 from office.exchange.simulator.replies import answers
 from office.exchange.simulator.state import State, kind_of
 
-Shape = TypeVar("Shape")
-
 
 class About(Struct, rename="camel"):
     doc_id: str
@@ -41,7 +39,7 @@ class Call(Struct, frozen=True):
     kind: str
     body: IO[bytes]
 
-    def asked(self, shape: type[Shape]) -> Shape:
+    def asked[Shape](self, shape: type[Shape]) -> Shape:
         """Decode the call's JSON body as this type."""
         self.body.seek(0)
         return msgspec.json.decode(self.body.read(CHUNK), type=shape)

@@ -7,7 +7,7 @@ history. A sweep looks through the rows added since the last one. In a queue, `l
 reporter's id. `decides` marks the first reporter, who alone says whether the case is solved.
 """
 
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select
 
@@ -31,7 +31,6 @@ if TYPE_CHECKING:
     from office.kit.database.rows import Values
     from office.kit.jobs import Job
 
-SweptT = TypeVar("SweptT", Reporter, CaseStep)
 
 BATCH = 100  # rows under one write lock
 RECEIPTS_A_DAY = 5  # to one address: anybody's can be typed in
@@ -53,7 +52,7 @@ def sweep(job: Job) -> None:
     _sweep(job, CaseStep, _post_news)
 
 
-def _sweep(
+def _sweep[SweptT: (Reporter, CaseStep)](
     job: Job, kind: type[SweptT], post: Callable[[Connection, Settings, SweptT, int], None]
 ) -> None:
     """Call `post` for each new record of a kind, in batches."""
@@ -75,7 +74,9 @@ def _has_more(job: Job, table: Table) -> bool:
         return bool(connection.scalar(select(table.c.id).where(_after_last(table)).limit(1)))
 
 
-def _take_batch(connection: Connection, kind: type[SweptT], now: int) -> list[SweptT]:
+def _take_batch[SweptT: (Reporter, CaseStep)](
+    connection: Connection, kind: type[SweptT], now: int
+) -> list[SweptT]:
     """Mark the next batch as seen, and return those of it that are recent enough for a message."""
     table = kind.stored_in
     query = select(table).where(_after_last(table)).order_by(table.c.id).limit(BATCH)

@@ -4,7 +4,7 @@ A change is a transaction that is recorded in the change log. Each submission is
 key, with a row for each batch of its work; most have only one.
 """
 
-from typing import TYPE_CHECKING, TypeVar, cast
+from typing import TYPE_CHECKING, cast
 
 from sqlalchemy import select
 
@@ -23,7 +23,6 @@ if TYPE_CHECKING:
     from office.kit.changes import Change
 
 RETENTION = 30 * DAY
-Result = TypeVar("Result")
 
 
 def submission_key(request: PageRequest) -> str:
@@ -42,7 +41,7 @@ def is_resubmission(connection: Connection, request: PageRequest) -> bool:
     return connection.scalar(query.limit(1)) is not None
 
 
-def run_idempotent(
+def run_idempotent[Result](
     request: PageRequest,
     work: Callable[[Change], Result | None],
     acting_user: ActingUser | None = None,

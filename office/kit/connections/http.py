@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from functools import cache
 from io import BytesIO
 from time import monotonic
-from typing import IO, Any, TypeVar, overload
+from typing import IO, Any, overload
 from urllib.parse import urlsplit
 from urllib.request import getproxies, proxy_bypass
 
@@ -21,8 +21,6 @@ import msgspec
 from hub.addresses import LOOPBACK
 from office.kit.connections.errors import ServiceError
 from office.kit.connections.tls import certificate_fault, tls_context
-
-Shape = TypeVar("Shape")
 
 CONNECT_SECONDS = 10.0
 TIMEOUT = 30.0
@@ -67,7 +65,7 @@ class Reply(msgspec.Struct, frozen=True):
     @overload
     def json(self) -> dict[str, Any]: ...
     @overload
-    def json(self, shape: type[Shape]) -> Shape: ...
+    def json[Shape](self, shape: type[Shape]) -> Shape: ...
     def json(self, shape: Any = dict) -> Any:
         """Decode the body whatever the status. `check().json()` also requires a 2xx."""
         content = self.content.removeprefix(b"\xef\xbb\xbf").strip()

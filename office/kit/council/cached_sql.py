@@ -6,17 +6,16 @@ National Assembly delegation.
 
 from collections.abc import Callable
 from functools import lru_cache, wraps
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 from office.kit.council.workspace import current_workspace
-
-Arguments = ParamSpec("Arguments")
-Expression = TypeVar("Expression")
 
 MAX_CACHED = 128  # for each function
 
 
-def cached_sql(build: Callable[Arguments, Expression]) -> Callable[Arguments, Expression]:
+def cached_sql[**Arguments, Expression](
+    build: Callable[Arguments, Expression],
+) -> Callable[Arguments, Expression]:
     """Cache a function that reads nothing but its arguments and the current workspace.
 
     Only the expression is kept, never its rows. Callers must not change what they get.

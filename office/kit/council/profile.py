@@ -8,14 +8,11 @@ A module is a group of features that a council can switch off.
 from collections.abc import Callable
 from contextvars import ContextVar, copy_context
 from enum import StrEnum, auto
-from typing import TypeVar, TypeVarTuple
 
 from msgspec import Struct
 
 from hub.catalogue import council_level
 
-Result = TypeVar("Result")
-Arguments = TypeVarTuple("Arguments")
 PROFILE_PAGE = "/office/council"
 MODULES_PAGE = "/office/modules"
 LOOK_PAGE = "/office/portal-look"
@@ -88,7 +85,7 @@ def module_on(name: str) -> bool:
     return name not in _current.get().modules_off
 
 
-def call_with_profile(
+def call_with_profile[*Arguments, Result](
     profile: Profile, function: Callable[[*Arguments], Result], *args: *Arguments
 ) -> Result:
     """Call a function with this profile and the vocabulary of its level."""

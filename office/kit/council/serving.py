@@ -2,14 +2,13 @@
 
 from contextlib import contextmanager
 from contextvars import ContextVar
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
 
     from sqlalchemy import Connection, Engine
 
-Result = TypeVar("Result")
 _served: ContextVar[tuple[Engine, dict[object, Any]] | None] = ContextVar("served", default=None)
 
 
@@ -23,7 +22,7 @@ def serving(office: Engine) -> Iterator[None]:
         _served.reset(token)
 
 
-def read_once(read: Callable[[Connection], Result]) -> Result | None:
+def read_once[Result](read: Callable[[Connection], Result]) -> Result | None:
     """Return `read(connection)`, cached for the running page or job. Outside both, return None."""
     if (served := _served.get()) is None:
         return None

@@ -5,12 +5,9 @@ One office serves both bodies and keeps their data apart. The workspace names th
 
 from collections.abc import Callable
 from contextvars import copy_context
-from typing import TypeVar, TypeVarTuple
 
 from hub.catalogue import delegation_wording
 
-Result = TypeVar("Result")
-Arguments = TypeVarTuple("Arguments")
 COUNCIL_WORK = "council"
 DELEGATION_WORK = "delegation"
 
@@ -30,7 +27,7 @@ def workspace_key(name: str) -> str:
     return f"{DELEGATION_WORK}/{name}" if for_delegation() else name
 
 
-def call_in_workspace(
+def call_in_workspace[*Arguments, Result](
     workspace: str, function: Callable[[*Arguments], Result], *args: *Arguments
 ) -> Result:
     """Call a function with this workspace as the current one, and return its result."""

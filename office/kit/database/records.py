@@ -5,7 +5,7 @@ A record only holds values. It loads no related rows and saves nothing; write wi
 """
 
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, ClassVar, Self, TypeVar
+from typing import TYPE_CHECKING, Any, ClassVar, Self
 
 from msgspec import Struct
 from msgspec.structs import asdict
@@ -46,28 +46,33 @@ class Record(Struct, frozen=True):
         return asdict(self)
 
 
-RecordT = TypeVar("RecordT", bound=Record)
-
-
-def fetch_all(connection: Connection, kind: type[RecordT], query: Executable) -> list[RecordT]:
+def fetch_all[RecordT: Record](
+    connection: Connection, kind: type[RecordT], query: Executable
+) -> list[RecordT]:
     """Run a query and return its rows as records."""
     result = connection.execute(query)
     positions = _positions(kind, tuple(result.keys()))
     return [kind(*[row[position] for position in positions]) for row in result]
 
 
-def fetch_first(connection: Connection, kind: type[RecordT], query: Executable) -> RecordT | None:
+def fetch_first[RecordT: Record](
+    connection: Connection, kind: type[RecordT], query: Executable
+) -> RecordT | None:
     """Run a query and return its first row as a record, or None if it has no row."""
     row = connection.execute(query).first()
     return None if row is None else kind.from_row(row)
 
 
-def fetch_one(connection: Connection, kind: type[RecordT], query: Executable) -> RecordT:
+def fetch_one[RecordT: Record](
+    connection: Connection, kind: type[RecordT], query: Executable
+) -> RecordT:
     """Run a query that must have exactly one row, and return that as a record."""
     return kind.from_row(connection.execute(query).one())
 
 
-def get_or_404(connection: Connection, kind: type[RecordT], id: int | str) -> RecordT:
+def get_or_404[RecordT: Record](
+    connection: Connection, kind: type[RecordT], id: int | str
+) -> RecordT:
     """Return the record with this id, or raise NotFound. The caller checks the user's rights."""
     query = select(kind.stored_in).where(primary_key_of(kind.stored_in) == id)
     if (record := fetch_first(connection, kind, query)) is None:

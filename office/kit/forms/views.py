@@ -1,6 +1,6 @@
 """Saves a submitted form, or shows it again with its errors."""
 
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from office.kit.acts import run_idempotent
 from office.kit.forms.form import Form
@@ -15,10 +15,8 @@ if TYPE_CHECKING:
     from hub.web.requests import PageRequest
     from office.kit.changes import Change
 
-FormT = TypeVar("FormT", bound=Form)
 
-
-def save_form(
+def save_form[FormT: Form](
     request: PageRequest,
     build_form: Callable[[Connection], FormT],
     save: Callable[[Change, FormT], int | None],

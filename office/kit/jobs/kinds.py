@@ -6,7 +6,7 @@ run. A sleeping council is one whose processes that server has stopped while it 
 
 from collections.abc import Callable
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast
+from typing import Any, cast
 
 from msgspec import Struct, convert
 from sqlalchemy import Connection, Engine
@@ -15,17 +15,8 @@ from hub.errors import UserError
 from hub.settings import Settings
 from office.kit.jobs.tables import jobs
 
-if TYPE_CHECKING:  # Python 3.11 has no defaults. With this one, a plain `Job` cannot read `args`.
-    import typing_extensions
 
-    Args = typing_extensions.TypeVar("Args", default=Any)
-    Args_co = typing_extensions.TypeVar("Args_co", covariant=True, default=object)
-else:
-    Args = TypeVar("Args")
-    Args_co = TypeVar("Args_co", covariant=True)
-
-
-class JobKind(Struct, Generic[Args], frozen=True):
+class JobKind[Args = Any](Struct, frozen=True):
     """A kind of work; `name` is also the key of its title, which may quote the job's arguments.
 
     `run` may be called more than once for a job. Raising `UserError` gives up with that reason; any
@@ -74,7 +65,7 @@ class Interrupted(BaseException):
     """Raised by `Job.progress` when the job was cancelled or taken over by another worker."""
 
 
-class Job(Struct, Generic[Args_co], frozen=True, kw_only=True):
+class Job[Args = object](Struct, frozen=True, kw_only=True):
     """One attempt at a job, started at `now`.
 
     `progress(done, total)` reports progress. `done` is the progress of earlier attempts.
@@ -84,7 +75,7 @@ class Job(Struct, Generic[Args_co], frozen=True, kw_only=True):
     """
 
     id: int
-    args: Args_co
+    args: Args
     owner: str | None
     done: int
     now: int

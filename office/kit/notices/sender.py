@@ -8,7 +8,7 @@ A fault in the software is retried too, and holds up no other mail.
 import logging
 from datetime import timedelta
 from operator import attrgetter
-from typing import TYPE_CHECKING, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy.exc import SQLAlchemyError
 
@@ -27,7 +27,6 @@ if TYPE_CHECKING:
 
 log = logging.getLogger(__name__)
 
-Mail = TypeVar("Mail")
 
 RETRY_INTERVAL = 10 * MINUTE
 RETRY_PERIOD = 30 * DAY
@@ -86,7 +85,7 @@ def deliver_mail(
     record_success(job.office, "mail", job.now)
 
 
-def send_all(
+def send_all[Mail](
     job: Job[Args],
     mails: Iterable[Mail],
     send: Callable[[Job[Args], Mail], None],

@@ -6,7 +6,6 @@ apart from the council's; its workspace is active while a page works for it.
 """
 
 from collections.abc import Iterator, Mapping
-from typing import TypeVar
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -19,7 +18,6 @@ from office.kit.council.workspace import (
 )
 
 Roles = frozenset[Role | PostRole]
-RowT = TypeVar("RowT")
 
 
 class Actor(Struct, frozen=True):
@@ -85,7 +83,7 @@ def may(actor: Actor, policy: Policy, row: object) -> bool:
     )
 
 
-def require(actor: Actor, policy: Policy, row: RowT | None) -> RowT:
+def require[RowT](actor: Actor, policy: Policy, row: RowT | None) -> RowT:
     """Return the row, or raise UserError. A forbidden row is reported as not found."""
     if row is None or not may(actor, policy, row):
         raise NotFound

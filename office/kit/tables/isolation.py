@@ -6,7 +6,7 @@ import pickle
 import signal
 from contextlib import suppress
 from threading import BoundedSemaphore
-from typing import TYPE_CHECKING, TypeVar, TypeVarTuple, cast
+from typing import TYPE_CHECKING, cast
 
 from office.kit.child_main import limit_memory
 from office.kit.processes import ChildCrashed, ChildTimeout, call_once
@@ -16,13 +16,13 @@ from office.kit.tables.problems import Unreadable
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-Result = TypeVar("Result")
-Arguments = TypeVarTuple("Arguments")
 
 _readers = BoundedSemaphore(limits.READERS_LIMIT)
 
 
-def read_in_child(function: Callable[[*Arguments], Result], *args: *Arguments) -> Result:
+def read_in_child[*Arguments, Result](
+    function: Callable[[*Arguments], Result], *args: *Arguments
+) -> Result:
     """Return what a module-level function returns in a child process, or raise Unreadable.
 
     This blocks, so a page calls it from a worker thread. Arguments and result are pickled.

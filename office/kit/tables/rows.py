@@ -6,7 +6,7 @@ question's kind and its text.
 """
 
 import re
-from typing import TYPE_CHECKING, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -16,7 +16,6 @@ from office.kit.tables.findings import choices
 from office.kit.tables.problems import UNCLEAR_CELLS, Problem
 from office.kit.tables.review import KEEP, SKIP, Question, SeenRow
 
-T = TypeVar("T")
 MOST_SHARED_QUESTIONS = 60  # of one kind
 
 if TYPE_CHECKING:
@@ -242,7 +241,7 @@ class Row:
         value = cell.value if cell else None
         return cells.tidy(value) if isinstance(value, str) else value
 
-    def _read(self, field: str, parse: Callable[[object], tuple[T, str | None]]) -> T:
+    def _read[T](self, field: str, parse: Callable[[object], tuple[T, str | None]]) -> T:
         """Parse a field, and report the parser's problem if it has one."""
         value = self.value(field)
         parsed, problem = parse(value)

@@ -5,7 +5,7 @@ asks the user about unclear cells. A remark is a problem or a question; either m
 cells in `SEALED` are hidden whole, and in the others only the writer's details are.
 """
 
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
@@ -20,7 +20,6 @@ if TYPE_CHECKING:
     from office.kit.imports.draft import ImportDraft
     from office.kit.tables.review import SeenRow, SeenTable
 
-Remark = TypeVar("Remark", Problem, Question)
 SEALED = (*FIELDS, "summary", "answer")
 _QUOTED = ("value", "words", "heading", "remark")
 _ABOUT_ROW = ("office.ask.status_heading", "office.ask.status_remark")
@@ -68,7 +67,9 @@ def _masked_row(row: SeenRow, writer: Writer) -> SeenRow:
     return replace(row, cells=cells, text=MASK)
 
 
-def _masked_remark(remark: Remark, writers: Mapping[str, Writer]) -> Remark:
+def _masked_remark[Remark: (Problem, Question)](
+    remark: Remark, writers: Mapping[str, Writer]
+) -> Remark:
     """Mask what a problem or question quotes. A field's own error message quotes nothing."""
     writer = writers.get(remark.at)
     is_about_table = _is_about_table(remark)

@@ -8,7 +8,7 @@ found again in an edited Word file. The size of what is read is limited througho
 from collections import Counter
 from difflib import SequenceMatcher
 from itertools import groupby, takewhile
-from typing import TYPE_CHECKING, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec.structs import replace
 
@@ -44,15 +44,12 @@ PARAGRAPHS_LIMIT, COLUMNS_LIMIT, PICTURES_LIMIT = 100_000, 63, 20
 _STYLES = {look.name.lower(): style for style, look in LOOKS.items()}
 
 
-Result = TypeVar("Result")
-
-
 def blocks_in(docx: bytes) -> list[Block]:
     """Return the blocks of a Word file's body."""
     return read_with(docx, lambda package: Reader(package).blocks())
 
 
-def read_with(docx: bytes, read: Callable[[Package], Result]) -> Result:
+def read_with[Result](docx: bytes, read: Callable[[Package], Result]) -> Result:
     """Open a Word file and pass it to `read`. Raise a `UserError` if it can't be read."""
     if len(docx) > FILE_LIMIT:
         raise UserError("office.import.file_too_big", limit=FILE_LIMIT // MB)

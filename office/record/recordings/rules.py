@@ -9,7 +9,7 @@ is a recorded video. A `Wanted` is one clip that is to be cut, and the plan list
 """
 
 from itertools import groupby
-from typing import TYPE_CHECKING, Protocol, TypeVar
+from typing import TYPE_CHECKING, Protocol
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -244,10 +244,7 @@ class OnItem(Protocol):
     def item_title(self) -> str: ...
 
 
-RowT = TypeVar("RowT", bound=OnItem)
-
-
-def by_item(rows: Iterable[RowT]) -> list[tuple[str, list[RowT]]]:
+def by_item[RowT: OnItem](rows: Iterable[RowT]) -> list[tuple[str, list[RowT]]]:
     """Group consecutive rows of the same item, each group with the item's title."""
     groups = (list(group) for _, group in groupby(rows, lambda row: row.item))
     return [(group[0].item_title, group) for group in groups]

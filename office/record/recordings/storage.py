@@ -5,7 +5,7 @@ video.
 """
 
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec import Struct
@@ -28,8 +28,6 @@ from office.record.recordings.rules import public_plan
 
 if TYPE_CHECKING:
     from hub.settings import Settings
-
-Kind = TypeVar("Kind")
 
 
 class RecordingFolder(Struct, frozen=True):
@@ -107,7 +105,7 @@ def unrecorded_in(clip: Path) -> int:
     return made.unrecorded if made else 0
 
 
-def read_json(file: Path, kind: type[Kind]) -> Kind | None:
+def read_json[Kind](file: Path, kind: type[Kind]) -> Kind | None:
     """Decode a JSON file, or return None if it is missing or invalid."""
     try:
         return msgspec.json.decode(file.read_bytes(), type=kind)

@@ -2,7 +2,7 @@
 
 import zlib
 from collections import Counter
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec import Struct
@@ -55,9 +55,6 @@ class ImportState(Struct, frozen=True, kw_only=True):
     convener: str | None = None  # as chosen in the preview; None until the clerk changes it
 
 
-ImportStateT = TypeVar("ImportStateT", bound=ImportState)
-
-
 def read(
     files: tuple[File, ...],
     more: Sequence[tuple[str, bytes]],
@@ -89,7 +86,9 @@ def open_files(
     return (*files, *packed), (*sources, *opened)
 
 
-def with_doubts(work: ImportStateT, doubts: tuple[Doubt, ...]) -> ImportStateT:
+def with_doubts[ImportStateT: ImportState](
+    work: ImportStateT, doubts: tuple[Doubt, ...]
+) -> ImportStateT:
     """Return the import with new doubts, and the earlier answers moved to the same people.
 
     This is needed because the ids of rows shift when a row above is dropped.

@@ -1,7 +1,7 @@
 """The records read from a session's files, each kept beside its row for reporting problems."""
 
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from office.session.reading.plan import SessionPlan
 
@@ -22,7 +22,6 @@ if TYPE_CHECKING:
         RemoteRoom,
     )
 
-T = TypeVar("T")
 Entries = list[tuple["Row", T]]
 
 TABLES = (

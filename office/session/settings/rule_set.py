@@ -7,7 +7,7 @@ effect.
 
 import json
 from collections.abc import Iterator, Mapping
-from typing import Any, Self, TypeVar
+from typing import Any, Self
 
 from msgspec import Struct, to_builtins
 from msgspec.structs import asdict, replace
@@ -18,9 +18,6 @@ from hub.meeting.rules.setting_table import ChangeSettings
 from hub.meeting.rules.settings import Settings
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Rule
-
-K = TypeVar("K")
-V = TypeVar("V")
 
 
 class Differences(Struct, frozen=True):
@@ -111,12 +108,12 @@ class RuleSet(Struct, frozen=True):
         return {entry.effective_from: entry.text for entry in self.citations.get(subject, ())}
 
 
-def _differing(first: Mapping[K, V], second: Mapping[K, V]) -> list[K]:
+def _differing[K, V](first: Mapping[K, V], second: Mapping[K, V]) -> list[K]:
     """Return the keys whose values differ, including those that only one mapping has."""
     return [key for key in {**first, **second} if first.get(key) != second.get(key)]
 
 
-def _merge(current: Mapping[K, V], old: Mapping[K, V], new: Mapping[K, V]) -> dict[K, V]:
+def _merge[K, V](current: Mapping[K, V], old: Mapping[K, V], new: Mapping[K, V]) -> dict[K, V]:
     """Return `new`, but with the current value wherever that differs from `old`."""
     exceptions = _differing(current, old)
     merged = {key: (current if key in exceptions else new).get(key) for key in {**new, **current}}

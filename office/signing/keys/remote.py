@@ -8,7 +8,7 @@ certificate must sign.
 import asyncio
 from base64 import b64encode
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, structs
 
@@ -21,7 +21,6 @@ if TYPE_CHECKING:
 
     from office.signing.stamps import Holder
 
-Result = TypeVar("Result")
 SECONDS = 20
 CONFIRM_SECONDS = 45  # the service may ask on the signer's phone
 CREDENTIALS = 10
@@ -136,7 +135,7 @@ class RemoteKey(Struct, frozen=True, kw_only=True):
         return CSCServiceSessionInfo(self.url.rstrip("/"), credential, self.access)
 
 
-def _call_service(call: Callable[[ClientSession], Awaitable[Result]]) -> Result:
+def _call_service[Result](call: Callable[[ClientSession], Awaitable[Result]]) -> Result:
     """Run a call to the service in a new HTTP session. Any failure becomes a UserError."""
     from aiohttp import ClientError, ClientSession, ClientTimeout
     from pyhanko.sign.general import SigningError

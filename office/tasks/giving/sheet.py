@@ -10,7 +10,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable
 from datetime import date
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, structs
 from sqlalchemy import Connection, Select, select
@@ -27,7 +27,6 @@ if TYPE_CHECKING:
     from office.tasks.giving.splitter import Paragraph
 
 AT_ONCE = 100  # tasks that one press gives
-_OfSubject = TypeVar("_OfSubject", SavedLine, Task)
 
 
 class State(StrEnum):
@@ -146,7 +145,7 @@ class Sheet:
         return sheet_rows
 
 
-def _by_subject(
+def _by_subject[_OfSubject: (SavedLine, Task)](
     connection: Connection, kind: type[_OfSubject], query: Select[Any]
 ) -> dict[str, list[_OfSubject]]:
     by_subject: dict[str, list[_OfSubject]] = defaultdict(list)

@@ -10,7 +10,7 @@ from contextlib import suppress
 from datetime import date
 from itertools import pairwise, takewhile
 from pathlib import PurePath
-from typing import TYPE_CHECKING, Generic, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, NamedTuple
 
 from office.documents.content import GRID
 from office.documents.intake.guessing import vocabulary
@@ -22,7 +22,6 @@ from office.kit.text import capfirst
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-Value = TypeVar("Value")
 
 HEAD_LINES, TITLE_LINES, LONGEST_TITLE = 30, 6, 600
 OFF_CENTRE = 75  # the first line of a paragraph is indented by more than twice that
@@ -37,7 +36,7 @@ _MOTTO = r"cong hoa xa hoi|doc lap\W+tu do"
 _NO_MORE = r"thuc hien|xet|bo truong|(?:hoi dong|uy ban) nhan dan\b.*"
 
 
-class Guess(NamedTuple, Generic[Value]):
+class Guess[Value](NamedTuple):
     """A value, where it stands on the page if it does, and whether it needs no second look."""
 
     value: Value
