@@ -13,7 +13,7 @@ import re
 import subprocess
 import sys
 from functools import cache
-from itertools import islice
+from itertools import batched, islice
 from statistics import median
 from typing import TYPE_CHECKING, Any
 
@@ -137,7 +137,7 @@ def fill(settings: Settings, count: int) -> None:
     with write(site.office) as connection:
         added = cases.c.id > connection.scalar(select(func.max(cases.c.id)))
         rows = _made_up(connection, count, site.now())
-        while batch := list(islice(rows, BATCH)):
+        for batch in batched(rows, BATCH, strict=False):
             connection.execute(cases.insert(), batch)
         _copy(connection, reporters, reporters.c.decides, added, key=cases.c.code)
         _copy(connection, photos, photos.c.answer.is_(None) & (photos.c.covered != ""), added)

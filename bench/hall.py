@@ -12,6 +12,7 @@ from asyncio.subprocess import PIPE
 from collections import Counter, defaultdict
 from contextlib import AsyncExitStack, asynccontextmanager, closing, contextmanager, suppress
 from functools import partial
+from itertools import batched
 from pathlib import Path
 from time import monotonic
 from typing import TYPE_CHECKING, Any
@@ -184,8 +185,7 @@ class Hall:
                 await clerk.ask(RecordAttendance(sitting="B5", people=absent, kind=kind))
         async with self._tablets(ARRIVING) as tablets:
             # In groups, or the tablets would take the queue in their one thread for a slow line.
-            for first in range(0, len(self._people), ARRIVE_AT_ONCE):
-                group = self._people[first : first + ARRIVE_AT_ONCE]
+            for group in batched(self._people, ARRIVE_AT_ONCE, strict=False):
                 self._join(tablets, *group)
                 if GIVE_UP in [await tablets.seconds_until(one, fresh=True) for one in group]:
                     raise Unable("The tablets did not connect on a good line.")

@@ -4,6 +4,7 @@ import asyncio
 import time
 from collections import Counter, deque
 from contextlib import AsyncExitStack
+from itertools import batched
 from typing import TYPE_CHECKING, NamedTuple
 
 from hub.auth.service import Door
@@ -168,8 +169,8 @@ async def gather(
         lambda: [Attendee(hall, place, reels(place.scene)) for place in (THE_HALL, *places)]
     )
     stack.push_async_callback(lambda: asyncio.gather(*(entry.leave() for entry in crowd)))
-    for at in range(0, len(crowd), TOGETHER):
-        await asyncio.gather(*(entry.come() for entry in crowd[at : at + TOGETHER]))
+    for group in batched(crowd, TOGETHER, strict=False):
+        await asyncio.gather(*(entry.come() for entry in group))
     return crowd[1:]
 
 

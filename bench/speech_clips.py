@@ -1,6 +1,7 @@
 """Reads clips and their texts in the layout of the FPT Open Speech Dataset."""
 
 import hashlib
+from itertools import batched
 from typing import TYPE_CHECKING, NamedTuple
 
 import numpy as np
@@ -56,7 +57,7 @@ def read_clips(folder: Path, half: str, minutes: float) -> list[Clip]:
 
 
 def as_speeches(clips: list[Clip]) -> list[Speech]:
-    return [join(clips[at : at + CLIPS_IN_SPEECH]) for at in range(0, len(clips), CLIPS_IN_SPEECH)]
+    return [join(list(some)) for some in batched(clips, CLIPS_IN_SPEECH, strict=False)]
 
 
 def join(clips: list[Clip]) -> Speech:

@@ -4,7 +4,7 @@ import hashlib
 import shutil
 import subprocess
 import sys
-from itertools import islice
+from itertools import batched
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -19,8 +19,8 @@ def libreoffice_texts(files: list[bytes], cache: Path) -> list[str | None]:
     names = [hashlib.sha256(file).hexdigest()[:16] for file in files]
     known = {path.stem for path in cache.iterdir()}
     new = (pair for pair in dict(zip(names, files, strict=True)).items() if pair[0] not in known)
-    while batch := dict(islice(new, FILES_A_CALL)):
-        _convert(batch, cache)
+    for batch in batched(new, FILES_A_CALL, strict=False):
+        _convert(dict(batch), cache)
     texts = (cache / f"{name}.txt" for name in names)
     return [text.read_text("utf-8-sig", "replace") if text.exists() else None for text in texts]
 

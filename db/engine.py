@@ -12,6 +12,7 @@ import sqlite3
 import time
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import AbstractContextManager, closing, contextmanager
+from itertools import batched
 from pathlib import Path
 
 from sqlalchemy import URL, Connection, Engine, NullPool, RootTransaction, create_engine, event
@@ -148,9 +149,7 @@ def truncate_wal(engine: Engine, seconds: float = READER_SECONDS) -> bool:
 
 def chunked[T](values: Iterable[T]) -> Iterator[list[T]]:
     """Split values into chunks that fit the limit on a query's parameters."""
-    items = list(values)
-    for start in range(0, len(items), CHUNK_SIZE):
-        yield items[start : start + CHUNK_SIZE]
+    return map(list, batched(list(values), CHUNK_SIZE, strict=False))
 
 
 def _sqlite_engine(file: Path, begin: Callable[[Connection], None]) -> Engine:

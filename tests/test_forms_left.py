@@ -1,5 +1,7 @@
 """One person types into every form that links lead to, and signs out. The next presses Back."""
 
+from itertools import batched
+
 import httpx
 import pytest
 
@@ -80,10 +82,10 @@ async def test_signing_out_warns_of_every_form_and_back_refills_none(council, us
     urls = list(dict.fromkeys(form.url for form in forms if form.texts))
     page, refilled, typed, visited = user.page, {}, set(), set()
     page.on("dialog", lambda dialog: dialog.accept())  # on leaving typed text
-    for start in range(0, len(urls), HISTORY):
+    for batch in batched(urls, HISTORY, strict=False):
         await page.goto("about:blank")
         await sign_in(council, page, first, door)
-        typed.update(await type_and_sign_out(user, urls[start : start + HISTORY]))
+        typed.update(await type_and_sign_out(user, batch))
         assert SECRET not in await page.evaluate(IN_STORAGE)
         await sign_in(council, page, second, door)
         while page.url != "about:blank":

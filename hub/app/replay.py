@@ -1,7 +1,7 @@
 """Replay a past session's journal without slowing a live sitting."""
 
 import time
-from itertools import islice
+from itertools import batched
 from typing import TYPE_CHECKING
 
 from db import journal
@@ -37,7 +37,7 @@ class BackgroundReplay:
             self.whole = journal.head(connection, self.number).number
             rows = journal.read(connection, self.number)
             state = EMPTY_CHECKPOINT
-            while batch := tuple(islice(rows, BATCH_SIZE)):
+            for batch in batched(rows, BATCH_SIZE, strict=False):
                 state, _ = replay_rows(self.number, state, batch)
                 self.read = state.head.number
                 time.sleep(PAUSE_SECONDS)

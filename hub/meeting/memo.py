@@ -18,12 +18,12 @@ RESULTS_KEPT = 4
 
 def identical(before: tuple[object, ...], after: tuple[object, ...]) -> bool:
     """Compare two tuples item by item, by identity."""
-    return len(before) == len(after) and all(map(is_, before, after))
+    return len(before) == len(after) and all(map(is_, before, after, strict=False))
 
 
 def changed_keys(before: Mapping[str, object], after: Mapping[str, object]) -> Iterator[str]:
     """Yield the keys of `after` whose values differ. A missing value counts as None."""
-    return compress(after, map(ne, after.values(), map(before.get, after)))
+    return compress(after, map(ne, after.values(), map(before.get, after), strict=False))
 
 
 def memoize_last[*Pieces, Result](

@@ -31,7 +31,9 @@ def diff(old: Json | Shape, new: Json | Shape) -> Json:
 def _diff_shapes(old: Shape, new: Shape) -> Json:
     """Diff two shapes of the same type. A field that became None is deleted."""
     patch: Json = {}
-    for name in compress(old.__struct_fields__, map(is_not, astuple(old), astuple(new))):
+    for name in compress(
+        old.__struct_fields__, map(is_not, astuple(old), astuple(new), strict=False)
+    ):
         before = getattr(old, name)
         value = getattr(new, name)
         if before != value:

@@ -73,8 +73,12 @@ def _openings(
     key: bytes, cells: Sequence[bytes], claim: Row, challenge: int, proof: Iterator[int]
 ) -> Iterator[bytes]:
     """Yield the commitments that a proof of "one of the allowed sums" must have begun with."""
-    a = total(map(times, claim.weights, (cells[2 * column] for column in claim.columns)))
-    b = total(map(times, claim.weights, (cells[2 * column + 1] for column in claim.columns)))
+    a = total(
+        map(times, claim.weights, (cells[2 * column] for column in claim.columns), strict=False)
+    )
+    b = total(
+        map(times, claim.weights, (cells[2 * column + 1] for column in claim.columns), strict=False)
+    )
     parts = [next(proof) for _ in claim.allowed[1:]]
     for value, part in zip(claim.allowed, (*parts, challenge - sum(parts)), strict=True):
         answer = next(proof)
@@ -99,7 +103,7 @@ class Urn:
         again = tracker in self.trackers or ballot[:SIZE] in self._credentials
         if again or 2 * len(fresh) != len(self.sums):
             raise Unproven("in the box already")
-        self.sums = list(map(group.add, self.sums, cells))
+        self.sums = list(map(group.add, self.sums, cells, strict=False))
         self.trackers.add(tracker)
         self._credentials.add(ballot[:SIZE])
         self._randomness |= fresh

@@ -69,7 +69,7 @@ def combine(sums: Sequence[bytes], shares: Sequence[KeyShare], ballots: int) -> 
     places = [share.member for share in shares]
     weights = [prod(k * pow(k - j, -1, ORDER) for k in places if k != j) for j in places]
     columns = zip(*(group.points(share.factors) for share in shares), strict=True)
-    masks = (total(map(times, weights, factors)) for factors in columns)
+    masks = (total(map(times, weights, factors, strict=False)) for factors in columns)
     try:
         return [counts[subtract(b, mask)] for b, mask in zip(sums[1::2], masks, strict=True)]
     except KeyError as unknown:

@@ -3,6 +3,7 @@
 import json
 import sys
 from contextlib import ExitStack
+from itertools import batched
 from typing import TYPE_CHECKING, Any
 
 from hub import progress
@@ -92,9 +93,9 @@ def _store(office: Engine, draft: ImportDraft) -> int:
 
     lines, added = [record.values for record in draft.records.values()], 0
     with progress.step("progress.rows", len(lines)) as step:
-        for at in range(0, len(lines), JOB_BATCH_SIZE):
+        for batch in batched(lines, JOB_BATCH_SIZE, strict=False):
             with change(office, ActingUser(HUB_ACTOR, ""), machine_time()) as tx:
-                added += store(tx, lines[at : at + JOB_BATCH_SIZE])
+                added += store(tx, batch)
             step.advance(JOB_BATCH_SIZE)
     return added
 

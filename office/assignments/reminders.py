@@ -11,6 +11,7 @@ body's heads and whoever assigned the work.
 
 from datetime import date, timedelta
 from functools import cache
+from itertools import batched
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
@@ -203,11 +204,10 @@ def _run(job: Job) -> None:
 def _remind_in_pieces(job: Job, kind: Reminders, subjects: list[Any]) -> None:
     """Send the reminders of some subjects in short transactions, so that others can write."""
     done = 0
-    for piece in pieces(range(0, len(subjects), BATCH_SIZE)):
+    for piece in pieces(batched(subjects, BATCH_SIZE, strict=False)):
         job.progress(done, len(subjects))
         with write(job.office) as connection:
-            for start in piece:
-                batch = subjects[start : start + BATCH_SIZE]
+            for batch in piece:
                 remind(connection, kind, job.now, kind.items.selected_columns.subject.in_(batch))
                 done += len(batch)
 

@@ -97,7 +97,7 @@ def check_new_row(connection: Connection, table: Table, row: RowMapping) -> None
         query = query.where(~sameness.unless(table))
     new = [wording(row[name]) for name in worded]
     others = connection.execute(query).all()
-    is_repeat = any(all(map(is_alike, map(wording, other), new)) for other in others)
+    is_repeat = any(all(map(is_alike, map(wording, other), new, strict=False)) for other in others)
     ask_if_listed(row[text], is_repeat)
 
 

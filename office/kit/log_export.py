@@ -2,7 +2,7 @@
 
 from codecs import BOM_UTF8
 from collections.abc import Iterable, Iterator
-from itertools import islice
+from itertools import batched
 
 from starlette.responses import Response
 
@@ -31,5 +31,5 @@ def export_log(
 def csv_chunks(headings: list[str], rows: Iterator[list[str]]) -> Iterator[bytes]:
     """Yield a CSV file in pieces."""
     yield as_csv([headings])
-    while batch := list(islice(rows, BATCH_SIZE)):
+    for batch in batched(rows, BATCH_SIZE, strict=False):
         yield as_csv(batch).removeprefix(BOM_UTF8)

@@ -1,6 +1,7 @@
 """Turns texts into vectors that are close when their meanings are."""
 
 import unicodedata
+from itertools import batched
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
@@ -37,8 +38,7 @@ class Encoder:
         ids = [self._token_ids(text) for text in texts]
         order = sorted(range(len(ids)), key=lambda row: len(ids[row]))  # for less padding
         vectors = np.empty((len(ids), self.dimensions), np.float32)
-        for start in range(0, len(order), BATCH_SIZE):
-            rows = order[start : start + BATCH_SIZE]
+        for rows in map(list, batched(order, BATCH_SIZE, strict=False)):
             vectors[rows] = self._mean_states([ids[row] for row in rows])
         vectors /= np.linalg.norm(vectors, axis=1, keepdims=True).clip(1e-12)
         return vectors

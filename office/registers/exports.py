@@ -3,7 +3,8 @@
 import io
 from dataclasses import dataclass
 from functools import partial
-from typing import TYPE_CHECKING, Generic
+from itertools import batched
+from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -28,7 +29,7 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Printer(Exporter, Generic[RecordT]):
+class Printer[RecordT: Record](Exporter):
     """Exports a year of a register.
 
     `lines` turns the table's records into records with a field for each printed column. It gets the
@@ -79,8 +80,7 @@ class Printer(Exporter, Generic[RecordT]):
     def _rows(self, job: Job[ExportArgs]) -> Iterator[list[Value]]:
         """Yield the cells of each exported entry, loading them in batches."""
         table, ids, hidden = self.listing.table, job.args.ids, set(job.args.hidden)
-        for start in range(0, len(ids), BATCH_SIZE):
-            batch = ids[start : start + BATCH_SIZE]
+        for batch in batched(ids, BATCH_SIZE, strict=False):
             with job.office.connect() as connection:
                 rows = connection.execute(select(table).where(table.c.id.in_(batch)))
                 records = {row.id: self.record.from_row(row) for row in rows}

@@ -128,8 +128,8 @@ def is_readable(row: Row) -> bool:
 def links(rows: Sequence[Row]) -> int:
     """Count whose choice is right when rows are believed to be in the order of giving."""
     guessed = [choice_of(row) for row in rows]
-    forwards = sum(map(Choice.__eq__, guessed, TRUTH))
-    backwards = sum(map(Choice.__eq__, reversed(guessed), TRUTH))
+    forwards = sum(map(Choice.__eq__, guessed, TRUTH, strict=False))
+    backwards = sum(map(Choice.__eq__, reversed(guessed), TRUTH, strict=False))
     return max(forwards, backwards)
 
 

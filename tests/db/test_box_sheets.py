@@ -150,8 +150,8 @@ def test_no_order_of_a_line_links_a_voter_to_a_mark(
     for row, line in enumerate(attack(held)):
         truth = [MARKED[who][row] for who in DELEGATES]
         guessed = [mark for _, mark in line]
-        forwards = sum(map(str.__eq__, guessed, truth))
-        backwards = sum(map(str.__eq__, reversed(guessed), truth))
+        forwards = sum(map(str.__eq__, guessed, truth, strict=False))
+        backwards = sum(map(str.__eq__, reversed(guessed), truth, strict=False))
         assert max(forwards, backwards) <= NO_BETTER_THAN_GUESSING
 
 

@@ -2,6 +2,7 @@
 
 import asyncio
 from contextlib import AsyncExitStack, asynccontextmanager
+from itertools import batched
 from typing import TYPE_CHECKING, Any
 
 from hub.meeting.kinds import AttendanceKind, Form
@@ -61,8 +62,7 @@ async def screens(
     made = [hub.screen_of(sort, cookie, kind) for cookie in cookies]
     async with AsyncExitStack() as stack, asyncio.timeout(None) as limit:
         limit.reschedule(asyncio.get_running_loop().time() + ENTERING_SECONDS)
-        for first in range(0, len(made), AT_ONCE):
-            some = made[first : first + AT_ONCE]
+        for some in batched(made, AT_ONCE, strict=False):
             await asyncio.gather(*(stack.enter_async_context(screen) for screen in some))
         limit.reschedule(None)
         yield made

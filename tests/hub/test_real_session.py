@@ -3,6 +3,7 @@
 import asyncio
 import json
 from collections import Counter
+from itertools import batched
 from typing import TYPE_CHECKING
 
 import msgspec
@@ -201,8 +202,8 @@ async def every_screen_shows_what_a_fresh_one_does(people: People) -> None:
         assert screen.refreshes == 0
 
     keys = list(people.screens)
-    for start in range(0, len(keys), 10):
-        await asyncio.gather(*(compare(*key) for key in keys[start : start + 10]))
+    for batch in batched(keys, 10, strict=False):
+        await asyncio.gather(*(compare(*key) for key in batch))
 
 
 def told_as_seen(export: Export, course: Course) -> None:

@@ -6,6 +6,7 @@ It submits each kind from the released drafts, and needs Poppler.
 import io
 import subprocess
 import sys
+from itertools import batched
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -47,9 +48,9 @@ def main(folder):
     with TemporaryDirectory() as scratch:
         pages = list(first_pages(Path(scratch)))
     folder.mkdir(parents=True, exist_ok=True)
-    for number, start in enumerate(range(0, len(pages), COLUMNS * ROWS), 1):
+    for number, batch in enumerate(batched(pages, COLUMNS * ROWS, strict=False), 1):
         sheet = Image.new("RGB", (COLUMNS * (WIDTH + 4), ROWS * (HEIGHT + 4)), "grey")
-        for at, page in enumerate(pages[start : start + COLUMNS * ROWS]):
+        for at, page in enumerate(batch):
             sheet.paste(page, (at % COLUMNS * (WIDTH + 4), at // COLUMNS * (HEIGHT + 4)))
         sheet.save(folder / f"papers-{number:02}.png")
 

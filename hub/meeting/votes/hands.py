@@ -71,7 +71,7 @@ class EnterHands(Command, frozen=True):
         if self.hall_only:
             return entered(meeting, vote, with_afar(vote, counted), counted)
         home = at_home(vote)
-        if any(map(lt, counts, (home.in_favour, home.against, home.abstain))):
+        if any(map(lt, counts, (home.in_favour, home.against, home.abstain), strict=False)):
             raise UserError("home_left_out")
         return entered(meeting, vote, counted)
 

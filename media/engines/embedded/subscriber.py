@@ -1,6 +1,7 @@
 """A peer that receives tracks in fixed slots whose sources change."""
 
 import secrets
+from itertools import batched
 from typing import TYPE_CHECKING
 
 from media.forwarding.consumer import Consumer
@@ -189,8 +190,8 @@ class Subscriber:
     def send_reports(self, now: float) -> None:
         """Send the slots' sender reports. Called once a second."""
         reports = [report for slot in self.slots if (report := slot.sender_report())]
-        for start in range(0, len(reports), REPORTS_PER_PACKET):
-            self.transport.send_rtcp(b"".join(reports[start : start + REPORTS_PER_PACKET]))
+        for batch in batched(reports, REPORTS_PER_PACKET, strict=False):
+            self.transport.send_rtcp(b"".join(batch))
 
     def detach_all(self) -> None:
         """Empty all slots."""

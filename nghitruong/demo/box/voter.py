@@ -60,7 +60,7 @@ def cast(election: Election, secret: int, bits: Sequence[int], seed: bytes, prov
 
 def _claim(row: Row, hidden: Sequence[tuple[int, int]], draw: Iterator[int]) -> Claim:
     cells = zip(*(hidden[column] for column in row.columns), strict=True)
-    value, randomness = (sum(map(mul, row.weights, numbers)) for numbers in cells)
+    value, randomness = (sum(map(mul, row.weights, numbers, strict=False)) for numbers in cells)
     return Claim(row.allowed, value, randomness, [(next(draw), next(draw)) for _ in row.allowed])
 
 

@@ -1,6 +1,7 @@
 """Erases a reporter's contact 90 days after the case has ended."""
 
 from datetime import timedelta
+from itertools import batched
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select
@@ -39,10 +40,10 @@ def erase_contacts(job: Job) -> None:
     ended = ended.where(cases.c.state.not_in(OPEN), cases.c.moved_on <= last)
     with job.office.connect() as connection:
         reporter_ids = list(connection.scalars(ended))
-    for at in range(0, len(reporter_ids), BATCH):
-        job.progress(at, len(reporter_ids))
+    for number, batch in enumerate(batched(reporter_ids, BATCH, strict=False)):
+        job.progress(number * BATCH, len(reporter_ids))
         with write(job.office) as connection:
-            _erase(connection, reporter_ids[at : at + BATCH], last)
+            _erase(connection, list(batch), last)
 
 
 def _erase(connection: Connection, reporter_ids: list[int], last: date) -> None:

@@ -9,6 +9,7 @@ that is recorded in the change log.
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import batched
 from typing import TYPE_CHECKING, Any
 
 import msgspec
@@ -65,10 +66,7 @@ class Bulk:
             return
         if len(items) > size:
             size = min(size, JOB_BATCH_SIZE)
-        batches = [
-            msgspec.json.encode(items[offset : offset + size])
-            for offset in range(0, len(items), size)
-        ]
+        batches = [msgspec.json.encode(batch) for batch in batched(items, size, strict=False)]
         record_batches(tx.connection, request, [{"pending": batch.decode()} for batch in batches])
         args = BulkArgs(
             submission_key(request), step, actor_of(request), request.user.address, len(batches)

@@ -94,7 +94,9 @@ def backup_has_more_changes(backup: Path, office: VerifiedOffice) -> bool:
     written = head.read_text("ascii", "replace")
     last = "".join(office.digests[-1:])
     # A digest that differs in one character only is a damaged sidecar, not a lost change.
-    is_damaged = len(written) == len(last) and sum(map(str.__ne__, written, last)) == 1
+    is_damaged = (
+        len(written) == len(last) and sum(map(str.__ne__, written, last, strict=False)) == 1
+    )
     return not is_damaged and written.strip() not in office.digests
 
 

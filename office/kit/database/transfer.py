@@ -2,7 +2,7 @@
 
 from contextlib import contextmanager
 from datetime import date, datetime, time
-from itertools import islice
+from itertools import batched
 from typing import TYPE_CHECKING, Any
 
 import sqlalchemy as sa
@@ -80,7 +80,11 @@ def _load(file: Path, target: Connection) -> Iterator[Table]:
                 columns = [table.c[column_name] for column_name in names]
                 readers = [_value_parser(column) for column in columns]
                 target.execute(table.delete())  # rows inserted by migrations are in the dump too
-                _insert(target, columns, ([*map(dump.value_of, readers, row)] for row in rows))
+                _insert(
+                    target,
+                    columns,
+                    ([*map(dump.value_of, readers, row, strict=False)] for row in rows),
+                )
                 yield table
 
 
@@ -106,7 +110,7 @@ def _insert(target: Connection, columns: list[Column[Any]], rows: Iterable[Seque
     ]
     table = sa.table(columns[0].table.name, *copied_columns)
     mappings = (dict(zip(table.c.keys(), row, strict=True)) for row in rows)
-    while batch := list(islice(mappings, BATCH_SIZE)):
+    for batch in batched(mappings, BATCH_SIZE, strict=False):
         target.execute(table.insert(), batch)
 
 

@@ -5,6 +5,7 @@ A slice is the feature package that owns the list. A catalogue key names a trans
 
 import io
 from dataclasses import dataclass
+from itertools import batched
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
@@ -128,9 +129,8 @@ class Exporter:
         ids = job.args.ids
         language = job.args.language
         today = localtime(job.now).date()
-        for offset in range(0, len(ids), BATCH_SIZE):
-            job.progress(offset, 2 * len(ids))  # writing the file is the other half
-            batch = ids[offset : offset + BATCH_SIZE]
+        for number, batch in enumerate(batched(ids, BATCH_SIZE, strict=False)):
+            job.progress(number * BATCH_SIZE, 2 * len(ids))  # writing the file is the other half
             with job.office.connect() as connection:
                 result = connection.execute(select(table).where(table.c.id.in_(batch))).mappings()
                 rows = {

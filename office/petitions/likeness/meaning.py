@@ -4,6 +4,7 @@ A vector is the list of numbers in which a language model encodes a text's meani
 raise `ModelUnavailable`.
 """
 
+from itertools import batched
 from typing import TYPE_CHECKING
 
 from hub import progress
@@ -45,8 +46,7 @@ def index_missing(office: Engine, settings: Settings, limit: int | None = None) 
             return 0
         places = RegisterPlaces(connection)
     with progress.step("progress.petition_vectors", len(rows)) as step:
-        for start in range(0, len(rows), BATCH_SIZE):
-            batch = rows[start : start + BATCH_SIZE]
+        for batch in batched(rows, BATCH_SIZE, strict=False):
             texts = [
                 (row.text, places.of_text(row.text, row.commune, row.place).names) for row in batch
             ]

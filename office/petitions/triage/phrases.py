@@ -76,7 +76,7 @@ class TokenizedText:
             at for first in keys[:1] for value in first for at in self._places.get(value, ())
         ):
             there = self._keys[at : at + len(keys)]
-            same = len(there) == len(keys) and all(map(contains, keys, there))
+            same = len(there) == len(keys) and all(map(contains, keys, there, strict=False))
             if same and (keys[1:] or not self._is_name(at)):
                 start, end = self._words[at].start(), self._words[at + len(keys) - 1].end()
                 yield PhraseMatch(start, end, self.text[start:end], meaning)

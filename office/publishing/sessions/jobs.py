@@ -97,7 +97,7 @@ def draft_of(job: Job, account: Account, choice: Choice) -> EditionDraft:
         session = replace(
             session,
             notice=_notice(connection, session.id),
-            documents=tuple(map(_document, papers, earlier)),
+            documents=tuple(map(_document, papers, earlier, strict=False)),
             speeches=tuple(_with_words(connection, session, choice)),
             delegates=tuple(with_communes(connection, session.delegates, day)),
             minutes=_minutes(connection, account, session) if choice.minutes else None,

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
         RemoteRoom,
     )
 
-Entries = list[tuple["Row", T]]
+type Entries[T] = list[tuple[Row, T]]
 
 TABLES = (
     "session",

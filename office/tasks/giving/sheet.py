@@ -145,10 +145,10 @@ class Sheet:
         return sheet_rows
 
 
-def _by_subject[_OfSubject: (SavedLine, Task)](
-    connection: Connection, kind: type[_OfSubject], query: Select[Any]
-) -> dict[str, list[_OfSubject]]:
-    by_subject: dict[str, list[_OfSubject]] = defaultdict(list)
+def _by_subject[OfSubject: (SavedLine, Task)](
+    connection: Connection, kind: type[OfSubject], query: Select[Any]
+) -> dict[str, list[OfSubject]]:
+    by_subject: dict[str, list[OfSubject]] = defaultdict(list)
     for record in fetch_all(connection, kind, query.order_by("id")):
         by_subject[record.subject].append(record)
     return by_subject

@@ -11,7 +11,7 @@ def forgeries(election, secret, colleagues):
     """Return false ballots of three choices by their names."""
     honest, mine = cast(election, secret, [0, 1, 0], SEED, PROVER), base(secret)
     noise = (base(9), times(9, election.key)) * 3
-    shaken = b"".join(map(add, pieces(colleagues[32:224]), noise)) + colleagues[224:]
+    shaken = b"".join(map(add, pieces(colleagues[32:224]), noise, strict=False)) + colleagues[224:]
     last = int.from_bytes(honest[-32:], "little")
     return {
         "copied": mine + colleagues[32:],

@@ -135,7 +135,7 @@ def _fit_case(found: str, old: str, new: str) -> str:
         return new
     if len(found.split()) != len(new.split()):
         return new.capitalize() if found[0].isupper() and not found.isupper() else new
-    return " ".join(map(_copy_case, found.split(), new.split()))
+    return " ".join(map(_copy_case, found.split(), new.split(), strict=False))
 
 
 def _copy_case(source: str, word: str) -> str:

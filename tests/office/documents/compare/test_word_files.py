@@ -100,8 +100,8 @@ def test_footnotes_text_boxes_and_footers_are_compared_too():
         return with_part(file, "footnotes", note), with_part(word_file(cited), "footer", footer)
 
     old, same, new = draft(5, "DỰ THẢO", 1), draft(5, "DỰ THẢO LẦN 2", 2), draft(6, "DỰ THẢO", 1)
-    assert list(map(changes, old, same)) == [[], []]
-    assert list(map(changes, old, new)) == [
+    assert list(map(changes, old, same, strict=False)) == [[], []]
+    assert list(map(changes, old, new, strict=False)) == [
         [("Tăng thêm 5 %", "Tăng thêm 6 %"), ("Trừ 5 xã nghèo", "Trừ 6 xã nghèo")],
         [("Tài liệu kỳ họp 5, trang", "Tài liệu kỳ họp 6, trang")],
     ]
