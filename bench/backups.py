@@ -9,9 +9,9 @@ import json
 import sys
 import time
 from collections import defaultdict
+from pathlib import Path
 from random import Random
 from statistics import mean, median
-from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select
 
@@ -33,9 +33,6 @@ from tests.hub.record.records import everything
 from tests.hub.served import Hub, a_hub
 from tests.nghitruong.cli.typed import asked
 from tests.servers import Postgres, running
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 CLERK = ActingUser("C1", "127.0.0.1")
 DAYS = (["work"] * 4 + ["sitting"] + ["idle"] * 2) * 2

@@ -11,9 +11,10 @@ Then all four again over TLS.
 import asyncio
 import itertools
 import sys
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from functools import partial
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from bench.load import Screens, Served, compiled
 from bench.machine import processor_ns
@@ -21,23 +22,16 @@ from bench.peers.installing import SERVERS, python_of
 from bench.product import asked, desk_of, doors, started
 from bench.rounds import Round, as_figures, check, in_turn, middle, steadiness
 from bench.tls import certificate_arguments, plain_and_tls
+from hub.meeting.base import Command
 from hub.meeting.kinds import AttendanceKind, Choice
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.attendance import RecordAttendance
-from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.sitting.session import OpenSitting, Plan
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.hub.meeting.sentences import CHAIR, CLERK, people, plan
-from tests.hub.served import a_hub
+from tests.hub.served import Hub, a_hub
 from tests.ports import free_port
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-    from pathlib import Path
-
-    from hub.meeting.base import Command
-    from hub.meeting.sitting.session import Plan
-    from tests.hub.served import Hub
 
 VOTERS = 500
 ROUNDS, QUICK_ROUNDS, WARM = 40, 12, 3

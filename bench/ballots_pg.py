@@ -5,7 +5,7 @@ Server and settings are the same for both, everything written through to the dis
 """
 
 import asyncio
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from bench.ballots import (
     QUICK_ROUNDS,
@@ -25,9 +25,6 @@ from bench.product import doors, started
 from bench.rounds import Round, as_figures, check, in_turn, middle, steadiness
 from tests.hub.served import a_hub
 from tests.servers import Postgres, running
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 BARS = {"ballots_pg_x_floor": 2.0}
 

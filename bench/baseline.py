@@ -6,14 +6,12 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from bench.machine import ROOT
 from bench.rounds import Invalid, Unable
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 Figures = dict[str, Any]
 

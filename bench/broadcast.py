@@ -5,10 +5,11 @@ until one of them is disturbed. The fan-out is measured as in `bench/office.py`.
 """
 
 import sys
+from collections.abc import Callable
 from concurrent.futures import ProcessPoolExecutor
 from contextlib import ExitStack
 from multiprocessing import get_context
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import httpx
 
@@ -21,15 +22,9 @@ from bench.portal_live import published
 from bench.product import started
 from bench.rounds import BUSY_MOST, Invalid, Round, Unable, check, middle
 from hub.settings import Settings
-from tests.hub.served import START_SECONDS, a_hub
+from tests.hub.served import START_SECONDS, Hub, a_hub
 from tests.ports import free_port
 from tests.servers import children, wait_until
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from tests.hub.served import Hub
 
 CROWDS, QUICK_CROWDS = (250, 500, 750, 1000, 1500, 2000, 3000), (100, 250, 500)
 SECONDS, QUICK_SECONDS, ROUNDS = 60.0, 24.0, 50

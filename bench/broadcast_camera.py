@@ -2,10 +2,12 @@
 
 import asyncio
 import os
+from collections.abc import Iterator
 from contextlib import contextmanager
 from multiprocessing import get_context
-from typing import TYPE_CHECKING
 from unittest.mock import patch
+
+from av import VideoFrame
 
 from bench.machine import pin, places
 from hub.auth.service import Door
@@ -13,15 +15,9 @@ from hub.meeting.base import HALL
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
 from tests.hub.meeting.sentences import TECHNICIAN
+from tests.hub.served import Hub
 from tests.media.devices import Grey, Tone
 from tests.media.through_hub import HybridScreen, reached
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from av import VideoFrame
-
-    from tests.hub.served import Hub
 
 
 class Noise(Grey):

@@ -10,7 +10,7 @@ import math
 import sys
 import time
 from contextlib import AsyncExitStack
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import uvloop
 
@@ -24,6 +24,7 @@ from hub.meeting.media.gates import Track
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.state.host_state import Host
+from media.transport import srtp
 from media.transport.sdp import OPUS_PAYLOAD_TYPE, VP8_PAYLOAD_TYPE, kind_of
 from nghitruong.demo.afar.connection import FEEDBACK
 from nghitruong.demo.afar.player import TRACKS, Player
@@ -34,11 +35,6 @@ from tests.hub.served import by_command
 from tests.media.devices import until
 from tests.media.light import PICTURE
 from tests.media.through_hub import Hall, a_hall, media_process
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from media.transport import srtp
 
 CAMERAS = 12
 SECONDS = 30.0

@@ -12,13 +12,15 @@ import random
 import re
 import subprocess
 import sys
+from collections.abc import Iterator
 from functools import cache
 from itertools import batched, islice
+from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import httpx
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Connection, Table, func, select
 
 from bench import centre_lists
 from bench.machine import ROOT, processor_ns
@@ -29,6 +31,7 @@ from db.engine import write
 from hub.auth import service
 from hub.auth.audit import ActingUser
 from hub.clock import localtime
+from hub.settings import Settings
 from nghitruong.cli.demo import open_demonstration
 from nghitruong.demo.office.feedback_past import DAY, made_up, outcome, places_and_bodies
 from office.centre.api_keys import keys
@@ -42,18 +45,9 @@ from office.kit.changes import change
 from office.kit.database.engine import open_office
 from office.kit.derived_columns import derived_values
 from office.kit.rights.tables import unit
-from tests.hub.served import a_hub
+from tests.hub.served import Hub, a_hub
 from tests.ports import free_port
 from tests.servers import children
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from sqlalchemy import ColumnElement, Connection, Table
-
-    from hub.settings import Settings
-    from tests.hub.served import Hub
 
 CASES, DAYS, BATCH = 200_000, 5 * 365, 5000
 ROUNDS, QUICK_ROUNDS = 5, 1

@@ -1,9 +1,10 @@
 """The addresses that only a form leads to: whole years, every filter and order, the last pages."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Mapping
 
 from nghitruong.demo.office.feedback_past import centre_of
 from office.centre.links import DESK, LIST, link, list_link
+from office.centre.periods import Period
 from office.centre.rules import Category, Work
 from office.centre.selection import SORTS
 from office.centre.wall.views import FOR_PEOPLE
@@ -15,11 +16,6 @@ from office.feedback.store import PATH, WORK
 from portal.data_api.operations import PATH as DATA
 from portal.data_api.queries import GROUPS
 from portal.open311.services import PATH as OPEN311
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from office.centre.periods import Period
 
 BODY, COMMUNE = "Sở Y tế", 1
 SCOPES = ("", f"commune:{COMMUNE}", f"body:{BODY}")

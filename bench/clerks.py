@@ -4,23 +4,19 @@ import itertools
 import os
 import re
 from collections import Counter
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from random import Random
 from threading import Event
-from typing import TYPE_CHECKING
+
+import httpx
 
 from bench.machine import places
 from bench.rounds import Unable
 from hub.auth.service import Door
+from tests.hub.served import Hub
 from tests.office.secretariat import Visitor
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    import httpx
-
-    from tests.hub.served import Hub
 
 LIST = "/office/guests"
 NEW, IMPORT, EXPORT = f"{LIST}/new", f"{LIST}/import", f"{LIST}/export"

@@ -7,8 +7,10 @@ import json
 import random
 import subprocess
 import sys
+from collections.abc import Iterator
 from fractions import Fraction
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
 import av
 import msgspec
@@ -18,10 +20,6 @@ from bench.machine import ROOT
 from bench.rounds import Unable
 from hub.meeting.media.clips import Plan, Span, Subject, Wanted
 from tests.media.clips.tones import BEGAN, SECOND, Recording, write_opus
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 MINUTES, SHORT_MINUTES = 60, 15
 QUICK_MINUTES, QUICK_SHORT_MINUTES = 12, 4

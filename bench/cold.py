@@ -4,15 +4,12 @@ Measured from the start of the command `nghitruong serve` until a hall display h
 snapshot; what the system has read from the disk before stays in its memory.
 """
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from bench.starting import compared
 from hub.meeting.sitting.session import OpenSitting
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import a_hub
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 ROUNDS, QUICK_ROUNDS = 21, 7
 BARS = {"cold_start_s": 1.5}

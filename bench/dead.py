@@ -6,8 +6,10 @@ holds all of those back; the memory is that of the hub's process, with their con
 """
 
 import asyncio
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
 from bench.load import Screens, compiled
 from bench.machine import memory_kb
@@ -16,16 +18,10 @@ from bench.product import doors, screens_of, started
 from bench.rounds import Round, Unable, as_figures, check, in_turn, middle, steadiness
 from hub.meeting.conditions import MAX_MESSAGE_LENGTH
 from hub.meeting.sitting.session import OpenSitting
+from nghitruong.demo.screen import SocketScreen
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.rude import never_reading
-from tests.hub.served import DOORS, a_hub
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-    from pathlib import Path
-
-    from nghitruong.demo.screen import SocketScreen
-    from tests.hub.served import Hub
+from tests.hub.served import DOORS, Hub, a_hub
 
 READING, DEAD = 900, 100
 ROUNDS, QUICK_ROUNDS, WARM = 70, 40, 3  # the hub drops who does not read for ten seconds

@@ -1,9 +1,9 @@
 """The demonstration's session on its last day, served by any installation, and votes in it."""
 
 import subprocess
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from hub.auth.service import Door
 from hub.meeting.speaking.floor import EndSpeech
@@ -11,13 +11,8 @@ from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from hub.web.users import prefixed_cookie_name
-from tests.hub.served import PatientScreen
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-
-    from nghitruong.demo.screen import SocketScreen
-    from tests.hub.served import Hub, Launch
+from nghitruong.demo.screen import SocketScreen
+from tests.hub.served import Hub, Launch, PatientScreen
 
 CHAIR, CLERK = "HG001", "VP01"
 

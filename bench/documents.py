@@ -9,9 +9,8 @@ import time
 from contextlib import ExitStack, suppress
 from itertools import cycle, islice
 from pathlib import Path
-from typing import TYPE_CHECKING
 
-from sqlalchemy import func, select
+from sqlalchemy import Engine, func, select
 
 from bench.ballots import council, delegates, opening
 from bench.documents_made import scan_pdf, text_pdf
@@ -29,13 +28,8 @@ from office.documents.tables import pages, renditions
 from office.kit.changes import change
 from office.kit.database.engine import open_office
 from office.kit.files.content import save_file
-from tests.hub.served import a_hub
+from tests.hub.served import Hub, a_hub
 from tests.servers import children
-
-if TYPE_CHECKING:
-    from sqlalchemy import Engine
-
-    from tests.hub.served import Hub
 
 READERS, A_SECOND, PAGES, ARCHIVE, QUICK_SHARE = 300, 5.0, 100, 10_000, 10
 LOOK_SECONDS, RENDER_SECONDS = 0.1, 1800.0

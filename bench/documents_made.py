@@ -3,16 +3,17 @@
 import io
 import sys
 from collections import defaultdict
+from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date, timedelta
 from functools import cache
 from itertools import chain, pairwise
 from operator import itemgetter
 from random import Random
-from typing import TYPE_CHECKING
 
 from fpdf import FPDF
 from PIL import Image
+from sqlalchemy import Connection, Engine, Table
 
 from db.engine import write
 from db.postgres import copy_in
@@ -24,12 +25,7 @@ from office.kit.pdf import A4PdfWriter
 from office.kit.search.index import index
 from office.kit.search.rules import GAP, JOINT, terms_of
 
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection, Engine, Table
-
-    _Rows = dict[Table, list[dict[str, object]]]
+type _Rows = dict[Table, list[dict[str, object]]]
 
 SENTENCES_A_PAGE, PAGES, DOCUMENTS_A_SESSION = 30, 20, 100
 BODIES = ("UBND tỉnh", "Sở Tài chính", "Ban Pháp chế", "Sở Y tế", "Thường trực HĐND")

@@ -4,7 +4,8 @@ import http.client
 import json
 import os
 import time
-from concurrent.futures import ThreadPoolExecutor
+from collections.abc import Iterator
+from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import closing, contextmanager
 from itertools import cycle
 from threading import Event
@@ -14,9 +15,6 @@ from bench.machine import places
 from bench.rounds import Unable
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from concurrent.futures import Future
-
     from tests.hub.served import Hub
 
 THUMBNAILS, PAGES_AHEAD = 6, 2

@@ -3,23 +3,18 @@
 import io
 import time
 from collections import defaultdict
+from collections.abc import Iterator
 from random import Random
-from typing import TYPE_CHECKING
 
 import httpx
+from sqlalchemy import Engine
 
 from bench.documents_made import BODIES, DOCUMENTS_A_SESSION, PAGES, fill_archive, sentences
 from bench.office import times_of
 from bench.rounds import Unable
 from hub.meeting.sitting.names import fold
 from office.kit.files.content import save_file
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Engine
-
-    from tests.hub.served import Hub
+from tests.hub.served import Hub
 
 ROUNDS = 40
 

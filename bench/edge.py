@@ -9,7 +9,9 @@ more edge. The whole bench writes these down for `python -m bench scale`.
 import json
 import time
 import urllib.request
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Callable
+from pathlib import Path
+from typing import NamedTuple
 
 from redis import Redis
 
@@ -21,16 +23,9 @@ from bench.rounds import Round, as_figures, check, middle, steadiness
 from hub.meeting.sitting.session import OpenSitting
 from tests.cluster import a_cluster
 from tests.hub.meeting.sentences import CHAIR
-from tests.hub.served import by_command
-from tests.nghitruong.edge.edges import an_edge, let_edges_read, prefix_of, wall
+from tests.hub.served import Hub, by_command
+from tests.nghitruong.edge.edges import Edge, an_edge, let_edges_read, prefix_of, wall
 from tests.servers import Postgres, RedisServer, running
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from tests.hub.served import Hub
-    from tests.nghitruong.edge.edges import Edge
 
 KNOWN = ROOT / "bench" / "edge.json"
 SCREENS = 1000

@@ -6,9 +6,11 @@ Then the same with four thousand, and the thousand over TLS, where the loop call
 """
 
 import time
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
 from bench.load import Screens, Served, compiled
 from bench.machine import memory_kb
@@ -20,10 +22,6 @@ from hub.meeting.sitting.session import OpenSitting
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import a_hub
 from tests.ports import free_port
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-    from pathlib import Path
 
 SCREENS, MANY_SCREENS = 1000, 4000
 ROUNDS, QUICK_ROUNDS, WARM = 100, 30, 5

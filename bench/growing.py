@@ -2,37 +2,31 @@
 
 import asyncio
 import itertools
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable, Coroutine, Iterator
 from contextlib import AsyncExitStack, ExitStack, contextmanager
+from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING, Any, NamedTuple, Self
+from typing import Any, NamedTuple, Self
 
 from bench.ballots import council, delegates, opening
 from bench.load import Screens
-from bench.long_sitting import acts
+from bench.long_sitting import Told, acts
 from bench.machine import processor_ns
 from bench.product import doors, started
 from hub.meeting.agenda.agenda import FinishItem, ReopenItem, StartItem
 from hub.meeting.kinds import AttendanceKind, Choice, ItemKind, SceneKind
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.hall import ShowScene
+from hub.meeting.sitting.session import Plan
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.state.meeting import Item
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
+from nghitruong.demo.screen import SocketScreen
 from tests.hub.meeting.sentences import CHAIR, CLERK
-from tests.hub.served import DOORS, a_hub
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from bench.long_sitting import Told
-    from hub.meeting.sitting.session import Plan
-    from nghitruong.demo.screen import SocketScreen
-    from tests.hub.served import Hub
+from tests.hub.served import DOORS, Hub, a_hub
 
 HALLS, TABLETS, DESKS = 20, 20, 5  # that only look
 WORKING, VOTING = 12, 10  # a desk may ask twenty times a second

@@ -7,8 +7,8 @@ The claim is that the time grows no faster than the bytes; the whole bench draws
 stands among the documents' pictures.
 """
 
+from pathlib import Path
 from statistics import mean
-from typing import TYPE_CHECKING
 
 from bench.growing import Cost, Size, costs
 from bench.load import compiled
@@ -17,10 +17,7 @@ from bench.plot import Curve, Panel, drawn
 from bench.rounds import check, steadiness
 from bench.starting import bare_start
 
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    Costs = dict[str, Cost]
+type Costs = dict[str, Cost]
 
 PICTURE = "artefacts/growth.svg"
 EVENTS = 30  # of each kind in one turn

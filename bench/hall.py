@@ -10,12 +10,13 @@ import random
 import sys
 from asyncio.subprocess import PIPE
 from collections import Counter, defaultdict
+from collections.abc import AsyncIterator, Iterator
 from contextlib import AsyncExitStack, asynccontextmanager, closing, contextmanager, suppress
 from functools import partial
 from itertools import batched
 from pathlib import Path
 from time import monotonic
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from sqlalchemy import text
 
@@ -23,7 +24,7 @@ from bench.access_point import NETWORK, AccessPoint, Line
 from bench.demo_session import CHAIR, CLERK, cookies_of, desk_of, launcher, open_vote
 from bench.machine import ROOT
 from bench.rounds import Unable
-from hub.app.operations import create_session, enrol
+from hub.app.operations import SubmitCommand, create_session, enrol
 from hub.auth.certificates import authority_file
 from hub.auth.service import Door
 from hub.clock import localtime
@@ -32,18 +33,12 @@ from hub.meeting.kinds import AttendanceKind
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.membership import AddPerson
+from nghitruong.demo.screen import SocketScreen
 from nghitruong.demo.story import Story, demonstration_plan, shift_dates
 from nghitruong.rehearsal.figures import share
 from office.kit.database.engine import open_office
-from tests.hub.served import a_hub
+from tests.hub.served import Hub, a_hub
 from tests.office.documents.papers import Papers
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Iterator
-
-    from hub.app.operations import SubmitCommand
-    from nghitruong.demo.screen import SocketScreen
-    from tests.hub.served import Hub
 
 GOOD = Line(100_000_000, 0.002)
 CROWDED = Line(10_000_000, 0.1, loss=0.02)

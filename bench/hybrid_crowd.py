@@ -3,6 +3,7 @@
 import asyncio
 import time
 from collections import Counter, deque
+from collections.abc import Callable, Coroutine
 from contextlib import AsyncExitStack
 from itertools import batched
 from typing import TYPE_CHECKING, NamedTuple
@@ -19,16 +20,14 @@ from media.transport import rtcp, srtp
 from media.transport.sdp import parse
 from nghitruong.demo.afar.camera import Camera
 from nghitruong.demo.afar.connection import FEEDBACK, Connection
+from nghitruong.demo.afar.reels import Reels
 from nghitruong.demo.afar.screen import MediaScreen
+from nghitruong.demo.cast import Scene
 from nghitruong.demo.simulation import admit_command
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN, people, plan
 from tests.media.devices import until
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Coroutine
-
-    from nghitruong.demo.afar.reels import Reels
-    from nghitruong.demo.cast import Scene
     from tests.hub.served import Told
     from tests.media.through_hub import Hall
 

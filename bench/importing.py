@@ -5,10 +5,12 @@ display's socket keeps pinging the hub, and then as long again while nothing is 
 """
 
 import time
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING
 
+from openpyxl import Workbook
 from openpyxl.styles import Border, Side
 from websockets.sync.client import ClientConnection, connect
 from websockets.typing import Origin
@@ -23,12 +25,6 @@ from tests.hub.served import a_hub
 from tests.office.kit.tables.formats.made import changed
 from tests.office.secretariat import Visitor
 from tests.office.session.reading.office_files import workbook
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from openpyxl import Workbook
 
 ROUNDS, QUICK_ROUNDS = 15, 5
 EMPTY_ROWS, FIRST_EMPTY, COLUMNS = 45_000, 20, "ABCDEFGHIJK"

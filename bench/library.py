@@ -8,15 +8,16 @@ import json
 import os
 import subprocess
 import sys
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from random import Random
 from time import perf_counter, sleep
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import httpx
 import pytest
-from sqlalchemy import select
+from sqlalchemy import Engine, select
 
 from bench import library_data as data
 from bench.ballots import council, opening
@@ -38,18 +39,11 @@ from office.record.life.tables import entered
 from office.similarity.process import MODEL_PROCESS
 from office.similarity.questions import read_question
 from office.similarity.vectors import Vectorizer
-from tests.hub.served import a_hub
+from tests.hub.served import Hub, a_hub
 from tests.real_models import cached_model, install_real_model
 from tests.servers import Postgres, running
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from sqlalchemy import Engine
-
-    from tests.hub.served import Hub
-
-    Search = Callable[[str], list[data.Place]]
+type Search = Callable[[str], list[data.Place]]
 
 SOURCE = Path(__file__).parents[2] / "shared" / "data"
 IMPORTED, COPIES = 1000, 9

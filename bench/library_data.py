@@ -5,22 +5,18 @@ import json
 import lzma
 import re
 import sqlite3
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from itertools import product
 from pathlib import Path
 from random import Random
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
-from sqlalchemy import Integer, Text, cast, func, literal, select
+from sqlalchemy import Column, ColumnElement, Engine, Integer, Text, cast, func, literal, select
 
 from db.engine import write
 from office.library.tables import PASSAGES_FULL_TEXT, passage_terms, passages
 from office.record.life.tables import entered, links
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from sqlalchemy import Column, ColumnElement, Engine
 
 DATA = Path(__file__).with_name("data")
 ACT_LENGTHS = (2000, 3000, 4000, 5000, 8000, 20_000)  # characters, much as in the real resolutions

@@ -8,9 +8,9 @@ import os
 import signal
 import subprocess
 import sys
+from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from bench import library
 from bench import library_data as data
@@ -22,9 +22,6 @@ from bench.search_pg import BYTE_ORDER, DEBIAN_DEFAULTS
 from hub.settings import Settings
 from tests.hub.served import a_hub
 from tests.servers import START_SECONDS, Postgres, running
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 DATABASE = "large"
 QUICK_BUILD = {"fsync": "off", "maintenance_work_mem": "1GB"}  # not while questions are timed

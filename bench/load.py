@@ -5,16 +5,14 @@ import shutil
 import socket
 import subprocess
 import time
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Self, TypedDict, cast
+from typing import Any, Self, TypedDict, cast
 
 from bench.machine import pin, places
 from bench.rounds import Unable
 from bench.tls import NEGOTIATED
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
 
 SOURCES = Path(__file__).parent
 START_SECONDS = 20.0

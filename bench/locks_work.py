@@ -7,6 +7,7 @@ import gc
 import json
 import random
 import sys
+from collections.abc import Callable
 from concurrent.futures import ProcessPoolExecutor
 from contextlib import suppress
 from functools import partial
@@ -16,10 +17,10 @@ from multiprocessing import get_context
 from pathlib import Path
 from time import perf_counter, thread_time
 from types import SimpleNamespace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import event, select
+from sqlalchemy import Connection, Engine, event, select
 
 from bench import petitions, tasks
 from db.engine import write
@@ -34,7 +35,7 @@ from office.kit.database.engine import open_office
 from office.kit.files.content import save_file
 from office.kit.imports.draft import ImportDraft
 from office.kit.imports.draft_store import DraftStore
-from office.kit.jobs import Job
+from office.kit.jobs import Job, JobKind
 from office.kit.jobs.kinds import Interrupted
 from office.kit.jobs.tables import jobs
 from office.kit.registry import job_kinds
@@ -42,13 +43,6 @@ from office.kit.search.index import index
 from office.library.act_import.operations import import_file
 from office.publishing import views
 from office.publishing.petitions.offers import KIND
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection, Engine
-
-    from office.kit.jobs import JobKind
 
 PETITIONS, LETTERS, TASKS, PAGES = 5_000, 1_000, 3_000, 50_000
 WORDS, WORDS_A_PAGE = 6_000, 300

@@ -4,27 +4,22 @@ What a council of five hundred does in a hundred votes fills a journal with 100,
 """
 
 import itertools
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Iterator
 
-from hub.meeting.base import HALL
+from hub.meeting.base import HALL, Command
 from hub.meeting.kinds import Choice, SceneKind
 from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.hub.meeting.sentences import CHAIR, CLERK
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
-
-    Told = Command | Callable[[Meeting], Command]
+type Told = Command | Callable[[Meeting], Command]
 
 CHOICES = tuple(Choice)
 SPEAKERS = 8  # between two votes

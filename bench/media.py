@@ -13,17 +13,15 @@ import json
 import subprocess
 import sys
 import time
+from collections.abc import Iterator
 from contextlib import contextmanager
+from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from bench import media_beside, media_sitting, media_watching
 from bench.machine import ROOT, pin, places, processor_ns
 from bench.rounds import BUSY_MOST, Invalid, Unable
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 WATCHING, MANY, RELAYED, SPEAKING = 60, 200, 2, 10
 USUAL = 1.25  # megabits a second

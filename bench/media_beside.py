@@ -5,8 +5,9 @@ clients have to share two cores the time on the clock tells of the cores; the pr
 the hub for the same event does not, so that is what has the bar.
 """
 
+from collections.abc import Callable
 from contextlib import ExitStack
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from bench.load import Screens, compiled
 from bench.notices import show
@@ -15,10 +16,6 @@ from bench.rounds import Round, middle
 from hub.meeting.sitting.session import OpenSitting
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import a_hub
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
 
 BARS = {"fanout_x": 1.15}
 SCREENS, QUICK_SCREENS = 1000, 300

@@ -9,17 +9,14 @@ import socket
 import subprocess
 import sys
 import time
+from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING
 
 from bench.machine import ROOT, pin, places
 from bench.media import WARM_SECONDS, Passed, _load, _round, _rounded, _wait
 from bench.rounds import BUSY_MOST, Invalid, Unable
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 WATCHING = 60
 TURNS, QUICK_TURNS = 3, 1  # how often each has its turn

@@ -15,7 +15,7 @@ import time
 from fractions import Fraction
 from itertools import count
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import aioice.ice
 from aiortc import (
@@ -30,14 +30,12 @@ from av import VideoFrame
 from hub.meeting.media.gates import Gate, Track
 from hub.meeting.people import Party
 from media.control import messages
+from media.control.client import Notification
 from media.control.messages import InForce
 from media.control.pool import ProcessPool
 from media.engines.interface import PublishRequest, SlotSpec, SubscribeRequest
 from media.forwarding.policy import Policy
 from tests.media.packets import packet, picture
-
-if TYPE_CHECKING:
-    from media.control.client import Notification
 
 MEETING, ROOM, SPEAKER = "bench", "hall", Party(person="A1")
 PACKETS, SIZE, KEY_EVERY = 5, 1250, 25  # of each picture; 1.25 megabits a second

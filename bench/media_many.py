@@ -8,17 +8,15 @@ watch where they have a core each, and what a packet costs all of them together.
 import subprocess
 import sys
 import time
+from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
+from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from bench.machine import ROOT, pin, places, processor_ns
 from bench.media import WARM_SECONDS, _load, _wait, asked
 from bench.rounds import BUSY_MOST, Invalid, Unable
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 WATCHING = 100
 TURNS, QUICK_TURNS = 3, 1  # how often each has its turn

@@ -6,25 +6,28 @@ does no more than what the bench asks.
 
 import asyncio
 import sys
+from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 import aioice.ice
-from aiortc import RTCBundlePolicy, RTCConfiguration, RTCPeerConnection, RTCSessionDescription
+from aiortc import (
+    MediaStreamTrack,
+    RTCBundlePolicy,
+    RTCConfiguration,
+    RTCPeerConnection,
+    RTCSessionDescription,
+)
 from aiortc.contrib.media import MediaRelay
 
+from hub.meeting.media.gates import Track
+from hub.meeting.people import Party
 from media.control.server import ControlServer
+from media.engines.interface import PublishRequest, SubscribeRequest
+from media.forwarding.policy import Policy
 from media.recording.recorder import Recordings
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from aiortc import MediaStreamTrack
-
-    from hub.meeting.media.gates import Track
-    from hub.meeting.people import Party
-    from media.engines.interface import PublishRequest, SubscribeRequest
-    from media.forwarding.policy import Policy
     from media.forwarding.producer import Recorder
 
 

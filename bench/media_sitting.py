@@ -11,7 +11,8 @@ import sys
 import time
 from contextlib import AsyncExitStack
 from functools import cache
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 import uvloop
 from websockets.exceptions import WebSocketException
@@ -22,16 +23,11 @@ from hub.meeting.media.gates import Track
 from hub.meeting.speaking.floor import GiveFloorTo
 from nghitruong.demo.afar.reels import LOOP, TICK, WHOLE_EVERY, Reel, Reels
 from nghitruong.demo.afar.screen import MediaRejected
-from nghitruong.demo.screen import Unanswered
+from nghitruong.demo.screen import SocketScreen, Unanswered
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import by_command
 from tests.media.light import PICTURE
 from tests.media.through_hub import a_hall, media_process, reached
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from nghitruong.demo.screen import SocketScreen
 
 HOMES, ROOMS = 30, 10
 TIMES = (1, 2, 3, 4, 5, 6, 8)

@@ -8,10 +8,9 @@ import asyncio
 import sys
 import time
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import aioice.ice
-from aiortc import RTCSessionDescription
+from aiortc import MediaStreamTrack, RTCPeerConnection, RTCSessionDescription
 from aiortc.mediastreams import AudioStreamTrack
 
 from bench.media_load import MEETING, PATIENCE, ROOM, Noise, a_device, connected
@@ -23,9 +22,6 @@ from media.control.client import ControlClient, Notification
 from media.control.messages import InForce
 from media.engines.interface import PublishRequest
 from media.forwarding.policy import Policy
-
-if TYPE_CHECKING:
-    from aiortc import MediaStreamTrack, RTCPeerConnection
 
 SITTING = "B1"
 

@@ -7,20 +7,17 @@ their way to the one who watches, one of twenty.
 import asyncio
 import random
 from contextlib import AsyncExitStack
+from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import aioice.ice
+from playwright.async_api import Browser
 
 from hub.meeting.media.gates import Track
 from tests.browsing import WHOLE, started
 from tests.media.devices import MEETING, World, a_world
 from tests.media.pages import FLAGS, BrowserDevice, a_device
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from playwright.async_api import Browser
 
 BARS = {"late_ms": 150, "freeze_ms": 200, "picture_requests": 5}
 LATE, QUICK_LATE = 9, 3

@@ -12,11 +12,11 @@ import select
 import subprocess
 import sys
 import time
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from itertools import islice
 from pathlib import Path
 from statistics import mean
-from typing import TYPE_CHECKING
 
 import httpx
 
@@ -24,9 +24,6 @@ from bench.pages import reached
 from bench.rounds import Unable
 from tests.ports import free_port
 from tests.servers import children
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 WAIT_SECONDS = 180
 OFFICE_PAGES, PORTAL_PAGES = 150, 10

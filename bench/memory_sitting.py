@@ -11,10 +11,11 @@ import asyncio
 import subprocess
 import sys
 import time
+from collections.abc import Callable, Iterator
 from contextlib import AsyncExitStack, contextmanager
 from functools import partial
 from io import BytesIO
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import httpx
 import uvloop
@@ -29,7 +30,7 @@ from bench.rounds import Unable
 from db.engine import write
 from hub.clock import machine_time
 from hub.meeting.speaking.floor import GiveFloorTo
-from hub.settings import load
+from hub.settings import Settings, load
 from office.documents.pipeline import start_rendition
 from office.documents.tables import pages
 from office.kit.database.engine import open_office
@@ -38,12 +39,6 @@ from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import by_command
 from tests.media.through_hub import a_hall, reached
 from tests.ports import free_port
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-    from pathlib import Path
-
-    from hub.settings import Settings
 
 SCAN_PAGES = 30
 WATCHED_PAGES, QUICK_WATCHED_PAGES = 10, 2

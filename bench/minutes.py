@@ -6,8 +6,8 @@ and fetches the DOCX and the PDF with its annexes, one after the other. Nothing 
 
 import asyncio
 import time
+from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING
 
 import httpx
 
@@ -17,12 +17,7 @@ from bench.rounds import Unable
 from hub.auth.service import Door
 from hub.meeting.sitting.sittings import CloseSitting
 from tests.hub.meeting.sentences import CHAIR, SECRETARY
-from tests.hub.served import a_hub
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from tests.hub.served import Hub
+from tests.hub.served import Hub, a_hub
 
 VOTERS, EVENTS, ROUNDS, WAIT_SECONDS = 85, 5_000, 3, 120
 MINUTES = "/office/sessions/1/minutes"

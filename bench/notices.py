@@ -2,19 +2,15 @@
 
 import itertools
 import time
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
+from bench.load import Screens
 from bench.machine import processor_ns
 from bench.product import asked
 from bench.rounds import Round
 from hub import wire
 from hub.meeting.kinds import SceneKind
 from hub.meeting.sitting.hall import ShowScene
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from bench.load import Screens
 
 EVENT_BYTES = 300
 AFTERWARDS = 0.03  # what an event still costs after the last screen has it

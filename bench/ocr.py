@@ -10,7 +10,7 @@ import subprocess
 import sys
 import time
 import unicodedata
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pypdfium2
 from sqlalchemy import select
@@ -22,9 +22,6 @@ from bench.speech_scoring import compare
 from office.documents.tables import pages
 from office.kit.database.engine import open_office
 from tests.hub.served import a_hub
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 BARS = {"x_ocrmypdf": 0.8, "more_errors": 0}
 

@@ -10,14 +10,15 @@ import itertools
 import re
 import time
 from collections import Counter
+from collections.abc import Callable
 from contextlib import ExitStack, closing
+from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
 import httpx
 from msgspec.structs import replace
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Engine, func, select
 
 from bench.ballots import council, delegates, opened, opening, presses
 from bench.clerks import PAUSE_SECONDS, Clerk, at_work
@@ -32,16 +33,8 @@ from hub.meeting.people import Person, Role
 from office.guests.tables import guests
 from office.kit.database.engine import open_office
 from office.kit.jobs.tables import ACTIVE, STOPPED, jobs
-from tests.hub.served import a_hub
+from tests.hub.served import Hub, a_hub
 from tests.servers import wait_until
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from sqlalchemy import ColumnElement, Engine
-
-    from tests.hub.served import Hub
 
 CLERKS, VOTERS, SCREENS, GUESTS = 20, 85, 1000, 1000
 TURNS, QUICK_TURNS, ROUNDS, WARM = 12, 3, 50, 5

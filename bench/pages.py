@@ -8,12 +8,12 @@ import re
 import shutil
 import time
 from collections import Counter, deque
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import ProcessPoolExecutor
 from html import unescape
 from multiprocessing import get_context
 from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING
 from urllib.parse import parse_qsl, urljoin, urlsplit
 
 import httpx
@@ -21,13 +21,8 @@ import httpx
 from bench.rounds import Unable
 from db.engine import office_engine
 from office.kit.jobs.tables import ACTIVE, State, jobs
-from tests.hub.served import DOORS
+from tests.hub.served import DOORS, Hub
 from tests.servers import wait_until
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping, Sequence
-
-    from tests.hub.served import Hub
 
 WAIT_SECONDS, FILL_SECONDS = 120, 3600
 OF_A_KIND = 2  # addresses; the page of a row differs with its state

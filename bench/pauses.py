@@ -13,8 +13,8 @@ from collections import Counter
 from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor
 from html import unescape
 from multiprocessing import get_context
+from pathlib import Path
 from time import perf_counter
-from typing import TYPE_CHECKING
 from zlib import crc32
 
 import httpx
@@ -23,15 +23,10 @@ from websockets.asyncio.client import connect
 from bench.demo_session import CHAIR, CLERK, desk_of, launcher, open_vote
 from bench.rounds import Unable
 from hub.auth.service import Door
+from hub.settings import Settings
 from nghitruong.cli.demo import open_demonstration
 from nghitruong.rehearsal.figures import share
-from tests.hub.served import a_hub
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from hub.settings import Settings
-    from tests.hub.served import Hub
+from tests.hub.served import Hub, a_hub
 
 CLERKS, PAGES = 20, 700
 PING_SECONDS, WAIT_SECONDS = 0.011, 600  # the hub takes a hundred frames a second from a screen

@@ -5,18 +5,14 @@ each start at their first page.
 """
 
 import re
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from bench.pages import filled, timed
 from bench.petitions_made import add_letters, add_petitions
 from hub.clock import localtime
+from hub.settings import Settings
 from nghitruong.cli.demo import open_demonstration
 from tests.hub.served import a_hub
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from hub.settings import Settings
 
 PETITIONS, LETTERS, ROUNDS, QUICK_ROUNDS = 5_000, 20_000, 5, 1
 FOLLOWED = re.compile(r"/office/(petition|answers|letter|voter-meeting|reception|ledger|deadlines)")

@@ -4,10 +4,13 @@ import csv
 import random
 from datetime import date, timedelta
 from importlib.resources import files
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from sqlalchemy import Engine
+
+from hub.settings import Settings
 from nghitruong.demo.office.registers import CLERK
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.derived_columns import derived_values
 from office.letters import rules as letter_rules
 from office.letters import store as letters
@@ -16,13 +19,6 @@ from office.petitions import store
 from office.petitions.directory import Directory
 from office.petitions.rules import Result, Source, State
 from office.places.tables import communes
-
-if TYPE_CHECKING:
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
-
 
 DAYS, COMMUNES, BATCH, RECENT = 5 * 365, 130, 500, 90
 DAY = timedelta(days=1)

@@ -6,15 +6,16 @@ in `bench/office.py`. Last, `bench/portal_live.py` declares results before open 
 
 import os
 import random
-from concurrent.futures import ProcessPoolExecutor
+from collections.abc import Callable
+from concurrent.futures import Future, ProcessPoolExecutor
 from contextlib import ExitStack
 from functools import partial
 from math import inf
 from multiprocessing import get_context
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import httpx
-from sqlalchemy import func, select
+from sqlalchemy import Engine, func, select
 
 from bench.ballots import council, opening
 from bench.machine import pin, places
@@ -33,14 +34,7 @@ from tests.hub.served import START_SECONDS, a_hub
 from tests.portal.live.published import publish
 from tests.ports import free_port
 
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from concurrent.futures import Future
-    from pathlib import Path
-
-    from sqlalchemy import Engine
-
-    Visiting = Callable[[float, float], Future[tuple[Done, Done]]]
+type Visiting = Callable[[float, float], Future[tuple[Done, Done]]]
 
 SECONDS, TURNS, QUICK_TURNS, ROUNDS = 5.0, 10, 2, 50
 PAGES, REPORTS = 2000, 100

@@ -8,8 +8,8 @@ import asyncio
 import os
 import time
 from contextlib import ExitStack
+from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING
 
 import uvloop
 
@@ -25,14 +25,9 @@ from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from office.kit.changes import change
 from office.kit.database.engine import open_office
 from tests.hub.meeting.sentences import CHAIR
-from tests.hub.served import a_hub
+from tests.hub.served import Hub, a_hub
 from tests.portal.live.published import publish
 from tests.ports import free_port
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from tests.hub.served import Hub
 
 OPEN_PAGES, FROM_ONE_ADDRESS, RESULTS, QUICK_RESULTS, WAIT_SECONDS = 10_000, 100, 10, 2, 60
 _ASK = (

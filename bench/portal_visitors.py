@@ -6,16 +6,14 @@ import os
 import re
 import secrets
 import time
+from collections.abc import Callable
 from functools import cache
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 import uvloop
 from PIL import Image
 
 from bench.portal_proof import solved
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
 
 READERS, REPORTERS, ANSWER_SECONDS = 32, 100, 60
 WORK_BITS = 4  # checking a proof costs the same at any size; making it would fill this core

@@ -3,19 +3,14 @@
 import json
 import secrets
 import urllib.request
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 import httpx
 import msgspec
 
 from bench.machine import pin, places
-from tests.hub.served import DOORS, PatientScreen
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.base import Command
-    from tests.hub.served import Hub
+from hub.meeting.base import Command
+from tests.hub.served import DOORS, Hub, PatientScreen
 
 
 def asked(command: Command) -> str:

@@ -9,8 +9,9 @@ import itertools
 import os
 import sys
 import time
+from collections.abc import Callable, Sequence
+from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING
 
 import httpx
 from sqlalchemy import func, select
@@ -29,19 +30,12 @@ from hub.auth.service import Door
 from hub.clock import machine_time
 from hub.meeting.kinds import Choice
 from hub.meeting.votes.vote_start import OpenVote
+from nghitruong.province.council import Council
 from tests.hub.meeting.sentences import CHAIR
-from tests.hub.served import a_hub
-from tests.nghitruong.province.served import a_province
+from tests.hub.served import Hub, a_hub
+from tests.nghitruong.province.served import ServedProvince, a_province
 from tests.pace import PATIENCE
 from tests.servers import wait_until
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-    from pathlib import Path
-
-    from nghitruong.province.council import Council
-    from tests.hub.served import Hub
-    from tests.nghitruong.province.served import ServedProvince
 
 COUNCILS, VOTING, TABLETS = 130, 20, 30
 QUICK_COUNCILS, QUICK_VOTING = 13, 4

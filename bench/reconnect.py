@@ -7,8 +7,10 @@ and told also from the moment it answered: what lies before is the hub's start.
 """
 
 import time
+from collections.abc import Callable
+from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from sqlalchemy import update
 
@@ -22,13 +24,7 @@ from db.sessions import session
 from hub.auth.service import HOUR
 from hub.meeting.sitting.session import OpenSitting
 from tests.hub.meeting.sentences import CHAIR
-from tests.hub.served import a_hub
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from tests.hub.served import Hub
+from tests.hub.served import Hub, a_hub
 
 SCREENS = 1000
 ROUNDS, QUICK_ROUNDS = 11, 4

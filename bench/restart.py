@@ -1,7 +1,7 @@
 """A hub that starts on a journal of a hundred thousand events, all asked by real commands."""
 
 import time
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from bench.ballots import VOTERS, council, delegates, opening
 from bench.long_sitting import acts
@@ -11,9 +11,6 @@ from hub.app.snapshots import FOLDER
 from hub.meeting.sitting.session import OpenSitting
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import DOORS, Hub, a_hub
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 EVENTS = 100_000
 ROUNDS, QUICK_ROUNDS = 9, 5

@@ -1,10 +1,8 @@
 """Rounds of product, floor and others in turn, and when the machine was too disturbed to tell."""
 
+from collections.abc import Callable, Sequence
 from statistics import median
-from typing import TYPE_CHECKING, NamedTuple
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
+from typing import NamedTuple
 
 FLOOR_MOST = 2.0  # the floor's median over its own best tenth: beyond it, the machine was disturbed
 BUSY_MOST = 0.9  # of its core, by the load client: beyond it, the client is what was measured

@@ -9,17 +9,15 @@ bench draws the plot anew that stands among the documents' pictures.
 
 import json
 import random
+from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from bench.edge import KNOWN
 from bench.machine import ROOT
 from bench.plot import Curve, Panel, Scale, drawn
 from bench.rounds import Unable
 from bench.viewers import Known, Plan, Seen, simulated
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 PICTURE = "docs/pictures/scale.svg"
 VIEWERS, QUICK_VIEWERS = (1_000, 10_000, 100_000, 300_000, 1_000_000), (10_000, 1_000_000)

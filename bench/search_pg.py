@@ -2,9 +2,9 @@
 
 import io
 from contextlib import ExitStack
+from pathlib import Path
 from random import Random
 from statistics import median
-from typing import TYPE_CHECKING
 
 import httpx
 import psycopg
@@ -16,13 +16,8 @@ from bench.office import times_of
 from bench.rounds import Unable
 from office.kit.database.engine import open_office
 from office.kit.files.content import save_file
-from tests.hub.served import a_hub
+from tests.hub.served import Hub, a_hub
 from tests.servers import Postgres, running
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from tests.hub.served import Hub
 
 PASSES, ROUNDS, QUICK_ROUNDS = 5, 15, 5
 DEBIAN_DEFAULTS = {"shared_buffers": "128MB", "max_wal_size": "1GB"}

@@ -8,7 +8,8 @@ hub's last display, in the same event.
 import itertools
 import secrets
 import time
-from typing import TYPE_CHECKING
+from collections.abc import Callable
+from pathlib import Path
 
 from bench.load import Screens, compiled
 from bench.machine import pin, places
@@ -20,13 +21,8 @@ from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.sitting.session import OpenSitting
 from tests.cluster import a_cluster
 from tests.hub.meeting.sentences import CHAIR
+from tests.hub.served import Hub
 from tests.servers import Postgres, RedisServer, running
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from tests.hub.served import Hub
 
 SCREENS = 1000
 ROUNDS, QUICK_ROUNDS, WARM = 60, 20, 5

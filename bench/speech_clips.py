@@ -2,6 +2,7 @@
 
 import hashlib
 from itertools import batched
+from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
 import numpy as np
@@ -12,8 +13,6 @@ from bench.speech_scoring import normalise
 from office.record.transcripts.model import RATE
 
 if TYPE_CHECKING:
-    from pathlib import Path
-
     from office.record.transcripts.voice import Samples
 
 TEXTS = "transcriptAll.txt"

@@ -5,17 +5,12 @@ import socket
 import subprocess
 import sys
 import time
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 from bench.machine import processor_ns
 from bench.rounds import Round, Unable, as_figures, check, in_turn, middle, steadiness
 from tests.hub.rude import knock
-from tests.hub.served import DOORS, by_command
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from tests.hub.served import Hub, Process
+from tests.hub.served import DOORS, Hub, Process, by_command
 
 GIVE_UP_SECONDS = 30.0
 BETWEEN_TRIES = 0.002

@@ -6,15 +6,17 @@ with the model. The first run downloads the model. A quick run has 2,000 petitio
 
 import sys
 from collections import defaultdict
+from collections.abc import Callable
 from contextlib import ExitStack
 from datetime import date
 from functools import partial
+from pathlib import Path
 from random import Random
 from statistics import median, quantiles
 from time import perf_counter
-from typing import TYPE_CHECKING
 
 import pytest
+from sqlalchemy import Engine
 
 from bench import suggestions_triage
 from bench.rounds import Unable
@@ -35,14 +37,8 @@ from office.petitions.rules import Source
 from office.similarity.process import MODEL_PROCESS
 from tests.real_models import install_real_model
 
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from sqlalchemy import Engine
-
-    # From a text, its commune and a petition to leave out: the ids found, and which are likely.
-    Search = Callable[[str, str, int], dict[int, bool]]
+# From a text, its commune and a petition to leave out: the ids found, and which are likely.
+type Search = Callable[[str, str, int], dict[int, bool]]
 
 PETITIONS, QUICK_PETITIONS = 20_000, 2_000
 

@@ -13,12 +13,13 @@ import json
 import random
 import time
 from collections import Counter
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from datetime import date
 from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from sqlalchemy import func, select
 
@@ -34,9 +35,6 @@ from office.petitions.tables import petitions
 from office.petitions.triage.bodies import CurrentBodies
 from office.petitions.triage.suggestions import Guess, Guesser, own_level
 from office.petitions.usual_fields import usual_fields
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
 
 LABELLED = Path(__file__).with_name("data") / "triage.csv"
 SHARED = Path(__file__).parents[2] / "shared" / "data" / "petitions.csv"

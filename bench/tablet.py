@@ -6,26 +6,21 @@ it times the reading of a long paper.
 """
 
 import asyncio
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from itertools import product
+from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING
+
+from playwright.async_api import Browser, Page
 
 from bench.ballots import council, delegates, opened, opening
 from bench.slow_line import SlowLine
 from bench.tablet_reading import PHONE, TABLET, file_paper, read
 from tests.browsing import WHOLE, started
 from tests.delegate_ui.conftest import RESTED
-from tests.hub.served import a_hub
+from tests.hub.served import Hub, a_hub
 from tests.ports import free_port
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
-    from playwright.async_api import Browser, Page
-
-    from tests.hub.served import Hub
 
 VOTERS, SLOWER, BITS_A_SECOND, ROUND_TRIP = 85, 6, 1_600_000, 0.15
 ROUNDS, QUICK_ROUNDS = 5, 1

@@ -4,7 +4,9 @@ The paper is not kept on the device and belongs to no item, so nothing of it is 
 touch. A page is turned after a pause, in which the reader fetches the next.
 """
 
+from collections.abc import Awaitable, Callable
 from functools import partial
+from pathlib import Path
 from statistics import median
 from typing import TYPE_CHECKING
 
@@ -15,9 +17,6 @@ from office.documents.rendering.page import process_page
 from tests.office.documents.papers import Papers, papers_in
 
 if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable
-    from pathlib import Path
-
     from playwright.async_api import Page, ViewportSize
 
 PAGES, DIFFERENT_PAGES, TURNS = 300, 6, 5

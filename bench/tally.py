@@ -6,7 +6,8 @@ from the moment the last press is sent until every tablet and every display has 
 
 import asyncio
 import itertools
-from typing import TYPE_CHECKING
+from collections.abc import Callable
+from pathlib import Path
 
 from bench.ballots import council, delegates, opened, opening, ours, presses, served
 from bench.load import Screens, compiled
@@ -15,10 +16,6 @@ from bench.product import doors, started
 from bench.rounds import Round, as_figures, check, in_turn, middle, steadiness
 from hub.meeting.kinds import Choice
 from tests.hub.served import a_hub
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
 
 VOTERS, OTHERS = 500, 500
 ROUNDS, QUICK_ROUNDS, WARM = 40, 15, 3

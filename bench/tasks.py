@@ -6,27 +6,22 @@ each start at their first page.
 
 import random
 import re
-from typing import TYPE_CHECKING
+from datetime import date
+from pathlib import Path
 
 from bench.pages import filled, timed
 from bench.petitions_made import BATCH, DAY, DAYS, LINES
 from hub.clock import localtime
+from hub.settings import Settings
 from nghitruong.cli.demo import open_demonstration
 from nghitruong.demo.office.registers import CLERK
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.hooks import Origin
 from office.kit.rights.bodies import Body
 from office.petitions.directory import Directory
 from office.tasks import operations, reports
 from office.tasks.rules import Source, Status
 from tests.hub.served import a_hub
-
-if TYPE_CHECKING:
-    from datetime import date
-    from pathlib import Path
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
 
 TASKS, ROUNDS, QUICK_ROUNDS = 20_000, 5, 1
 LEFT_OPEN = 0.03  # of the tasks whose day is past

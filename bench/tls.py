@@ -1,14 +1,12 @@
 """The TLS that every server of a bench speaks, and how its figures stand beside the plain ones."""
 
+from collections.abc import Callable
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 from bench.rounds import Invalid
 from hub.auth.certificates import ensure_server
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
 
 # What the hub chooses from Chromium's offer: version, cipher and the curve of the certificate.
 NEGOTIATED = "TLSv1.3 TLS_AES_256_GCM_SHA384 prime256v1"

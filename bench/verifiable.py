@@ -8,23 +8,19 @@ Sheets are checked at full speed, because the manual asks for a laptop there.
 import asyncio
 import sys
 from contextlib import AsyncExitStack
+from pathlib import Path
 from time import perf_counter
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from bench.ballots import council, delegates
 from bench.rounds import Unable
 from tests.browsing import WHOLE, started
 from tests.delegate_ui import boxing
-from tests.delegate_ui.conftest import RESTED, Hall
+from tests.delegate_ui.conftest import RESTED, Hall, Tablet
 from tests.delegate_ui.test_sheet import marked_by_keyboard
 from tests.hub.served import a_hub
 from tests.hub.verifiable.council import CHOICES, MEMBERS, Council
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from tests.delegate_ui.conftest import Tablet
-    from tests.hub.verifiable.room import Room
+from tests.hub.verifiable.room import Room
 
 SLOWER, WAIT_MS = 6, 300_000
 # How many vote, how the vote is prepared, and what the simulated delegates mark.

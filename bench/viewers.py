@@ -1,12 +1,10 @@
 """Viewers of a sitting and the processes that serve them, as `bench/scale.py` simulates them."""
 
+import random
 from heapq import heapify, heappop, heappush
 from math import ceil
 from statistics import median
-from typing import TYPE_CHECKING, NamedTuple
-
-if TYPE_CHECKING:
-    import random
+from typing import NamedTuple
 
 MS, US = 1e-3, 1e-6
 WIRE_BYTES = 95  # a frame alone in its packet: Ethernet, IP, TCP, TLS

@@ -6,9 +6,10 @@
 import re
 import sys
 from collections import Counter
+from collections.abc import Iterator
 from difflib import SequenceMatcher
 from itertools import chain
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from bench.rounds import Unable
 from bench.word_causes import UNEXPLAINED, Causes
@@ -17,10 +18,6 @@ from hub.errors import UserError
 from office.kit.word_text.gaps import GAP
 from office.official.document import Paragraph, Table
 from office.official.files import read_draft
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 CACHE = "libreoffice-texts"
 QUICK_FILES = 10

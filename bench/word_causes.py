@@ -2,14 +2,11 @@
 
 import re
 import unicodedata
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Iterable
+from xml.etree.ElementTree import Element
 
 from office.kit.tables.formats.package import Package
 from office.kit.word_text.gaps import GAP
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-    from xml.etree.ElementTree import Element
 
 UNEXPLAINED = "unexplained"
 _PRIVATE = re.compile("[\ue000-\uf8ff]")

@@ -7,30 +7,41 @@ and deletes the ciphertexts. Then the key is destroyed. Every step is safe to re
 
 import hashlib
 import secrets
+from collections.abc import Callable
 from operator import itemgetter
-from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
+from typing import Any, NamedTuple, Protocol
 
 from nacl.exceptions import CryptoError
 from nacl.secret import SecretBox as Seal
-from sqlalchemy import Column, Integer, LargeBinary, Table, Text, delete, exists, insert, select
+from sqlalchemy import (
+    Column,
+    Connection,
+    Integer,
+    LargeBinary,
+    Select,
+    Table,
+    Text,
+    delete,
+    exists,
+    insert,
+    select,
+)
 
-from db.box_keys import BoxLost, BoxName
-from db.box_lines import RANDOM_BYTES, count_lines, counted_line, read_lines, write_lines
+from db.box_keys import BoxLost, BoxName, KeyStore
+from db.box_lines import (
+    RANDOM_BYTES,
+    SheetCount,
+    count_lines,
+    counted_line,
+    read_lines,
+    write_lines,
+)
 from db.tables import live
+from hub.meeting.base import Event, SealedBallot
 from hub.meeting.kinds import Choice
 from hub.meeting.personnel.sheet_ballots import SHEET_PAPER_BYTES, marks_on
+from hub.meeting.personnel.sheets import Sheet
 from hub.meeting.votes.secret_ballots import choice_on, paper_of
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection, Select
-
-    from db.box_keys import KeyStore
-    from db.box_lines import SheetCount
-    from hub.meeting.base import Event, SealedBallot
-    from hub.meeting.personnel.sheets import Sheet
-
 
 # Both tables are ordered by a random key, so neither a row id nor a position reveals a time.
 sealed_ballot = Table(

@@ -1,27 +1,20 @@
 """Count and purge ballot boxes after a vote. Every step is safe to repeat after a crash."""
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
 
 from db.box import Box, Count, MissingKeys, sealed_ballot
-from db.box_keys import BoxLost, BoxName
+from db.box_keys import BoxLost, BoxName, KeyStore
 from db.box_lines import SheetCount
 from db.engine import truncate_wal, write
 from db.verifiable_box import VerifiableBox
 from db.verifiable_tables import encrypted_ballot
+from hub.meeting.base import Command
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.personnel.sheet_ballots import RecordSheets
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.secret_ballots import RecordCount, ReportBoxLost
 from hub.meeting.votes.votes import OVER
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Engine
-
-    from db.box_keys import KeyStore
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 COUNTED = OVER | {VoteStage.CLOSED}
 

@@ -7,19 +7,27 @@ their configuration.
 import os
 import re
 import secrets
-from typing import TYPE_CHECKING, NamedTuple, Protocol, Self
+from collections.abc import Callable
+from pathlib import Path
+from typing import NamedTuple, Protocol, Self
 
-from sqlalchemy import Column, Integer, LargeBinary, Table, Text, delete, insert, inspect, select
+from sqlalchemy import (
+    Column,
+    ColumnElement,
+    Connection,
+    Integer,
+    LargeBinary,
+    Table,
+    Text,
+    delete,
+    insert,
+    inspect,
+    select,
+)
 
 from db.tables import live
 
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from sqlalchemy import ColumnElement, Connection
-
-    Wrap = Callable[[bytes], bytes]
+type Wrap = Callable[[bytes], bytes]
 
 box_key = Table(
     "box_key",

@@ -6,22 +6,16 @@ Validity is therefore checked in memory, and each line is stored under its own r
 
 import hashlib
 import secrets
+from collections.abc import Sequence
 from itertools import groupby
 from operator import attrgetter, itemgetter
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
-from sqlalchemy import Column, Integer, LargeBinary, Table, Text, insert, select
+from sqlalchemy import Column, Connection, Integer, LargeBinary, Table, Text, insert, select
 
+from db.box_keys import BoxName
 from db.tables import live
-from hub.meeting.personnel.sheets import SheetMark, judged, line_of
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-
-    from db.box_keys import BoxName
-    from hub.meeting.personnel.sheets import LineTally, Sheet
+from hub.meeting.personnel.sheets import LineTally, Sheet, SheetMark, judged, line_of
 
 RANDOM_BYTES = 16
 INVALID = -1  # the line number of invalid ballots; elsewhere, an empty mark is not counted

@@ -1,22 +1,16 @@
 """Find and empty the ballot boxes that lost rows together with the journal."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection
 
-from sqlalchemy import delete, func, insert, select
+from sqlalchemy import Connection, Table, delete, func, insert, select
 
 from db.box import counted_ballot, sealed_ballot
 from db.box_lines import counted_line
 from db.verifiable_tables import encrypted_ballot, key_envelope, voter_credential
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.state.box_state import SealingStage
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Connection, Table
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 
 BOX_TABLES = (sealed_ballot, counted_ballot, counted_line, encrypted_ballot)
 

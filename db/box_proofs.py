@@ -4,16 +4,16 @@ This runs in the journal's transaction, and always refuses before it writes.
 """
 
 from base64 import b64decode
-from typing import TYPE_CHECKING
 
-from sqlalchemy import delete, exists, insert, select
+from sqlalchemy import Connection, delete, exists, insert, select
 
 from db.box_keys import BoxName
 from db.verifiable_box import VerifiableBox
 from db.verifiable_tables import key_envelope, voter_credential
 from hub.errors import UserError
-from hub.meeting.base import SealedBallot
-from hub.meeting.state.box_state import SealingStage
+from hub.meeting.base import Command, Event, SealedBallot
+from hub.meeting.state.box_state import Sealing, SealingStage
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.verifiable import key_ceremony as keys
 from hub.meeting.verifiable.decryption import TurnKey
 from hub.meeting.verifiable.encrypted_ballots import DropEncryptedBallot, EnrolCredential, box_of
@@ -21,17 +21,9 @@ from hub.meeting.verifiable.manifest import sealing_context
 from hub.meeting.votes.vote_end import CloseVote, CloseVoteByClock
 from hub.meeting.votes.vote_start import OpenVote
 from hub.verifiable import group
-from hub.verifiable.ballots import election_in
+from hub.verifiable.ballots import Urn, election_in
 from hub.verifiable.keys import check_dealing, check_share
 from hub.verifiable.record import sums_of
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.meeting.base import Command, Event
-    from hub.meeting.state.box_state import Sealing
-    from hub.meeting.state.meeting import Meeting
-    from hub.verifiable.ballots import Urn
 
 
 class ProofChecker:

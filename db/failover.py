@@ -6,10 +6,12 @@ folder, and refuses an old primary that comes back, even if that accepts writes.
 """
 
 import os
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, suppress
+from pathlib import Path
 from threading import Lock
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 import psycopg
@@ -19,11 +21,7 @@ from psycopg.conninfo import conninfo_to_dict, make_conninfo
 from db.locks import folder_lock
 from db.postgres import CONNECT_SECONDS, abort_after
 
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    Connect = Callable[[str], psycopg.Connection[Any]]
+type Connect = Callable[[str], psycopg.Connection[Any]]
 
 FILE = "reign.json"  # in the data folder
 DEFAULT_PORT = "5432"

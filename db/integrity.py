@@ -1,16 +1,13 @@
 """Detect a corrupt SQLite file."""
 
 import sqlite3
+from collections.abc import Callable
 from contextlib import closing
-from typing import TYPE_CHECKING
+from pathlib import Path
+
+from sqlalchemy import Engine
 
 from db.engine import LIVE_FILE, read_only_engine
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from sqlalchemy import Engine
 
 OK = "ok"
 STEPS = 100_000  # SQLite instructions between checks for cancellation

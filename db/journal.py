@@ -6,12 +6,14 @@ A declared result carries the digest of the row before it.
 import json
 import secrets
 import struct
+from collections.abc import Iterable, Iterator, Sequence
 from hashlib import sha256
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from sqlalchemy import (
     BigInteger,
     Column,
+    Connection,
     Index,
     Integer,
     LargeBinary,
@@ -25,12 +27,7 @@ from sqlalchemy import (
 from db import postgres
 from db.tables import live
 
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-
-    from sqlalchemy import Connection
-
-    Fields = tuple[int, int, str, str, str, bytes]  # those of an `Entry`
+type Fields = tuple[int, int, str, str, str, bytes]  # those of an `Entry`
 
 GENESIS = bytes(32)
 SALT_BYTES = 16

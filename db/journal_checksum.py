@@ -3,17 +3,14 @@
 It says nothing about whether rows are genuine, only whether they are the same as before.
 """
 
+from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from hashlib import sha256
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Engine
 
 from db.journal import SALT_BYTES, Row
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-
-    from sqlalchemy import Engine
 
 CHUNK_SIZE = 1_000
 THREADS = 2

@@ -3,19 +3,15 @@
 It stays open between batches, unless too many sessions already hold one.
 """
 
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from typing import TYPE_CHECKING
 from weakref import WeakKeyDictionary, WeakSet
 
+from sqlalchemy import Connection, Engine
 from sqlalchemy.exc import SQLAlchemyError
 
 from db import replication
 from db.engine import locked
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection, Engine
 
 MAX_HELD = 8  # per database; further sessions borrow a connection for each batch
 _holders: WeakKeyDictionary[Engine, WeakSet[JournalConnection]] = WeakKeyDictionary()

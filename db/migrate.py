@@ -3,7 +3,7 @@
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from sqlalchemy import inspect, text
+from sqlalchemy import Connection, Engine, MetaData, inspect, text
 
 from db import (  # noqa: F401 - they declare their tables
     accounts,
@@ -22,7 +22,6 @@ from db.tables import live
 
 if TYPE_CHECKING:
     from alembic.config import Config
-    from sqlalchemy import Connection, Engine, MetaData
 
 _FOLDER = Path(__file__).parent / "migrations"
 _TABLES = {"live": live}

@@ -3,12 +3,9 @@
 import os
 import pwd
 import stat
+from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 SERVICE = "nghitruong"  # the user of the units in deploy/systemd, and its role
 

@@ -7,20 +7,19 @@ a server that stalls. `db/failover.py` finds the primary among several servers.
 import socket
 import time
 import weakref
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import closing, contextmanager, suppress
 from threading import Timer
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import create_engine
+from sqlalchemy import Connection, Engine, Table, create_engine
 from sqlalchemy.exc import DBAPIError, SQLAlchemyError
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Iterator, Sequence
-
     import psycopg
-    from sqlalchemy import Connection, Engine, Table
 
-    DriverConnection = psycopg.Connection[Any]
+
+type DriverConnection = psycopg.Connection[Any]
 
 CONNECT_SECONDS = 2
 POOL_SIZE = 8

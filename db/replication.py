@@ -6,18 +6,13 @@ standby may lack them. So a new journal connection commits a marker to both disk
 what it reads, and a cancelled wait counts as a commit with an unknown result.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from contextlib import AbstractContextManager
+from typing import NamedTuple
 
+from sqlalchemy import Connection, Engine
 from sqlalchemy.exc import SQLAlchemyError
 
-from db.postgres import UnsuitableServer, abort_after, wait_was_cancelled
-
-if TYPE_CHECKING:
-    from contextlib import AbstractContextManager
-
-    from sqlalchemy import Connection, Engine
-
-    from db.postgres import DriverConnection
+from db.postgres import DriverConnection, UnsuitableServer, abort_after, wait_was_cancelled
 
 STANDBY_SECONDS = 5.0
 BOTH_DISKS = ("on", "remote_apply")

@@ -1,13 +1,10 @@
 """Summarize every session from a few indexed events, without replaying its journal."""
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import or_, select, text
+from sqlalchemy import Connection, or_, select, text
 
 from db.journal import OUTLINE_EVENTS, SESSIONS, Row, event
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
 
 
 class JournalSummary(NamedTuple):

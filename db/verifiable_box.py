@@ -1,13 +1,14 @@
 """The verifiable box: tablets encrypt its ballots, and only the committee's keys open their sum."""
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import delete, exists, insert, select
+from sqlalchemy import Connection, delete, exists, insert, select
 
 from db.box import Count, MissingKeys
 from db.box_keys import BoxLost, BoxName
 from db.box_lines import SheetCount
 from db.verifiable_tables import encrypted_ballot, in_box, voter_credential
+from hub.meeting.base import Event, SealedBallot
+from hub.meeting.personnel.sheets import Sheet
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.verifiable.decryption import BoxClosed
 from hub.meeting.verifiable.encrypted_ballots import BallotsIssued, box_of
 from hub.meeting.verifiable.key_ceremony import sealing_of
@@ -15,17 +16,9 @@ from hub.meeting.verifiable.layout import lines_of
 from hub.meeting.verifiable.manifest import manifest_of
 from hub.meeting.votes.secret_ballots import BoxLost as LossRecorded
 from hub.meeting.votes.votes import frozen_of
-from hub.verifiable.ballots import Urn, check_ballot, election_in
+from hub.verifiable.ballots import Election, Urn, check_ballot, election_in
 from hub.verifiable.group import Unproven
 from hub.verifiable.record import counts_of
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.meeting.base import Event, SealedBallot
-    from hub.meeting.personnel.sheets import Sheet
-    from hub.meeting.state.meeting import Meeting
-    from hub.verifiable.ballots import Election
 
 
 class VerifiableBox:

@@ -1,15 +1,19 @@
 """Tables for data of verifiable votes that must stay out of the permanent, named journal."""
 
-from typing import TYPE_CHECKING
+from sqlalchemy import (
+    Boolean,
+    Column,
+    ColumnElement,
+    Connection,
+    Integer,
+    LargeBinary,
+    Table,
+    Text,
+    select,
+)
 
-from sqlalchemy import Boolean, Column, Integer, LargeBinary, Table, Text, select
-
+from db.box_keys import BoxName
 from db.tables import live
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection
-
-    from db.box_keys import BoxName
 
 # Links a person to a public key. Deleted when a vote opens, before any ballot carries that key.
 voter_credential = Table(

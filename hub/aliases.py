@@ -5,15 +5,12 @@ Type checkers do not see these names, so our own code cannot use them by acciden
 """
 
 import sys
+from collections.abc import Callable, Sequence
 from functools import wraps
 from importlib import import_module
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from pkgutil import resolve_name
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-    from types import ModuleType
+from types import ModuleType
 
 MODULES = {
     "hub.auth.doors": "hub.auth.service",

@@ -6,7 +6,8 @@ single ballots.
 """
 
 import logging
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from typing import NamedTuple
 
 import msgspec
 from sqlalchemy.exc import SQLAlchemyError
@@ -27,13 +28,10 @@ from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import apply_ballots, apply_event, check_permission, decide
 from hub.role_changes import RoleChange, role_changes
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Iterator, Sequence
-
-    Receipts = dict[tuple[str, str], journal.Receipt]
-    Outcome = journal.Receipt | UserError
-    OutcomeCallback = Callable[[Outcome], None]
-    AcceptHook = Callable[[Meeting, str, Command], list[Event]]
+type Receipts = dict[tuple[str, str], journal.Receipt]
+type Outcome = journal.Receipt | UserError
+type OutcomeCallback = Callable[[Outcome], None]
+type AcceptHook = Callable[[Meeting, str, Command], list[Event]]
 
 log = logging.getLogger(__name__)
 

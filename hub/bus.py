@@ -4,17 +4,14 @@ Delivery is best effort and no acknowledgement depends on it. A lost message is 
 journal or the sign-in tables, or is sent again.
 """
 
+from collections.abc import Callable, Sequence
 from enum import StrEnum
-from typing import TYPE_CHECKING
 
 import msgspec
 
 from db.journal import Row
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
-    BusListener = Callable[[str, bytes], None]
+type BusListener = Callable[[str, bytes], None]
 
 _encode_rows = msgspec.msgpack.Encoder().encode
 _decode_rows = msgspec.msgpack.Decoder(tuple[int, list[Row]]).decode

@@ -1,9 +1,7 @@
 """Interfaces of the connection between the hub and a screen."""
 
-from typing import TYPE_CHECKING, Protocol
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
+from collections.abc import Callable
+from typing import Protocol
 
 
 class FrameTransport(Protocol):

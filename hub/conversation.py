@@ -5,29 +5,24 @@ The hub disconnects a screen that sends invalid frames, sends too many, or stops
 
 import asyncio
 import logging
+from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING, Protocol
+from typing import Protocol
+
+from starlette.websockets import WebSocket
 
 from db.journal import Receipt
 from hub import wire
+from hub.batch import Outcome, OutcomeCallback
+from hub.clock import TimeSource
 from hub.digests import parse_digests
 from hub.errors import UserError
+from hub.frames import FromHub, FromScreen
 from hub.media_frames import Answer, Publish, Subscribe, Turned
-from hub.meeting.base import SECOND, CommandContext
-from hub.metrics import UNREADABLE, outcome_label
+from hub.meeting.base import SECOND, Command, CommandContext
+from hub.metrics import UNREADABLE, HubMetrics, outcome_label
 from hub.pointer_frames import Follow, Point
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from starlette.websockets import WebSocket
-
-    from hub.batch import Outcome, OutcomeCallback
-    from hub.clock import TimeSource
-    from hub.frames import FromHub, FromScreen
-    from hub.meeting.base import Command
-    from hub.metrics import HubMetrics
-    from hub.screens import Screen
+from hub.screens import Screen
 
 log = logging.getLogger(__name__)
 

@@ -11,26 +11,21 @@ await their acknowledgement. Everything else is sent at once.
 
 import asyncio
 from collections import deque
+from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 from time import monotonic
-from typing import TYPE_CHECKING
 
 from hub import wire
+from hub.connection import Tap
 from hub.meeting import views
+from hub.meeting.base import Event
 from hub.meeting.merge import diff
 from hub.meeting.own_views import own_part
 from hub.meeting.speaking.availability import passed_over
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.viewers import ViewerKind
 from hub.metrics import AT_ONCE, PACED, HubMetrics
-from hub.screens import OWN_PART, PartCache, ScreenGroup
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Sequence
-
-    from hub.connection import Tap
-    from hub.meeting.base import Event
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.viewers import ViewerKind
-    from hub.screens import Screen
+from hub.screens import OWN_PART, PartCache, Screen, ScreenGroup
 
 PACE_SECONDS = 0.05  # a burst of presses causes at most 20 updates a second
 RETURN_SECONDS = 1.0  # for so long, each screen that returns slows the pace

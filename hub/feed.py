@@ -5,7 +5,8 @@ reads the recent snapshot stored beside the stream. Every new publisher starts a
 later term wins.
 """
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from collections.abc import Iterable
+from typing import Any, NamedTuple
 
 import msgspec
 from msgspec import Struct
@@ -14,9 +15,6 @@ from hub.bulletin import Bulletin
 from hub.media_frames import Caption
 from hub.meeting.base import HALL
 from hub.meeting.viewers import ViewerKind
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
 
 FEED_VIEWERS = frozenset({ViewerKind.PUBLIC, ViewerKind.HALL})  # no other view leaves the full hubs
 BEAT_SECONDS = 0.5

@@ -8,35 +8,33 @@ docs/decisions/0143-lost-events.md.
 import logging
 import time
 from enum import Enum, auto
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
 
 from db import journal
 from db.audit import audit
 from db.box_loss import discard_boxes, find_damaged_boxes
 from db.engine import write
+from db.journal_connection import JournalConnection
 from hub.auth.audit import ActingUser, AuditAction, record_audit
-from hub.batch import EMPTY_CHECKPOINT, Batch, BrokenJournal, PendingCommand, replay_rows
-from hub.clock import machine_time
-from hub.journal_tail import SavedTail, TailHeader, saved_tails, tail_file, write_tail
+from hub.batch import (
+    EMPTY_CHECKPOINT,
+    Batch,
+    BrokenJournal,
+    Checkpoint,
+    PendingCommand,
+    replay_rows,
+)
+from hub.clock import Clock, machine_time
+from hub.journal_tail import JournalTail, SavedTail, TailHeader, saved_tails, tail_file, write_tail
 from hub.meeting.base import HUB_ACTOR, SECOND, CommandContext
 from hub.meeting.deadlines import derived_id
 from hub.meeting.kinds import Stage
 from hub.meeting.sitting.clock_checks import resumed
-from hub.meeting.state.loss_state import LossEffect
+from hub.meeting.state.loss_state import Loss, LossEffect
 from hub.meeting.votes.loss_assessment import Evidence, assess_loss
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from sqlalchemy import Connection, Engine
-
-    from db.journal_connection import JournalConnection
-    from hub.batch import Checkpoint
-    from hub.clock import Clock
-    from hub.journal_tail import JournalTail
-    from hub.meeting.state.loss_state import Loss
 
 log = logging.getLogger(__name__)
 

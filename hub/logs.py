@@ -10,17 +10,14 @@ import logging
 import sys
 import threading
 import traceback
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from datetime import datetime
 from queue import Full, Queue
 from time import monotonic
-from typing import TYPE_CHECKING
+from typing import TextIO
 
 from hub.meeting.rules.day_count import HALL_ZONE
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-    from typing import TextIO
 
 PROJECT_LOGGERS = (
     "nghitruong",

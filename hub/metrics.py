@@ -6,15 +6,11 @@ and samples them each second for the technician's page.
 
 from bisect import bisect_left
 from collections import Counter
+from collections.abc import Iterable
 from time import perf_counter
-from typing import TYPE_CHECKING
 
 from hub.errors import UserError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.base import Command
+from hub.meeting.base import Command
 
 AT_ONCE = "at_once"
 PACED = "picture"

@@ -6,13 +6,10 @@ instruction, which no `except` can catch. On any other it takes memory for nothi
 
 import builtins
 import sys
-from importlib.machinery import PathFinder, SourceFileLoader
-from typing import TYPE_CHECKING, Any
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from importlib.machinery import ModuleSpec
-    from types import ModuleType
+from collections.abc import Sequence
+from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
+from types import ModuleType
+from typing import Any
 
 # Each tries to import NumPy, and carries on after an `ImportError`.
 MODULES = frozenset({"fpdf.image_parsing", "openpyxl.compat.numbers"})

@@ -12,46 +12,40 @@ state until it is repaired. While the database is unreachable, commands are refu
 import asyncio
 import logging
 from collections import deque
+from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from time import perf_counter, sleep
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
+from sqlalchemy import Engine
 from sqlalchemy.exc import SQLAlchemyError
 
+from db import journal
 from hub.batch import (
     EMPTY_CHECKPOINT,
     Batch,
     BrokenJournal,
+    Checkpoint,
     JournalDiverged,
+    Outcome,
+    OutcomeCallback,
     PendingCommand,
     replay_rows,
 )
-from hub.clock import JournalClock
+from hub.clock import Clock, JournalClock
 from hub.errors import UserError
 from hub.journal_repair import JournalRepairer, RepairPending
 from hub.journal_tail import JournalTail
-from hub.meeting.base import SECOND, Command, CommandContext
+from hub.meeting.base import SECOND, Command, CommandContext, Event
 from hub.meeting.sitting.clock_checks import resumed
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import decide
 from hub.metrics import HubMetrics
 from hub.storage_monitor import STUCK_SECONDS, StorageMonitor
-from hub.writer import JournalWriter
+from hub.writer import Check, JournalWriter, Publish, StoreBallots
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
-    from sqlalchemy import Engine
-
-    from db import journal
-    from hub.batch import Checkpoint, Outcome, OutcomeCallback
-    from hub.clock import Clock
-    from hub.meeting.base import Event
-    from hub.meeting.state.meeting import Meeting
-    from hub.writer import Check, Publish, StoreBallots
-
-    CommitListener = Callable[[Meeting, Sequence[Event]], None]
+type CommitListener = Callable[[Meeting, Sequence[Event]], None]
 
 
 log = logging.getLogger(__name__)

@@ -3,15 +3,12 @@
 A step's key names its label in the catalogue. Steps nest, and the innermost one is shown.
 """
 
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from operator import length_hint
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Iterator
-
-    Listener = Callable[["Step | None"], None]
+type Listener = Callable[[Step | None], None]
 
 
 class Step:

@@ -2,12 +2,9 @@
 
 import os
 from contextlib import suppress
+from pathlib import Path
 from threading import Lock
 from time import monotonic
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 SET_ASIDE = "before-"  # what a restore has replaced: the council can't delete it
 CACHE_SECONDS = 30.0

@@ -8,23 +8,18 @@ down, rows are not published, so commits do not wait for it.
 import asyncio
 import logging
 import time
-from typing import TYPE_CHECKING, Any
+from collections.abc import Sequence
+from typing import Any
 
 import msgspec
+from redis.asyncio.client import PubSub
 from redis.backoff import NoBackoff
 from redis.exceptions import RedisError
 from redis.retry import Retry
 
-from hub.bus import Bus, Topic, encode_rows
+from db.journal import Row
+from hub.bus import Bus, BusListener, Topic, encode_rows
 from hub.redis_client import async_redis_client, redis_client
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from redis.asyncio.client import PubSub
-
-    from db.journal import Row
-    from hub.bus import BusListener
 
 log = logging.getLogger(__name__)
 

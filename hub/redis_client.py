@@ -4,14 +4,12 @@ redis-py alone adds that certificate to all of the machine's authorities.
 """
 
 import ssl
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from socket import socket
+from typing import Any
 
 import redis
 from redis import asyncio as redis_asyncio
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from socket import socket
 
 AUTHORITY_OPTIONS = ("ssl_ca_certs", "ssl_ca_path", "ssl_ca_data")
 

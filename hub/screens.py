@@ -4,25 +4,21 @@ Groups that see a part alike share one computed, diffed and encoded copy. That i
 part depends only on the meeting and on the visibility key from `hub/meeting/views.py`.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Hashable, Mapping
+
+from msgspec import Raw
 
 from hub import wire
 from hub.compression import compressed_snapshot
+from hub.connection import ScreenConnection, Tap
 from hub.digests import matching_parts
 from hub.meeting import views
 from hub.meeting.memo import identical
 from hub.meeting.merge import diff
 from hub.meeting.own_views import EMPTY_PART
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Hashable, Mapping
-
-    from msgspec import Raw
-
-    from hub.connection import ScreenConnection, Tap
-    from hub.meeting.shape import Shape
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.viewers import ViewerKind
+from hub.meeting.shape import Shape
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.viewers import ViewerKind
 
 OWN_PART = "own"
 NO_DIGESTS = frozenset[str]()

@@ -1,21 +1,17 @@
 """Validate settings, reporting every problem with its source and the allowed values."""
 
 import re
+from collections.abc import Iterable, Mapping
 from difflib import get_close_matches
 from pathlib import Path
 from types import MappingProxyType
-from typing import TYPE_CHECKING, Any, NamedTuple, get_type_hints
+from typing import Any, NamedTuple, get_type_hints
 
 import msgspec
-from msgspec import inspect
+from msgspec import Struct, inspect
 
 from hub.catalogue import catalogue, text
 from hub.catalogue.errors import describe_os_error
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from msgspec import Struct
 
 PREFIX = "NGHITRUONG_"  # of environment variables
 INTERNAL_FIELDS = ("pinned", "stored")  # of `Settings`; nobody can set them

@@ -1,13 +1,11 @@
 """Read settings from environment variables, and detect misspelt ones."""
 
 import re
+from collections.abc import Mapping
 from difflib import get_close_matches
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from hub.settings_check import PREFIX, RawSetting, SettingSource
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
 
 UNPREFIXED = ("DATABASE_URL", "REDIS_URL")  # conventional names, accepted without the prefix
 KEY_VARIABLE = f"{PREFIX}DOORS_KEY"  # read separately: a key is never in the settings file

@@ -3,13 +3,11 @@
 import json
 import re
 import tomllib
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
 
 from hub.settings_check import BadSettings, RawSetting, SettingProblem, SettingSource
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from pathlib import Path
 
 # What word processors and web pages put in place of quotes and spaces.
 _DOUBLE = "\u201c\u201d\u201e\u201f\u2033"

@@ -1,22 +1,17 @@
 """A screen's WebSocket: direct reads and writes without a queue or task, and bounded buffers."""
 
+import asyncio
 import socket as sockets
+from collections.abc import Callable
 from types import SimpleNamespace
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 from uvicorn.protocols.websockets.websockets_sansio_impl import WebSocketsSansIOProtocol
-from websockets.frames import CloseCode, apply_mask  # type: ignore[attr-defined]
+from websockets.frames import CloseCode, Frame, apply_mask  # type: ignore[attr-defined]
 from websockets.protocol import State
 
+from hub.connection import FrameTransport
 from hub.wire import TEXT_FRAME
-
-if TYPE_CHECKING:
-    import asyncio
-    from collections.abc import Callable
-
-    from websockets.frames import Frame
-
-    from hub.connection import FrameTransport
 
 MAX_FRAME_BYTES = 64 * 1024
 MAX_FRAGMENTS = 256  # of one message; empty ones would otherwise cost their sender nothing

@@ -6,15 +6,11 @@ that the state does not flap with every command.
 
 import asyncio
 import logging
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.faults import StorageFault, classify_error
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
 
 log = logging.getLogger(__name__)
 

@@ -5,17 +5,12 @@ decided once. A hub that starts during a vote stops the vote's clock, and lets t
 """
 
 import asyncio
-from typing import TYPE_CHECKING
+from collections.abc import Awaitable, Callable
 
-from hub.clock import suspended_time
+from hub.clock import TimeSource, suspended_time
 from hub.meeting.base import SECOND
 from hub.meeting.deadlines import Due, next_deadline
-
-if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable
-
-    from hub.clock import TimeSource
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 MAX_WAIT_SECONDS = RETRY_SECONDS = 1.0  # short, because the machine may suspend during a wait
 

@@ -1,7 +1,7 @@
 """The WebSocket protocol's frames and their encoding."""
 
 import struct
-from typing import TYPE_CHECKING, Annotated, Any, Union
+from typing import Annotated, Any, Union
 
 import msgspec
 from msgspec import Meta, Raw, Struct
@@ -9,11 +9,8 @@ from msgspec import Meta, Raw, Struct
 from hub import media_frames, pointer_frames, sound_frames
 from hub.frames import CommandId, FromHub, FromScreen
 from hub.meeting.registry import AnyCommand
+from hub.meeting.shape import Shape
 from hub.meeting.shapes import ScreenShape
-
-if TYPE_CHECKING:
-    from hub.meeting.shape import Shape
-
 
 MAX_CLOCK_OFFSET = 10**13  # milliseconds: three centuries
 

@@ -3,9 +3,12 @@
 Everything here may block on the database. Nothing here touches the event loop.
 """
 
+from collections.abc import Callable, Sequence
 from functools import partial
 from time import perf_counter
 from typing import TYPE_CHECKING, Concatenate
+
+from sqlalchemy import Connection, Engine
 
 from db import journal
 from db.box_proofs import ProofChecker
@@ -21,19 +24,16 @@ from hub.batch import (
     replay_rows,
     split_bursts,
 )
+from hub.meeting.base import Command, Event
+from hub.meeting.state.meeting import Meeting
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
-    from sqlalchemy import Connection, Engine
-
     from hub.journal_repair import JournalRepairer
-    from hub.meeting.base import Command, Event
-    from hub.meeting.state.meeting import Meeting
 
-    Check = Callable[[Meeting, Command], None]
-    StoreBallots = Callable[Concatenate[Connection, int, ...], None]
-    Publish = Callable[[int, Sequence[journal.Row]], None]
+
+type Check = Callable[[Meeting, Command], None]
+type StoreBallots = Callable[Concatenate[Connection, int, ...], None]
+type Publish = Callable[[int, Sequence[journal.Row]], None]
 
 
 def append_batch(connection: Connection, number: int, batch: Batch) -> None:

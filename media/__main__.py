@@ -6,7 +6,8 @@ import logging
 import os
 import signal
 import sys
-from argparse import ArgumentParser
+from argparse import ArgumentParser, Namespace
+from collections.abc import Callable, Sequence
 from contextlib import aclosing
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -21,16 +22,13 @@ from hub.settings import BadSettings, Settings, load, raise_descriptor_limit
 from hub.systemd import exit_status
 from media.control.server import ControlServer
 from media.engines.embedded.engine import EmbeddedEngine
+from media.engines.interface import EngineEvent
 from media.recording.recorder import Recordings
 from media.transport.addresses import follow_announced, follow_local
 from media.transport.udp import UdpPort
 from media.transport.versions import SelfTestFailed
 
 if TYPE_CHECKING:
-    from argparse import Namespace
-    from collections.abc import Callable, Sequence
-
-    from media.engines.interface import EngineEvent
     from media.engines.janus.engine import JanusEngine
 
 SWITCH_INTERVAL_SECONDS = 0.001  # after this, the recorder's thread yields the GIL to forwarding

@@ -5,22 +5,18 @@ import gc
 import io
 import os
 import sys
-from argparse import Action, ArgumentParser
+from argparse import Action, ArgumentParser, Namespace
+from collections.abc import Sequence
 from contextlib import AbstractContextManager, nullcontext
 from difflib import get_close_matches
 from importlib import import_module
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import NoReturn
 
 from db.waiting import wait_longer
 from hub.catalogue import text
 from hub.systemd import STOPPED, exit_status
 from nghitruong.cli import CommandError, TemporaryError, terminal_language
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-    from collections.abc import Sequence
-    from typing import NoReturn
 
 COMMANDS = {  # and the module of each
     "demo": "demo",

@@ -1,18 +1,20 @@
 """Build the routes and the guard's access table from the pages that slices register."""
 
+from collections.abc import Iterable
 from functools import cache, partial
-from typing import TYPE_CHECKING
 from urllib.parse import parse_qsl, unquote, urlsplit
 
 from msgspec.structs import replace
 from starlette.exceptions import HTTPException
-from starlette.routing import Mount, Route, WebSocketRoute
+from starlette.requests import Request
+from starlette.responses import Response
+from starlette.routing import BaseRoute, Mount, Route, WebSocketRoute
 
 from hub.catalogue import meeting_wording
 from hub.errors import UserError
 from hub.web.access import ANYBODY, AccessTable, precedence
 from hub.web.rendering import may_see
-from hub.web.requests import get_endpoint, post_endpoint
+from hub.web.requests import PageRequest, get_endpoint, post_endpoint
 from hub.web.static_files import CachedFiles
 from office.delegation.routing import allowed_at, serve_in_workspace
 from office.kit.confirm import confirm_dependents
@@ -28,18 +30,9 @@ from office.kit.refusal_page import explain_lost_page, nearest_page
 from office.kit.registry import pages, slices
 from office.kit.rendering import STATIC, render
 from office.kit.shortcuts import or_404
+from office.kit.slice import Handler, Page
 from office.meetings.pin_pages import opens_by_pin
 from office.profile.rules import NEEDS
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from starlette.requests import Request
-    from starlette.responses import Response
-    from starlette.routing import BaseRoute
-
-    from hub.web.requests import PageRequest
-    from office.kit.slice import Handler, Page
 
 
 @cache

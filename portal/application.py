@@ -1,17 +1,14 @@
 """Build the portal's application from the routes of its parts, which are its subpackages."""
 
 from importlib import import_module
-from typing import TYPE_CHECKING
 
 from portal.council.errors import render_error_page
 from portal.kit.app import PortalApp
 from portal.kit.page import Page
+from portal.kit.portal import Portal
 from portal.kit.preferences import set_preferences
 from portal.kit.staticfiles import serve_static
 from portal.parts import PARTS
-
-if TYPE_CHECKING:
-    from portal.kit.portal import Portal
 
 
 def pages() -> list[Page]:

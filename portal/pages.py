@@ -1,19 +1,12 @@
 """Routes for the public live screen, a static page that reads the public feed."""
 
-from typing import TYPE_CHECKING
+from starlette.requests import Request
+from starlette.responses import FileResponse, Response
+from starlette.routing import BaseRoute, Mount, Route
 
-from starlette.responses import FileResponse
-from starlette.routing import Mount, Route
-
+from hub.settings import Settings
 from hub.web.bundle import BundleFiles, bundle_dir, screen_page
 from hub.web.rendering import STATIC
-
-if TYPE_CHECKING:
-    from starlette.requests import Request
-    from starlette.responses import Response
-    from starlette.routing import BaseRoute
-
-    from hub.settings import Settings
 
 
 def public_routes(settings: Settings) -> list[BaseRoute]:

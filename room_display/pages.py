@@ -1,14 +1,10 @@
 """The page of a hall display: dark from its first moment on, and in the room it was paired for."""
 
-from typing import TYPE_CHECKING
-
 from starlette.routing import Route
 
 from hub.auth import pairing
+from hub.web.requests import PageRequest
 from hub.web.screen import screen_endpoint
-
-if TYPE_CHECKING:
-    from hub.web.requests import PageRequest
 
 
 def theme_of(request: PageRequest) -> str:

@@ -8,16 +8,14 @@ import subprocess
 import sys
 from argparse import ArgumentParser
 from collections import defaultdict
+from collections.abc import Iterator
 from itertools import zip_longest
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from hatch_build import _npm
 from scripts.components import ROOT, Pin, pins, read_lock
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 SECONDS = 900
 CLEAN, VULNERABLE, UNCHECKED = 0, 1, 2

@@ -6,18 +6,15 @@ import sys
 import tomllib
 from base64 import b64decode
 from collections import defaultdict
-from importlib.metadata import distributions
+from collections.abc import Iterable, Iterator
+from importlib.metadata import PackageMetadata, distributions
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 from urllib.parse import quote
 
 from packaging.licenses import InvalidLicenseExpression, canonicalize_license_expression
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-    from importlib.metadata import PackageMetadata
 
 ROOT = Path(__file__).resolve().parents[1]
 

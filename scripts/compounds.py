@@ -9,14 +9,11 @@ import re
 import sys
 import unicodedata
 from collections import Counter
+from collections.abc import Iterable, Iterator
 from itertools import pairwise
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from office.privacy.vocabulary import phrases, spelling
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
 
 HEADING = "# Written by scripts/compounds.py. For its sources, see docs/decisions/0148-masks.md."
 LEAST_COUNT = 3

@@ -9,18 +9,14 @@ import sys
 from argparse import ArgumentParser
 from importlib import import_module
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from alembic.autogenerate import produce_migrations, render_python_code
 from alembic.migration import MigrationContext
 from alembic.operations.ops import CreateTableOp, UpgradeOps
-from sqlalchemy import NullPool, create_engine
+from sqlalchemy import Connection, NullPool, create_engine
 
 from office.kit.database.migrate import find_migrations, load_metadata, migrations, upgrade
 from office.kit.search.tables import FULL_TEXT
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
 
 UNDECLARED = (migrations.name, FULL_TEXT)
 TEMPLATE = '''"""{message}."""

@@ -1,20 +1,16 @@
 """Debian's Chromium, as every test in a browser starts it, and what axe finds on a page."""
 
 import os
+from collections.abc import AsyncIterator, Iterable
 from contextlib import asynccontextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pytest
-from playwright.async_api import async_playwright
+from playwright.async_api import Browser, Page, async_playwright
+from playwright.sync_api import Page as SyncPage
 
 from tests.machine import require
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Iterable
-
-    from playwright.async_api import Browser, Page
-    from playwright.sync_api import Page as SyncPage
 
 ROOT = Path(__file__).resolve().parents[1]
 CHROMIUM = Path("/usr/bin/chromium")

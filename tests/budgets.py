@@ -1,11 +1,10 @@
 """Measure how much of a screen its bars and controls take, and hold that against a budget."""
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
+
+from playwright.async_api import Page
 
 from tests.layout import Size
-
-if TYPE_CHECKING:
-    from playwright.async_api import Page
 
 TABLETS = (
     *(Size(1180, 820), Size(820, 1180), Size(1080, 810), Size(810, 1080)),

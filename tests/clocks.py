@@ -4,12 +4,9 @@ import os
 import shutil
 import subprocess
 from pathlib import Path
-from typing import TYPE_CHECKING
 
+import hub.clock
 from tests.machine import require
-
-if TYPE_CHECKING:
-    import hub.clock
 
 LIBRARIES = sorted(Path("/usr/lib").glob("*/faketime/libfaketime.so.1"))
 # libfaketime takes the place of what scripts/on-day has loaded, so it is told of that day.

@@ -1,16 +1,11 @@
 """Several real hubs before one PostgreSQL and one Redis."""
 
 import secrets
+from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
-from typing import TYPE_CHECKING
+from pathlib import Path
 
-from tests.hub.served import Hub, a_hub
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from tests.hub.served import Launch
+from tests.hub.served import Hub, Launch, a_hub
 
 
 @contextmanager

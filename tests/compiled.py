@@ -2,17 +2,15 @@
 
 from hashlib import sha256
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import jinja2
+from jinja2 import Environment
+from sqlalchemy import Engine
 
 import hub.web.rendering
 import hub.web.whitespace
 import office.kit.rendering
-
-if TYPE_CHECKING:
-    from jinja2 import Environment
-    from sqlalchemy import Engine
 
 
 class _Statements(dict[tuple[Any, ...], Any]):

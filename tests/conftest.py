@@ -3,13 +3,17 @@
 import gc
 import os
 import secrets
-from typing import TYPE_CHECKING
+from collections.abc import AsyncIterator, Generator, Iterator
+from pathlib import Path
 
 import pytest
 import pytest_asyncio
 from hypothesis import HealthCheck, find, settings, strategies
 from playwright import async_api, sync_api
+from playwright.async_api import Browser
+from playwright.sync_api import Browser as SyncBrowser
 from playwright.sync_api import sync_playwright
+from sqlalchemy import Engine
 
 import hatch_build
 from db.engine import OFFICE_FILE
@@ -24,14 +28,6 @@ from tests.machine import require
 from tests.migrated import lay_out, migrated_files, replay_migrations
 from tests.pace import PATIENCE_MS, Pace
 from tests.servers import REPEATED_ON_POSTGRES, Postgres, RedisServer, running
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Generator, Iterator
-    from pathlib import Path
-
-    from playwright.async_api import Browser
-    from playwright.sync_api import Browser as SyncBrowser
-    from sqlalchemy import Engine
 
 pytest_plugins = [
     "tests.failures",

@@ -3,38 +3,33 @@
 The council votes over ordinary sockets but for one delegate, who has a tablet.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from msgspec.structs import replace
+from playwright.async_api import Page
 
 from hub.auth.service import Door
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Choice, Form, ItemKind, SubjectKind
 from hub.meeting.personnel.elections import CloseCandidates, Nominate, PlanElection
+from hub.meeting.sitting.session import Plan
 from hub.meeting.state.election_state import Post
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.committee import ChooseCommittee
 from hub.meeting.votes.hands import ConfirmCount, EnterHands
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
+from nghitruong.demo.screen import SocketScreen
 from tests.browsing import ROOT, grave, pictured
 from tests.chair_console.chamber import OPENED, PRESENT, present
 from tests.chair_console.page import gold, other, press_gold, skip_printing, sound
+from tests.delegate_ui.conftest import Tablet
 from tests.delegate_ui.sitting import CHAIR, CLERK, HA, SECRETARY, council, name_of
 from tests.hub.crowd import all_ask, screens
+from tests.hub.served import Told
 from tests.test_questioning import Round
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from playwright.async_api import Page
-
-    from hub.meeting.sitting.session import Plan
-    from hub.meeting.state.meeting import Meeting
-    from nghitruong.demo.screen import SocketScreen
-    from tests.delegate_ui.conftest import Tablet
-    from tests.hub.served import Told
 
 ARTEFACTS = ROOT / "artefacts/election"
 ITEM = "46"

@@ -3,19 +3,15 @@
 import json
 import re
 from collections import deque
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import cached_property
 from secrets import token_hex
-from typing import TYPE_CHECKING
 from urllib.parse import parse_qs, urljoin, urlsplit
 
+import httpx
 from lxml import html
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    import httpx
-    from lxml.html import HtmlElement
+from lxml.html import HtmlElement
 
 Values = dict[str, list[str]]
 

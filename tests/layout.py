@@ -1,14 +1,12 @@
 """Find what is cut, covered or squeezed on a tablet, desk or wall, as the browser has drawn it."""
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterable
+from pathlib import Path
+from typing import NamedTuple
+
+from playwright.async_api import Page
 
 from tests.browsing import pictured
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-    from pathlib import Path
-
-    from playwright.async_api import Page
 
 # These may end in an ellipsis, because their whole text is one press away or was just shown.
 SHORTENED = (

@@ -12,14 +12,12 @@ import shutil
 import subprocess
 import tempfile
 from collections import defaultdict
+from collections.abc import Callable, Generator
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 import pytest
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Generator
 
 # Debian keeps nginx and others out of an ordinary user's PATH. Read once, since tests change it.
 PATH = f"{os.environ.get('PATH', os.defpath)}:/usr/sbin:/sbin"

@@ -3,15 +3,12 @@
 import ctypes
 import os
 import subprocess
+from collections.abc import Iterator
 from contextlib import contextmanager
 from itertools import count
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from tests.machine import require
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 TOOLS_SECONDS = 10
 NETWORK = 0x40000000  # CLONE_NEWNET

@@ -6,9 +6,9 @@ import signal
 import subprocess
 import tempfile
 import time
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import psycopg
 import pytest
@@ -17,10 +17,6 @@ from redis.exceptions import RedisError
 
 from tests.machine import require
 from tests.ports import free_port
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
 
 START_SECONDS = 60.0
 AS_ROOT = os.geteuid() == 0

@@ -7,14 +7,11 @@ import subprocess
 import sys
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import psycopg
 
+from tests.clocks import Clock
 from tests.servers import AS_ROOT, OWNER, START_SECONDS, Postgres, children, programmes, wait_until
-
-if TYPE_CHECKING:
-    from tests.clocks import Clock
 
 ROOT = Path(__file__).parents[1]
 SCRIPTS = ROOT / "deploy" / "standby"

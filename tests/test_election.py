@@ -4,17 +4,18 @@ Pictures of every step are kept under `artefacts/`.
 """
 
 import io
+from collections.abc import AsyncIterator, Sequence
 from contextlib import AsyncExitStack
-from typing import TYPE_CHECKING
 
 import pytest
 import pytest_asyncio
 from docx import Document
+from playwright.async_api import Browser, Page
 
 from hub.meeting.personnel.sheet_ballots import DropSheet
 from tests.browsing import faults_on, pictured
 from tests.chair_console.page import gold, other
-from tests.delegate_ui.conftest import RESTED
+from tests.delegate_ui.conftest import RESTED, Tablet
 from tests.delegate_ui.sitting import CLERK, HA, SECRETARY
 from tests.electing import (
     ARTEFACTS,
@@ -33,15 +34,8 @@ from tests.electing import (
     planned,
 )
 from tests.hub.crowd import all_ask
+from tests.hub.served import Hub
 from tests.office.secretariat import ONE, read_pdf
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Sequence
-
-    from playwright.async_api import Browser, Page
-
-    from tests.delegate_ui.conftest import Tablet
-    from tests.hub.served import Hub
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
 # How the 79 vote who are not at the tablet: the chief, then the three who stand for two seats.

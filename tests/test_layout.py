@@ -2,14 +2,15 @@
 
 import asyncio
 from itertools import starmap
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
-from playwright.async_api import expect
+from playwright.async_api import Browser, Page, expect
 
 from hub.auth.service import Door
 from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.base import Command
 from hub.meeting.kinds import AttendanceKind, Choice, Form, ItemKind, SceneKind
 from hub.meeting.media.admission import Admit
 from hub.meeting.personnel.sheet_setup import PrepareRating
@@ -20,7 +21,7 @@ from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.hall import FollowMeeting, ShowScene
 from hub.meeting.sitting.home import HOME, HOME_NAME
 from hub.meeting.sitting.notices import SendMessage
-from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.sitting.session import OpenSitting, Plan
 from hub.meeting.sitting.sittings import CloseSitting, SuspendSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor, GiveFloorTo
 from hub.meeting.speaking.microphones import CutMicrophone
@@ -56,18 +57,9 @@ from tests.media.at_home import from_menu, key, opens_microphone, press_due, rea
 from tests.media.engines.test_browsers import a_tone
 from tests.media.pages import talking_browser
 from tests.media.screens.test_afar import Screens
-from tests.media.through_hub import a_hall
+from tests.media.through_hub import Hall, HybridScreen, a_hall
 from tests.office.documents.papers import TEXT, papers_in
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from playwright.async_api import Browser, Page
-
-    from hub.meeting.base import Command
-    from hub.meeting.sitting.session import Plan
-    from tests.media.through_hub import Hall, HybridScreen
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(280)]
 

@@ -5,7 +5,8 @@ import re
 import signal
 import subprocess
 import sys
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+from pathlib import Path
 
 import httpx
 import pytest
@@ -16,10 +17,6 @@ from tests.machine import require
 from tests.pace import PATIENCE
 from tests.ports import free_port
 from tests.servers import children, open_to_other_users, wait_until
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(150)]
 

@@ -4,16 +4,13 @@ import os
 import subprocess
 import sys
 from datetime import datetime
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 from hub.meeting.rules.day_count import HALL_ZONE
 from tests.browsing import ROOT
 from tests.machine import needs
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = [pytest.mark.no_cover, needs("cc")]
 

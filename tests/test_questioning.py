@@ -1,12 +1,12 @@
 """A round of questioning as the hall lives through it: desk, secretary, tablet and wall at once."""
 
+from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack
-from typing import TYPE_CHECKING
 
 import pytest
 import pytest_asyncio
 from msgspec.structs import replace
-from playwright.async_api import ViewportSize
+from playwright.async_api import Browser, Page, ViewportSize
 
 from hub.auth.service import Door
 from hub.meeting.agenda.agenda import StartItem
@@ -19,9 +19,11 @@ from hub.meeting.questioning.question_groups import AdoptGroups, ProposeGroup
 from hub.meeting.questioning.question_requests import RegisterQuestion
 from hub.meeting.questioning.question_rounds import CallRound
 from hub.meeting.questioning.questions import AskInWriting, SortQuestion
+from hub.meeting.sitting.session import Plan
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.hands import ConfirmCount, EnterHands
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote
@@ -44,17 +46,9 @@ from tests.delegate_ui.sitting import (
     council,
 )
 from tests.delegate_ui.test_look import looked_over
+from tests.hub.served import Hub
 from tests.menus import choose
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-
-    from playwright.async_api import Browser, Page
-
-    from hub.meeting.sitting.session import Plan
-    from hub.meeting.state.meeting import Meeting
-    from tests.hub.served import Hub
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

@@ -4,19 +4,22 @@ The other delegates come over ordinary sockets. Pictures of every step are kept 
 """
 
 import asyncio
+from collections.abc import AsyncIterator, Sequence
 from contextlib import AsyncExitStack
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import pytest
 import pytest_asyncio
 from msgspec.structs import replace
+from playwright.async_api import Browser, Page
 
 from hub.auth.service import Door
 from hub.meeting.kinds import Choice, ItemKind
 from hub.meeting.sitting.attendance import CheckIn
+from hub.meeting.sitting.session import Plan
 from hub.meeting.state.meeting import Item
 from hub.meeting.votes.ballots import CastBallot
+from nghitruong.demo.screen import SocketScreen
 from tests.browsing import pictured
 from tests.chair_console.page import TAKEN, settled
 from tests.delegate_ui.conftest import Hall, Tablet
@@ -25,14 +28,6 @@ from tests.delegate_ui.wire import Wire
 from tests.hub.forked import ForkedHub
 from tests.hub.served import a_hub
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Sequence
-
-    from playwright.async_api import Browser, Page
-
-    from hub.meeting.sitting.session import Plan
-    from nghitruong.demo.screen import SocketScreen
 
 ARTEFACTS = Path(__file__).resolve().parents[1] / "artefacts/sitting"
 AT_TABLETS, ON_SOCKETS = DELEGATES[1:13], (CHAIR, *DELEGATES[13:74])

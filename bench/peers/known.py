@@ -2,18 +2,16 @@
 
 import shutil
 import subprocess
+from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
 from bench.load import Served, listening
 from bench.peers.installing import SERVERS, node, node_packages, python_of
 from bench.rounds import Unable
 from bench.tls import certificate_arguments
 from tests.ports import free_port
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 OPENSLIDES = "openslides"  # a whole programme, not a way to send: compared by time, not by cost
 ENGINE = "/socket.io/?EIO=4&transport=websocket"

@@ -1,22 +1,16 @@
 """One event to a thousand screens by what others use: hub, floor and peer in turn, in one run."""
 
+from collections.abc import Sequence
 from functools import partial
-from typing import TYPE_CHECKING
+from pathlib import Path
 
-from bench.fanout import sides
+from bench.fanout import Sides, sides
 from bench.load import Screens
 from bench.notices import say
 from bench.peers import openslides
 from bench.peers.known import OPENSLIDES, PEERS, served
-from bench.rounds import Invalid, as_figures, check, in_turn, middle, steadiness
+from bench.rounds import Invalid, Round, as_figures, check, in_turn, middle, steadiness
 from bench.tls import plain_and_tls
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from pathlib import Path
-
-    from bench.fanout import Sides
-    from bench.rounds import Round
 
 SCREENS = 1000
 ROUNDS, QUICK_ROUNDS, WARM = 40, 8, 2

@@ -11,18 +11,15 @@ import shutil
 import subprocess
 import time
 import urllib.request
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from bench.load import Screens, Served
 from bench.machine import processor_ns
 from bench.peers.installing import python_of
 from bench.rounds import Round, Unable
 from tests.ports import free_port
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
 
 FITTING = ("3.8", "3.7", "3.6")  # it wants a Python of its time
 LETTERS = 60  # with what it tells about a setting besides, the event is as long as the hub's

@@ -6,23 +6,22 @@ certificates of its own, such as one behind a proxy, never imports `cryptography
 
 import asyncio
 import logging
+from collections.abc import Callable
 from datetime import UTC, datetime
+from pathlib import Path
+from socket import socket
+from ssl import SSLContext
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from hub.addresses import is_address
 from hub.app.listener import peek_server_name
 from hub.clock import localtime
+from hub.settings import Settings
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-    from socket import socket
-    from ssl import SSLContext
-
     from hub.auth.certificates import CertificateFiles
     from hub.auth.installed_certificate import InstalledCertificate
-    from hub.settings import Settings
 
 POLL_SECONDS = 1.0
 COUNCIL = "Nghị Trường"

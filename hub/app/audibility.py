@@ -1,11 +1,9 @@
 """Pure rules for whether the hall hears a remote speaker, and the effect on floor and clock."""
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct
 from msgspec.structs import replace
 
-from hub.meeting.base import HALL, SECOND
+from hub.meeting.base import HALL, SECOND, Command
 from hub.meeting.conditions import business_room
 from hub.meeting.kinds import Stage, VoteStage
 from hub.meeting.media.admission import is_admitted, is_afar
@@ -16,11 +14,8 @@ from hub.meeting.sitting.attendance import ATTENDING
 from hub.meeting.sitting.home import HOME
 from hub.meeting.sitting.roll import is_remote, party_of, whereabouts
 from hub.meeting.speaking.microphones import heard
+from hub.meeting.state.meeting import Meeting, Speech
 from hub.sound_frames import Capture, LoudspeakerState, MuteDisplay, VoiceState
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting, Speech
 
 SILENCE = 3 * SECOND  # devices and the media process report silence after this long
 OUTAGE = 5 * SECOND  # a reload or a change of network takes less, and stops no clock

@@ -1,7 +1,8 @@
 """Monitor whether the hall hears remote speakers, notify screens and submit resulting commands."""
 
 import asyncio
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Callable
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -14,24 +15,19 @@ from hub.app.audibility import (
     floor_releases,
     needs_sound,
 )
+from hub.app.participant import Participant
 from hub.app.presence import MONITORING_VIEWERS
 from hub.app.slots import is_shut_out
+from hub.app.sound_reports import Report, Reports
 from hub.app.sound_screens import SoundScreens
-from hub.meeting.base import HALL, HUB_ACTOR, SECOND, CommandContext
+from hub.frames import FromScreen
+from hub.meeting.base import HALL, HUB_ACTOR, SECOND, Command, CommandContext
 from hub.meeting.deadlines import derived_id
 from hub.meeting.people import Party, Role
 from hub.meeting.sitting.closed import hidden_from_eyes
 from hub.meeting.viewers import DESK, ViewerKind
+from hub.processor import MeetingProcessor
 from hub.sound_frames import Audibility, Capture, Playback, Remind, Reminded, VoiceShape
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.app.participant import Participant
-    from hub.app.sound_reports import Report, Reports
-    from hub.frames import FromScreen
-    from hub.meeting.base import Command
-    from hub.processor import MeetingProcessor
 
 POLL_SECONDS = 0.2
 HALL_SILENCE = 8 * SECOND  # longer than a pause between two speakers behind a noise gate

@@ -1,28 +1,23 @@
 """Count secret ballot boxes after a vote closes, then destroy their keys."""
 
 import asyncio
+from collections.abc import Awaitable, Callable
 from functools import partial
-from typing import TYPE_CHECKING
 
+from sqlalchemy import Engine
 from sqlalchemy.exc import SQLAlchemyError
 
+from db.box import SecretBox
 from db.box_count import finalize_boxes
 from db.faults import STORAGE_FAULTS
 from hub.errors import UserError
+from hub.meeting.base import Command
 from hub.meeting.deadlines import derived_id
 from hub.meeting.kinds import Form, VoteStage
+from hub.meeting.state.meeting import Meeting
+from hub.processor import MeetingProcessor
 
-if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable
-
-    from sqlalchemy import Engine
-
-    from db.box import SecretBox
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
-    from hub.processor import MeetingProcessor
-
-    SubmitCommand = Callable[[str, Command], Awaitable[str]]
+type SubmitCommand = Callable[[str, Command], Awaitable[str]]
 
 
 RETRY_SECONDS = 0.5

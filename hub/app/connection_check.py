@@ -2,16 +2,11 @@
 
 import asyncio
 import logging
+from collections.abc import Callable, Sequence
 from ipaddress import ip_address, ip_network
-from typing import TYPE_CHECKING
 
-from hub.media_frames import Unreachable
+from hub.media_frames import NetworkFault, Unreachable
 from media.transport.sdp import candidate_addresses
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
-    from hub.media_frames import NetworkFault
 
 log = logging.getLogger(__name__)
 CHECK_SECONDS = 8.0  # a connection takes under a second; the media process gives up after 15

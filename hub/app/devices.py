@@ -4,6 +4,7 @@ The last-heard time comes only from pings, pongs and signals, never from command
 must not see who has just voted.
 """
 
+from collections.abc import Iterable, Iterator, Mapping
 from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import Struct
@@ -15,8 +16,6 @@ from hub.meeting.state.hour_state import Hours
 from hub.wire import Signal
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping
-
     from hub.screens import Screen
 
 GRACE = 3 * SECOND  # allows for a page reload

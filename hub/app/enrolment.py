@@ -3,7 +3,7 @@
 import asyncio
 import logging
 from collections import defaultdict, deque
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from msgspec.structs import replace
 from sqlalchemy.exc import SQLAlchemyError
@@ -11,20 +11,15 @@ from sqlalchemy.exc import SQLAlchemyError
 from db.summaries import read_outline_rows
 from hub.app.operations import enrol, without_account
 from hub.auth.audit import ActingUser
-from hub.meeting.base import HUB_ACTOR
+from hub.auth.service import AuthService
+from hub.clock import Clock
+from hub.meeting.base import HUB_ACTOR, Event
 from hub.meeting.kinds import Stage
+from hub.meeting.people import Person
 from hub.meeting.registry import decode_event
 from hub.meeting.sitting.membership import PersonAdded, PersonChanged
 from hub.meeting.sitting.session import SessionPlanned
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from hub.auth.service import AuthService
-    from hub.clock import Clock
-    from hub.meeting.base import Event
-    from hub.meeting.people import Person
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 log = logging.getLogger(__name__)
 

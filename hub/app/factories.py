@@ -1,17 +1,13 @@
 """Create the bus, the ballot key store and the media client from the settings."""
 
 import secrets
-from typing import TYPE_CHECKING
 
-from db.box_keys import KeyFolder, KeyTable
+from db.box_keys import KeyFolder, KeyStore, KeyTable
 from hub.app.media_client import MediaClient
 from hub.app.relays import TurnCredentials
+from hub.auth.keys import Key
 from hub.bus import Bus
-
-if TYPE_CHECKING:
-    from db.box_keys import KeyStore
-    from hub.auth.keys import Key
-    from hub.settings import Settings
+from hub.settings import Settings
 
 
 def create_bus(settings: Settings) -> Bus:

@@ -3,8 +3,9 @@
 import asyncio
 import contextlib
 import time
+from collections.abc import Callable, Coroutine
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from hub import media_frames as say
 from hub import wire
@@ -14,14 +15,21 @@ from hub.app.media_recording import RecordingIndicator
 from hub.app.participant import SENDS, Participant, party_key_of
 from hub.app.presence import MONITORING_VIEWERS
 from hub.app.slots import ForwardingState, is_shut_out
+from hub.app.sound_reports import Reports
+from hub.conversation import Conversation
+from hub.fanout import Fanout
 from hub.meeting.base import HALL
 from hub.meeting.media.admission import is_admitted
 from hub.meeting.media.gates import Track, gates, listening, lobby_gates
 from hub.meeting.media.recording import recorded
 from hub.meeting.memo import identical
 from hub.meeting.people import Party
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.viewers import DESK
-from media.control.messages import InForce, Kick, Levels
+from hub.processor import MeetingProcessor
+from hub.screens import Screen
+from media.control.client import Notification
+from media.control.messages import InForce, Kick, Levels, Request
 from media.engines.interface import (
     Connected,
     Disconnected,
@@ -32,18 +40,7 @@ from media.engines.interface import (
 from media.forwarding.policy import Policy
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Coroutine
-    from typing import Any
-
     from hub.app.media_client import MediaClient
-    from hub.app.sound_reports import Reports
-    from hub.conversation import Conversation
-    from hub.fanout import Fanout
-    from hub.meeting.state.meeting import Meeting
-    from hub.processor import MeetingProcessor
-    from hub.screens import Screen
-    from media.control.client import Notification
-    from media.control.messages import Request
 
 STATUS_DELAY_SECONDS = 0.05  # batches a burst of changes into one status frame
 SPEECH_LEVEL = 40  # decibels below the maximum: any working display detects this

@@ -9,13 +9,11 @@ import asyncio
 import logging
 import socket
 import ssl
+from collections.abc import Awaitable, Callable
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable
-
-    ChooseContext = Callable[[socket.socket], Awaitable[ssl.SSLContext]]
+type ChooseContext = Callable[[socket.socket], Awaitable[ssl.SSLContext]]
 
 log = logging.getLogger(__name__)
 

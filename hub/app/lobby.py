@@ -3,24 +3,18 @@
 Nothing is stored. Hubs share this state on each change and with every heartbeat.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Container, Iterable
 from weakref import WeakKeyDictionary
 
 import msgspec
 from msgspec.structs import replace
 
-from hub.bus import Topic
-from hub.media_frames import InLobby, Lobby, SeenShape, WaitShape
+from hub.app.participant import Participant
+from hub.bus import Bus, Topic
+from hub.media_frames import InLobby, Lobby, Saw, SeenShape, WaitShape
 from hub.meeting.base import HALL
 from hub.meeting.media.reception import receiver
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Container, Iterable
-
-    from hub.app.participant import Participant
-    from hub.bus import Bus
-    from hub.media_frames import Saw
-    from hub.processor import MeetingProcessor
+from hub.processor import MeetingProcessor
 
 Waits = dict[str, WaitShape]
 NOTHING = (InLobby(), Lobby({}))

@@ -2,26 +2,21 @@
 
 import asyncio
 import logging
-from typing import TYPE_CHECKING
+from collections.abc import Coroutine, Sequence
+from pathlib import Path
+from typing import Any
 from weakref import WeakValueDictionary
 
 from hub.app.connection_check import Reachability
 from hub.app.hybrid import HybridMeeting
 from hub.app.lobby import decode_waits
+from hub.app.relays import TurnCredentials
 from hub.app.sound_reports import Reports, decode
-from hub.bus import Topic
+from hub.bus import Bus, Topic
+from hub.fanout import Fanout
+from hub.processor import MeetingProcessor
+from media.control.client import Notification
 from media.control.pool import ProcessPool
-
-if TYPE_CHECKING:
-    from collections.abc import Coroutine, Sequence
-    from pathlib import Path
-    from typing import Any
-
-    from hub.app.relays import TurnCredentials
-    from hub.bus import Bus
-    from hub.fanout import Fanout
-    from hub.processor import MeetingProcessor
-    from media.control.client import Notification
 
 log = logging.getLogger(__name__)
 MAX_TASKS = 2000

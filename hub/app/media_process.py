@@ -3,16 +3,12 @@
 import asyncio
 import logging
 import sys
+from collections.abc import Callable
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from hub.addresses import LOOPBACK
+from hub.settings import Settings
 from media.transport.udp import is_taken
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.settings import Settings
 
 log = logging.getLogger(__name__)
 

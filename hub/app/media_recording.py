@@ -1,15 +1,10 @@
 """Show screens and the desk whether a sitting is actually being recorded."""
 
-from typing import TYPE_CHECKING
-
 from hub import wire
-from hub.media_frames import Recording
-
-if TYPE_CHECKING:
-    from hub.fanout import Fanout
-    from hub.media_frames import RecordingState
-    from hub.meeting.media.recording import Recorded
-    from media.control.messages import InForce
+from hub.fanout import Fanout
+from hub.media_frames import Recording, RecordingState
+from hub.meeting.media.recording import Recorded
+from media.control.messages import InForce
 
 TROUBLES: dict[str, RecordingState] = {
     "full": "full",

@@ -2,24 +2,22 @@
 
 import secrets
 from collections.abc import Callable
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
+
+from sqlalchemy import Engine
 
 from db import journal
 from db.engine import locked, write
 from hub.auth import accounts
 from hub.auth.accounts import NewAccount
 from hub.auth.audit import ActingUser
+from hub.auth.service import AuthService
 from hub.batch import EMPTY_CHECKPOINT, Batch, Checkpoint, PendingCommand
 from hub.errors import UserError
 from hub.meeting.base import HUB_ACTOR, Command, CommandContext
 from hub.meeting.people import Role
 from hub.meeting.state.meeting import Meeting
 from hub.writer import append_batch
-
-if TYPE_CHECKING:
-    from sqlalchemy import Engine
-
-    from hub.auth.service import AuthService
 
 PERMANENT_ROLES = frozenset({Role.ADMINISTRATOR, Role.TECHNICIAN})
 

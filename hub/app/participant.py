@@ -1,11 +1,13 @@
 """One screen's media connections, and the source shown in each of its slots."""
 
 import asyncio
+from collections.abc import Callable, Container, Coroutine
 from typing import TYPE_CHECKING, Any, Protocol
 
 from hub import media_frames as say
-from hub.app.connection_check import ConnectionCheck
+from hub.app.connection_check import ConnectionCheck, Reachability
 from hub.app.slots import (
+    ForwardingState,
     SlotAssignment,
     SlotCounts,
     Subscription,
@@ -13,31 +15,26 @@ from hub.app.slots import (
     assign_slots,
 )
 from hub.errors import UserError
-from hub.meeting.base import HALL
+from hub.frames import FromHub, FromScreen
+from hub.meeting.base import HALL, CommandContext
 from hub.meeting.conditions import business_room
 from hub.meeting.media.admission import ADMITTING
 from hub.meeting.media.gates import LOBBY, Track
 from hub.meeting.media.reception import hears, is_wanted_large, receiver, sender
 from hub.meeting.media.stage import shares_screen
 from hub.meeting.people import Party
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import roles_in_force
 from hub.meeting.viewers import DESK
+from hub.screens import Screen
 from media.control import messages
+from media.control.messages import Request
 from media.engines.interface import PublishRequest, RequestError, SubscribeRequest
 from media.rtp.token_bucket import TokenBucket
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Container, Coroutine
-
     from hub.app.audio_monitor import AudioMonitor
-    from hub.app.connection_check import Reachability
     from hub.app.lobby import LobbyTracker
-    from hub.app.slots import ForwardingState
-    from hub.frames import FromHub, FromScreen
-    from hub.meeting.base import CommandContext
-    from hub.meeting.state.meeting import Meeting
-    from hub.screens import Screen
-    from media.control.messages import Request
 
 SENDS: say.Direction = "sends"
 RECEIVES: say.Direction = "receives"

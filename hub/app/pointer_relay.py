@@ -6,26 +6,22 @@ Nothing is stored. Other hubs receive the pointer and a count, never who follows
 import asyncio
 import time
 from collections import Counter
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator
+from typing import NamedTuple
 
 import msgspec
 
 from hub import wire
-from hub.bus import Topic
+from hub.bus import Bus, Topic
+from hub.conversation import Conversation
 from hub.meeting.conditions import business_room, has_open_vote
 from hub.meeting.sitting.attendance import present_delegates
 from hub.meeting.sitting.presentations import leads
 from hub.meeting.viewer_roles import DESK, TABLET
 from hub.meeting.views import VIEWS
 from hub.pointer_frames import Follow, Followers, Point, Pointer
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.bus import Bus
-    from hub.conversation import Conversation
-    from hub.processor import MeetingProcessor
-    from hub.screens import Screen
+from hub.processor import MeetingProcessor
+from hub.screens import Screen
 
 POINTER_SECONDS = 1 / 12
 COUNT_SECONDS = 0.5

@@ -6,21 +6,17 @@ stored, and this is unrelated to attendance.
 
 import asyncio
 import time
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Callable
+from typing import NamedTuple
 
 import msgspec
 
 from hub import wire
-from hub.bus import Topic
+from hub.bus import Bus, Topic
+from hub.fanout import Fanout
 from hub.meeting.shapes import ScreenShape
 from hub.meeting.viewers import ViewerKind
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.bus import Bus
-    from hub.fanout import Fanout
-    from hub.screens import Screen
+from hub.screens import Screen
 
 UPDATE_SECONDS = 0.5
 PUBLISH_SECONDS = 2.0

@@ -4,22 +4,19 @@ import asyncio
 import logging
 import sys
 import time
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
 import msgspec
 
 from hub.app.media_process import stop_process
 from hub.meeting.kinds import Stage
 from hub.meeting.media.clips import ASKED, MADE, Progress, Step, folder_name
+from hub.meeting.state.meeting import Meeting
+from hub.settings import Settings
 from media.clips.workspace import Busy, Workspace
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping
-    from pathlib import Path
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.settings import Settings
 
 log = logging.getLogger(__name__)
 

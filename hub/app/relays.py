@@ -3,12 +3,9 @@
 import base64
 import hashlib
 import hmac
-from typing import TYPE_CHECKING
 
 from hub.media_frames import Relays
-
-if TYPE_CHECKING:
-    from hub.settings import Settings
+from hub.settings import Settings
 
 
 class TurnCredentials:

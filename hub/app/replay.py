@@ -2,15 +2,11 @@
 
 import time
 from itertools import batched
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Engine
 
 from db import journal
-from hub.batch import EMPTY_CHECKPOINT, replay_rows
-
-if TYPE_CHECKING:
-    from sqlalchemy import Engine
-
-    from hub.batch import Checkpoint
+from hub.batch import EMPTY_CHECKPOINT, Checkpoint, replay_rows
 
 BATCH_SIZE = 100  # rows; few enough that no screen notices the thread
 PAUSE_SECONDS = 0.001

@@ -1,21 +1,16 @@
 """List all sessions without replaying their journals."""
 
+from collections.abc import Iterable
 from threading import Lock
-from typing import TYPE_CHECKING
 
-from db.summaries import read_item_rows, read_outline_rows, read_summaries
+from sqlalchemy import Connection, Engine
+
+from db.journal import Row
+from db.summaries import JournalSummary, read_item_rows, read_outline_rows, read_summaries
 from hub.meeting.kinds import Stage
 from hub.meeting.sitting.outline import Outline, outline_of
 from hub.meeting.state.meeting import Item, Meeting
 from hub.record.sketch import sketch_in
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection, Engine
-
-    from db.journal import Row
-    from db.summaries import JournalSummary
 
 STAGES = {
     "SessionPlanned": Stage.PLANNED,

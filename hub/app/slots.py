@@ -1,6 +1,7 @@
 """Assign sources to a screen's media slots: stage, other voices, thumbnails and screen share."""
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Collection, Iterator
+from typing import NamedTuple
 
 from hub import media_frames as say
 from hub.meeting.conditions import business_room
@@ -11,14 +12,10 @@ from hub.meeting.media.reception import staged, voices
 from hub.meeting.media.stage import shares_screen
 from hub.meeting.people import Party
 from hub.meeting.sitting.closed import eyes_in, shut_out
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.viewers import ViewerKind
+from hub.screens import Screen
 from media.engines.interface import SlotSpec
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.screens import Screen
 
 SlotParties = tuple["Party | None", ...]
 SlotSources = tuple["tuple[Party, Track] | None", ...]

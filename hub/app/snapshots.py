@@ -10,24 +10,20 @@ import logging
 import pickle
 import sys
 import time
+from collections.abc import Collection, Iterator
 from enum import Enum
 from hashlib import sha256
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
+from sqlalchemy import Engine
 from sqlalchemy.exc import SQLAlchemyError
 
 import hub.meeting
 from db import journal, journal_checksum
+from hub.auth.keys import Key
 from hub.batch import EMPTY_CHECKPOINT, BrokenJournal, Checkpoint
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-
-    from sqlalchemy import Engine
-
-    from hub.auth.keys import Key
 
 log = logging.getLogger(__name__)
 

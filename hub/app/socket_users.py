@@ -1,26 +1,19 @@
 """Authenticate live sockets, and notify them when their sign-in ends."""
 
 import asyncio
+from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
-from typing import TYPE_CHECKING
 
 from hub.auth import accounts, pairing, rights, sessions
-from hub.auth.service import HOUR
-from hub.auth.sessions import ActiveSessions
-from hub.bus import Topic
+from hub.auth.service import HOUR, AuthService
+from hub.auth.sessions import ActiveSessions, Session
+from hub.bus import Bus, Topic
+from hub.clock import Clock
 from hub.meeting.base import CommandContext
 from hub.meeting.people import Role
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
-    from hub.auth.service import AuthService
-    from hub.auth.sessions import Session
-    from hub.bus import Bus
-    from hub.clock import Clock
-
-    _Waiting = tuple[str, asyncio.Future["SocketUser | None"]]
+type _Waiting = tuple[str, asyncio.Future[SocketUser | None]]
 
 CHECK_SECONDS = 0.5
 LONGEST_OVERTIME = HOUR  # of a sign-in that runs out during a vote

@@ -1,18 +1,15 @@
 """Share screens' microphone and loudspeaker reports between hubs."""
 
 import time
-from typing import TYPE_CHECKING, get_args
+from typing import get_args
 
 import msgspec
 from msgspec import Struct
 
 from hub.app.audibility import Source
 from hub.app.presence import EXPIRY_SECONDS, PUBLISH_SECONDS
-from hub.bus import Topic
+from hub.bus import Bus, Topic
 from hub.sound_frames import LoudspeakerState, MuteDisplay, Playback, PlaybackState, Remind
-
-if TYPE_CHECKING:
-    from hub.bus import Bus
 
 
 class Report(Struct, frozen=True):

@@ -1,24 +1,23 @@
 """Collect microphone and loudspeaker reports from this hub's screens."""
 
 import asyncio
+from collections.abc import Iterator
 from typing import TYPE_CHECKING, cast
 
 from msgspec.structs import replace
 
 from hub.app.audibility import Source
+from hub.app.participant import Participant
 from hub.app.sound_reports import Report
 from hub.meeting.base import HALL
 from hub.meeting.media.admission import is_afar, own_admission
 from hub.meeting.media.watchers import watches
 from hub.meeting.people import Party
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.viewers import ViewerKind
 from hub.sound_frames import Capture, MuteDisplay, Playback
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.app.participant import Participant
-    from hub.meeting.state.meeting import Meeting
     from hub.socket import LiveProtocol
 
 PROBE_SECONDS = 1.0

@@ -2,18 +2,14 @@
 
 from enum import StrEnum
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, structs
-from sqlalchemy import func, select
+from sqlalchemy import Engine, func, select
 
 from db.audit import audit
 from db.engine import write
 from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.meeting.base import HUB_ACTOR
-
-if TYPE_CHECKING:
-    from sqlalchemy import Engine
 
 ACTIONS = {True: AuditAction.BACKED_UP, False: AuditAction.BACKUP_FAILED}
 TRIAL_ACTIONS = {True: AuditAction.RESTORE_TRIED, False: AuditAction.RESTORE_TRIAL_FAILED}

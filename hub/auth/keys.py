@@ -10,16 +10,13 @@ becomes a fallback, which only decrypts.
 import hmac
 import os
 import secrets
+from collections.abc import Mapping
 from contextlib import suppress
 from hashlib import sha256
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from nacl.exceptions import CryptoError
 from nacl.secret import SecretBox
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from pathlib import Path
 
 FILE = "installation.key"
 SPARE = "installation-{}.key"

@@ -6,18 +6,15 @@ The code is 120 random bits, so it needs no slow hash. It is kept with the keys 
 import os
 import re
 import secrets
+from collections.abc import Iterable, Sequence, Set
 from contextlib import suppress
 from hashlib import sha256
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from msgspec import DecodeError, Struct, json, msgpack
 
 from hub.auth import keys
 from hub.errors import UserError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence, Set
-    from pathlib import Path
 
 CODE_FILE = "recovery.key"
 PRINTED_FILE = "recovery.printed"

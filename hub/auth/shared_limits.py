@@ -6,7 +6,7 @@ suspends them for a while.
 
 import logging
 import time
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 from redis.backoff import NoBackoff
 from redis.exceptions import RedisError
@@ -14,9 +14,6 @@ from redis.retry import Retry
 
 from hub.auth.limits import RateLimit
 from hub.redis_client import redis_client
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
 
 log = logging.getLogger(__name__)
 

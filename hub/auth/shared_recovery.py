@@ -5,11 +5,12 @@ says that backups are encrypted. A cluster's database also holds the codes, encr
 installation's key. Backups leave those out, or an old sheet would reveal the new one.
 """
 
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from msgspec import Struct, json, structs
-from sqlalchemy import inspect, select
+from sqlalchemy import Connection, Engine, inspect, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.audit import audit
@@ -18,16 +19,9 @@ from db.recovery import shared_recovery
 from hub.auth import keys, recovery
 from hub.auth.audit import ActingUser, AuditAction, record_audit, start_up_transaction
 from hub.auth.recovery import RecoveryState, Sheet
+from hub.auth.service import AuthService
 from hub.meeting.base import HUB_ACTOR
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from sqlalchemy import Connection, Engine
-
-    from hub.auth.service import AuthService
-    from hub.settings import Settings
+from hub.settings import Settings
 
 ENCRYPT_ACTION = "backups.encrypt"
 

@@ -3,15 +3,13 @@
 import os
 import re
 import tomllib
+from collections.abc import Mapping
 from contextvars import ContextVar
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from hub.catalogue.areas import Catalogue
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
 
 LANGUAGES = ("vi", "en")
 # As in "{count} {count:item|items}". hub/client/catalogue.ts reads the same syntax.

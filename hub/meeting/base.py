@@ -1,5 +1,6 @@
 """The base types of the rules: Command and Event."""
 
+from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, ClassVar, Self
 
 from msgspec import Struct
@@ -8,8 +9,6 @@ from hub.meeting.people import Role
 from hub.meeting.state.host_state import account_roles_in, sign_in_roles_in
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
     from hub.meeting.state.meeting import Meeting
 
 HALL = "hall"

@@ -1,14 +1,11 @@
 """Preconditions that many commands share."""
 
-from typing import TYPE_CHECKING
 from unicodedata import normalize
 
 from hub.errors import UserError
 from hub.meeting.base import HALL
 from hub.meeting.kinds import RequestKind, Stage, SubjectKind, VoteStage
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting, Room, Sitting
+from hub.meeting.state.meeting import Meeting, Room, Sitting
 
 MAX_TITLE_LENGTH = 1000  # characters in a title, a name or a reason
 MAX_MESSAGE_LENGTH = 500  # characters in a message or a notice

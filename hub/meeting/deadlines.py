@@ -1,19 +1,15 @@
 """Find the next timed command: closing a vote whose clock runs out, or expiring check-ins."""
 
 import hashlib
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator
+from typing import NamedTuple
 
-from hub.meeting.base import SECOND
+from hub.meeting.base import SECOND, Command
 from hub.meeting.kinds import VoteStage
 from hub.meeting.sitting.roll_updates import ExpireCheckIns, expiries
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.vote_end import CloseVoteByClock
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 
 class Due(NamedTuple):

@@ -1,6 +1,6 @@
 """Build the `desk` part."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import to_builtins
 
@@ -11,7 +11,8 @@ from hub.meeting.agenda.guidance import next_steps
 from hub.meeting.agenda.next_items import ahead, turn_of_groups, waiting
 from hub.meeting.agenda.progress import ballot_item, failed_programme, progress, undecided_drafts
 from hub.meeting.agenda.purposes import Purpose
-from hub.meeting.base import HALL
+from hub.meeting.agenda.steps import Step
+from hub.meeting.base import HALL, Command
 from hub.meeting.conditions import has_begun
 from hub.meeting.media.gates import excluded
 from hub.meeting.personnel.offices import parse_posts
@@ -29,15 +30,11 @@ from hub.meeting.speaking.floor_shapes import (
     speaking_times,
     undo_shape,
 )
+from hub.meeting.state.election_state import Post
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.loss_views import loss_shape
 from hub.meeting.votes.series import in_lists
 from hub.meeting.votes.vote_views import preparing
-
-if TYPE_CHECKING:
-    from hub.meeting.agenda.steps import Step
-    from hub.meeting.base import Command
-    from hub.meeting.state.election_state import Post
-    from hub.meeting.state.meeting import Meeting
 
 
 def desk_part(meeting: Meeting, room: str) -> DeskPart:

@@ -4,13 +4,10 @@ State is immutable, so the same object always gives the same result. An event th
 proportion to what it changes, not to the size of the meeting.
 """
 
+from collections.abc import Callable, Iterator, Mapping
 from itertools import compress
 from operator import is_, ne
-from typing import TYPE_CHECKING, Any
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping
-
+from typing import Any
 
 # A hub serves several meetings, and each one also as those outside a closed sitting know it.
 RESULTS_KEPT = 4

@@ -5,20 +5,15 @@ business, they see what was done in their presence or disclosed since
 (`hub/meeting/sitting/disclosure.py`). Any field that is not listed here is empty for them.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 
 from hub.meeting.agenda.progress import progress
 from hub.meeting.sitting.privacy_filter import PrivacyFilter, among, those_among
 from hub.meeting.speaking.outside_floor import known_questioning, known_requests, known_speaking
-from hub.meeting.state.meeting import Item, Meeting, Scene
+from hub.meeting.state.course_state import Progress
+from hub.meeting.state.meeting import Item, Meeting, Room, Scene
 from hub.meeting.votes.outside_votes import known_decisions
 from hub.meeting.votes.votes import OVER
-
-if TYPE_CHECKING:
-    from hub.meeting.state.course_state import Progress
-    from hub.meeting.state.meeting import Room
 
 STANDING = (
     *("number", "at", "mark", "simulation", "session", "settings", "rules", "citations"),

@@ -1,7 +1,5 @@
 """Build the `own` part: a person's attendance, request, ballot, questions and rights."""
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 
 from hub.meeting.media.admission import own_admission, own_sent_out
@@ -16,16 +14,14 @@ from hub.meeting.sitting.for_chair import commands_for_chair
 from hub.meeting.sitting.notices import own_notices
 from hub.meeting.sitting.roll import own_attendance, whereabouts
 from hub.meeting.speaking.floor_shapes import can_write, own_request
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes.loss_views import own_ballot_lost
 from hub.meeting.votes.past_ballots import own_past
 from hub.meeting.votes.remote_hands import on_device
 from hub.meeting.votes.room_hands import own_hands, own_hands_due, own_hands_settled
 from hub.meeting.votes.text_views import own_texts
 from hub.meeting.votes.vote_views import own_ballot, own_entitled, own_ready, vote_before
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.viewers import ViewerKind
 
 EMPTY_PART = Shape()
 

@@ -4,8 +4,8 @@ It starts from what excluded screens see (`hub/meeting/outside.py`). A record mu
 the public heard before a closed period changed it, and say how each public question ended.
 """
 
+from collections.abc import Iterable
 from itertools import pairwise
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
@@ -16,15 +16,11 @@ from hub.meeting.questioning.promises import withdrawn_in_private
 from hub.meeting.questioning.question_stages import turns_by_question, with_questioning
 from hub.meeting.sitting.closed import was_private
 from hub.meeting.sitting.privacy_filter import among
+from hub.meeting.state.course_state import Progress
+from hub.meeting.state.meeting import Meeting, Request
+from hub.meeting.state.question_state import Promise, Question, Wording
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.drafts import drafts
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.course_state import Progress
-    from hub.meeting.state.meeting import Meeting, Request
-    from hub.meeting.state.question_state import Promise, Question, Wording
-    from hub.meeting.state.vote_state import Vote
 
 
 def public_record(meeting: Meeting) -> Meeting:

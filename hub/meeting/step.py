@@ -1,6 +1,6 @@
 """The state machine: check permission, decide a command and apply its events."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from msgspec.structs import replace
 
@@ -8,8 +8,9 @@ from hub.errors import UserError
 from hub.meeting.agenda.agenda import ItemFinished
 from hub.meeting.agenda.programme import ItemDropped
 from hub.meeting.agenda.step_back import with_step_back
-from hub.meeting.base import Stamp
+from hub.meeting.base import BallotEvent, Command, CommandContext, Event, Stamp
 from hub.meeting.media.call_access import is_admitted_guest
+from hub.meeting.people import Role
 from hub.meeting.questioning.question_groups import GroupChanged, GroupsAdopted
 from hub.meeting.questioning.question_requests import early_registrations
 from hub.meeting.questioning.unanswered import deferrals
@@ -22,18 +23,12 @@ from hub.meeting.sitting.roll import is_remote
 from hub.meeting.sitting.session import PlanSession
 from hub.meeting.sitting.sittings import SessionClosed
 from hub.meeting.speaking.floor_return import released_by_doors
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.hands import CountConfirmed
 from hub.meeting.votes.losses import refuse_held
 from hub.meeting.votes.unreached import unreached_events
 from hub.meeting.votes.vote_end import VoteClosed
 from hub.meeting.votes.vote_quorum import being_taken, halts
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from hub.meeting.base import BallotEvent, Command, CommandContext, Event
-    from hub.meeting.people import Role
-    from hub.meeting.state.meeting import Meeting
 
 
 def check_permission(meeting: Meeting, context: CommandContext, command: Command) -> None:

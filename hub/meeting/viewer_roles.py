@@ -1,16 +1,12 @@
 """Choose the viewer kind from a person's roles and their kind of screen."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.kinds import AttendanceKind
 from hub.meeting.media.call import CALLERS
 from hub.meeting.media.call_access import is_admitted_guest
 from hub.meeting.people import Role
 from hub.meeting.sitting.roll import is_remote, own_attendance
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.viewers import ViewerKind
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
 
 DESK = "desk"
 TABLET = "tablet"

@@ -8,8 +8,9 @@ A part depends only on the meeting and on a visibility key. Viewers with equal k
 part, so it is built once for all of them.
 """
 
+from collections.abc import Callable, Hashable
 from operator import attrgetter
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 import msgspec
 from msgspec.structs import replace
@@ -27,6 +28,7 @@ from hub.meeting.own_views import EMPTY_PART, own_part
 from hub.meeting.personnel.election_shapes import ElectionsPart, elections_part
 from hub.meeting.questioning import question_shapes
 from hub.meeting.questioning.question_views import questioning_part, questions_part
+from hub.meeting.shape import Shape
 from hub.meeting.sitting import group_shapes
 from hub.meeting.sitting.closed import eyes_in, shut_out
 from hub.meeting.sitting.group_views import groups_part
@@ -41,21 +43,15 @@ from hub.meeting.sitting.session import session_part
 from hub.meeting.sitting.wall_part import WallPart, wall_part
 from hub.meeting.speaking import speech_shapes
 from hub.meeting.speaking.floor_shapes import floor_part
+from hub.meeting.state.meeting import Meeting, Room
 from hub.meeting.verifiable.box_part import BoxPart, box_part, box_reads
 from hub.meeting.viewers import DESK, EVERYBODY, OPERATED, SEATED, ViewerKind
 from hub.meeting.votes import procedure_shapes, vote_shapes
 from hub.meeting.votes.effective_results import decisions
 from hub.meeting.votes.procedure_views import proceedings_part, proceedings_reads
 from hub.meeting.votes.vote_views import past_votes, vote_part
-from hub.meeting.votes.vote_visibility import sight
+from hub.meeting.votes.vote_visibility import VoteVisibility, sight
 from hub.meeting.votes.votes import votes_over
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Hashable
-
-    from hub.meeting.shape import Shape
-    from hub.meeting.state.meeting import Meeting, Room
-    from hub.meeting.votes.vote_visibility import VoteVisibility
 
 # The room fields that parts read, so that a change of scene does not rebuild the agenda.
 _ROOM_FIELDS = ("id", "name", "kind", "joins", "presiding")

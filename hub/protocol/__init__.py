@@ -5,12 +5,9 @@ and an AsyncAPI document for their tools. Each function returns one file's text.
 """
 
 import json
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 from hub.protocol import as_asyncapi, as_guide, as_typescript
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
 
 
 def typescript() -> str:

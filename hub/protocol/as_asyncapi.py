@@ -1,14 +1,12 @@
 """Writes the AsyncAPI 3.0 document: the same protocol, for the integrators' tools."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
+from msgspec import Struct
 
 from hub.meeting import views
 from hub.protocol import terms
-
-if TYPE_CHECKING:
-    from msgspec import Struct
 
 Json = dict[str, Any]
 PLACE = "#/components/schemas/{name}"

@@ -1,23 +1,19 @@
 """Writes the guide for those who connect something of their own to the hub."""
 
 import json
+from collections.abc import Iterable
+from enum import Enum
 from importlib.resources import files
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from msgspec import Struct
 from msgspec import inspect as types
 
 from hub.meeting import views
+from hub.meeting.base import Command
 from hub.protocol import terms
 from hub.settings import Settings
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-    from enum import Enum
-
-    from msgspec import Struct
-
-    from hub.meeting.base import Command
 
 BOUNDS = (
     ("a frame", "64 KB", "the socket is closed"),

@@ -1,18 +1,14 @@
 """Writes the types the screens are written against: one definition from the rule to the button."""
 
 import json
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Iterator
+from enum import Enum
 
+from msgspec import Struct
 from msgspec import inspect as types
 
 from hub.meeting.rules.grounds import BEHIND, GROUNDS
 from hub.protocol import terms
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-    from enum import Enum
-
-    from msgspec import Struct
 
 HEAD = """\
 // Generated from hub/wire.py, hub/meeting/ and the catalogues by `python -m hub.protocol write`.

@@ -1,23 +1,19 @@
 """What the protocol consists of: its frames, commands, parts and every type they mention."""
 
 import inspect
+from collections.abc import Iterable, Iterator
+from enum import Enum
 from functools import cache
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
+from msgspec import Struct
 from msgspec import inspect as types
 
 from hub import wire
 from hub.catalogue import catalogue, choose_plurals
 from hub.meeting import registry, views
+from hub.meeting.base import Command
 from hub.meeting.viewers import ViewerKind
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-    from enum import Enum
-
-    from msgspec import Struct
-
-    from hub.meeting.base import Command
 
 PARTS = views.PARTS
 FRAMES_FROM_SCREEN: tuple[type[Struct], ...] = wire.FRAMES_FROM_SCREEN

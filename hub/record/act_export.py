@@ -1,14 +1,10 @@
 """Acts of a session as an export tells of them."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
+from hub.record.chronicle import Act
+from hub.record.public import Reader
 from hub.record.shapes import ActRecord
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.record.chronicle import Act
-    from hub.record.public import Reader
 
 
 def visible_acts(acts: Iterable[Act], reader: Reader) -> tuple[ActRecord, ...]:

@@ -1,17 +1,13 @@
 """A sitting as an export tells of it: when it was held, and who attended it how."""
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 
 from hub.meeting.sitting.attendance import AttendanceRecorded, CheckedIn
+from hub.meeting.state.meeting import Sitting
 from hub.record.act_export import visible_acts
+from hub.record.chronicle import Act, Chronicle
+from hub.record.public import Reader
 from hub.record.shapes import AttendanceRecord, SittingRecord, StretchRecord
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Sitting
-    from hub.record.chronicle import Act, Chronicle
-    from hub.record.public import Reader
 
 
 def sitting_record(sitting: Sitting, chronicle: Chronicle, reader: Reader) -> SittingRecord:

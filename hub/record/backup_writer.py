@@ -1,10 +1,10 @@
 """Takes a backup of a record that may be served meanwhile, and proves it from the copy alone."""
 
 import sqlite3
+from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import DBAPIError
 
@@ -22,14 +22,10 @@ from hub.record.backups import (
 )
 from hub.record.dump import dump, read_back
 from hub.record.folder import LEFT_BEHIND, RecordLocation, verify_sessions
+from hub.record.proof import VerifiedSession
 from hub.record.replay import VerificationError
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from hub.record.proof import VerifiedSession
-
-    Heads = dict[int, VerifiedSession]
+type Heads = dict[int, VerifiedSession]
 
 PRIVATE = 0o700
 MAX_ATTEMPTS = 5

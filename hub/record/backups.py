@@ -10,16 +10,14 @@ import os
 import re
 import shutil
 import time
+from collections.abc import Container, Iterable
 from contextlib import suppress
 from datetime import datetime, timedelta
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
 from db.engine import LIVE_FILE
 from hub.clock import Clock, localtime
-
-if TYPE_CHECKING:
-    from collections.abc import Container, Iterable
-    from pathlib import Path
 
 DUMP, HEADS, PART, UNPROVEN = ".dump", ".heads", ".part", ".unproven"
 FILES = ".files"  # lists the office's files that a copy needs

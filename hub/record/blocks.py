@@ -7,16 +7,14 @@ outdated: opening the store reads every pack, so it knows only the blocks that a
 import os
 import secrets
 import zlib
+from collections.abc import Iterable, Iterator, Set
 from contextlib import suppress
 from hashlib import sha256
-from typing import IO, TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import IO, NamedTuple
 
 from hub import progress
 from hub.record.backups import PART, sync_to_disk
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Set
-    from pathlib import Path
 
 PACK = ".pack"
 BLOCK_BYTES = 4096  # SQLite's page

@@ -1,15 +1,11 @@
 """A verifiable vote's box as exports and papers tell of it: no shares, and no way to its record."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.state.box_state import Objection
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.verifiable.hashes import code_of
 from hub.meeting.verifiable.manifest import transcript_of
 from hub.meeting.votes.votes import frozen_of
 from hub.record.shape import Exported
-
-if TYPE_CHECKING:
-    from hub.meeting.state.vote_state import Vote
 
 
 class ObjectionRecord(Exported, frozen=True):

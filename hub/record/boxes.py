@@ -1,24 +1,20 @@
 """What must lie in the secret boxes, and what must not be there any more."""
 
 import hashlib
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Mapping
+from typing import NamedTuple
 
-from db.box_lines import SheetCount, count_lines
+from db.box_lines import CountedLine, SheetCount, count_lines
 from hub.meeting.kinds import Choice, Form, VoteStage
+from hub.meeting.state.box_state import VoteBox
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Tally, Vote
 from hub.meeting.verifiable.layout import lines_of
 from hub.meeting.votes.secret_ballots import paper_of
 from hub.meeting.votes.votes import sheet_of, tally_of
 from hub.record.encrypted import Stored, ballot_problem, decrypt_counts
 from hub.record.replay import VerificationError
 from hub.verifiable.record import is_archived
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from db.box_lines import CountedLine
-    from hub.meeting.state.box_state import VoteBox
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Tally, Vote
 
 
 class Box(NamedTuple):

@@ -1,17 +1,15 @@
 """Choose the backup to restore from a folder or a disk, which several installations may share."""
 
+from collections.abc import Callable, Iterable
 from contextlib import suppress
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
 from hub.auth import keys, recovery
 from hub.errors import UserError
 from hub.record import backups, disks, encrypted_backups
 from hub.record.installations import Installation, backups_of, owners
 from hub.record.restore import find_backup, find_on_disk
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-    from pathlib import Path
 
 
 class Choice(NamedTuple):

@@ -1,6 +1,6 @@
 """What has happened in a session, kept while its journal is read: what the state itself forgets."""
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 import msgspec
 
@@ -9,6 +9,7 @@ from hub.meeting.agenda.agenda_tree import new_item_id
 from hub.meeting.agenda.insertion import ItemInserted
 from hub.meeting.agenda.programme import ItemChanged, ItemDropped, ItemMoved
 from hub.meeting.agenda.step_back import ON_ITEMS
+from hub.meeting.base import Event, Stamp
 from hub.meeting.personnel.election_results import ElectionApproved
 from hub.meeting.personnel.elections import (
     CandidateNominated,
@@ -38,6 +39,8 @@ from hub.meeting.speaking.clocks import spoken
 from hub.meeting.speaking.floor_return import never_held
 from hub.meeting.speaking.undo import Undone
 from hub.meeting.speaking.written_opinions import OpinionWritten
+from hub.meeting.state.meeting import Item, Meeting, Speech
+from hub.meeting.state.notice_state import Notice
 from hub.meeting.verifiable.key_ceremony import (
     KeysDischarged,
     KeyWiped,
@@ -45,12 +48,7 @@ from hub.meeting.verifiable.key_ceremony import (
     SealingRejected,
 )
 from hub.meeting.votes.losses import EventsLost, LossAccepted
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Event, Stamp
-    from hub.meeting.state.meeting import Item, Meeting, Speech
-    from hub.meeting.state.notice_state import Notice
-    from hub.record.replay import Step
+from hub.record.replay import Step
 
 OF_ITEMS = (ItemStarted, ItemFinished, ItemReopened, ItemMoved, ItemDropped, ItemChanged)
 OF_SITTINGS = (

@@ -6,14 +6,11 @@ import shutil
 from contextlib import suppress
 from hashlib import sha256
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from msgspec import DecodeError, Struct, json
 
 from hub.auth.keys import write_private
-
-if TYPE_CHECKING:
-    from hub.settings import Settings
+from hub.settings import Settings
 
 CHOICE_FILE = "backup-disk.json"
 FOLDER = "nghitruong-backups"

@@ -5,9 +5,13 @@ import re
 import shutil
 import sqlite3
 import subprocess
+from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, closing, contextmanager
+from pathlib import Path
 from tempfile import TemporaryFile
-from typing import IO, TYPE_CHECKING, Any
+from typing import IO, Any
+
+from sqlalchemy import Table
 
 from db.engine import LIVE_FILE, live_engine
 from db.migrate import latest_revision, upgrade
@@ -16,12 +20,6 @@ from db.postgres import open_read_only
 from db.tables import live
 from hub.record.integrity import NotReadable
 from hub.record.replay import VerificationError
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-    from pathlib import Path
-
-    from sqlalchemy import Table
 
 ENDS = b"\\."
 MISSING = b"\\N"

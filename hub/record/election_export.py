@@ -1,10 +1,12 @@
 """Elections as an export tells of them: from who was proposed to who was elected and approved."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.kinds import VoteStage
 from hub.meeting.personnel.election_results import ElectionApproved
 from hub.meeting.personnel.elections import CandidateNominated, CandidatesClosed, ElectionPlanned
+from hub.meeting.state.election_state import Candidate, Election
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
+from hub.record.chronicle import Act, Chronicle
 from hub.record.election_shapes import (
     ApprovalRecord,
     CandidateRecord,
@@ -12,13 +14,7 @@ from hub.record.election_shapes import (
     PostRecord,
     RoundRecord,
 )
-
-if TYPE_CHECKING:
-    from hub.meeting.state.election_state import Candidate, Election
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
-    from hub.record.chronicle import Act, Chronicle
-    from hub.record.public import Reader
+from hub.record.public import Reader
 
 
 def elections(meeting: Meeting, chronicle: Chronicle, reader: Reader) -> tuple[ElectionRecord, ...]:

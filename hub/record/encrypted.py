@@ -1,17 +1,13 @@
 """Sets a verifiable box's stored ballots, and its counts, against what the journal says of it."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.kinds import VoteStage
+from hub.meeting.state.box_state import VoteBox
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.verifiable.encrypted_ballots import box_of
 from hub.meeting.votes.votes import OVER
 from hub.verifiable.ballots import Urn, check_ballot, election_in
 from hub.verifiable.group import Unproven
 from hub.verifiable.record import counts_of, is_archived
-
-if TYPE_CHECKING:
-    from hub.meeting.state.box_state import VoteBox
-    from hub.meeting.state.vote_state import Vote
 
 Stored = tuple[tuple[str, bytes], ...]  # each tracker with its ballot, sorted
 

@@ -5,10 +5,12 @@ newest backup's parts are also stored whole, so that it survives damage to eithe
 """
 
 import os
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from enum import Enum, auto
 from functools import cached_property
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
 from msgspec import Struct, json
 
@@ -21,10 +23,6 @@ from hub.record.backups import DUMP, ENCRYPTED_FILES, ENCRYPTED_MANIFEST, siblin
 from hub.record.blocks import MissingBlock, Tree, split_lines, split_pages
 from hub.record.encryption import DamagedFile, EncryptedBlocks, EncryptedFiles
 from hub.record.replay import VerificationError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 CONTENT = (LIVE_FILE, OFFICE_FILE, SETTINGS)
 DATABASES = (LIVE_FILE, OFFICE_FILE, DUMP)

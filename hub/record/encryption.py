@@ -5,21 +5,18 @@ A file is one `secretstream`, and a block is a `secretbox`, so damage never spre
 
 import os
 import secrets
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from typing import IO, TYPE_CHECKING
+from pathlib import Path
+from typing import IO
 
 from nacl import bindings as sodium
 from nacl.exceptions import CryptoError
 from nacl.secret import SecretBox
 
+from hub.auth.keys import Key
 from hub.record.backups import PART, sync_to_disk
 from hub.record.blocks import BlockStore
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-    from pathlib import Path
-
-    from hub.auth.keys import Key
 
 CHUNK_BYTES = 1 << 20
 PADDING_BYTES = 4096  # an exact size would identify a known document

@@ -1,6 +1,6 @@
 """Writes a proven session as one file that others can read."""
 
-from typing import TYPE_CHECKING, TypedDict
+from typing import TypedDict
 
 import msgspec
 from msgspec.structs import asdict, replace
@@ -9,16 +9,21 @@ from hub.catalogue import text
 from hub.meeting.agenda.agenda import ItemFinished, ItemStarted
 from hub.meeting.agenda.next_items import left_open
 from hub.meeting.agenda.progress import decided_ahead
+from hub.meeting.people import Person
 from hub.meeting.sitting.notices import MESSAGE_KIND
-from hub.meeting.state.meeting import Session
+from hub.meeting.state.meeting import Item, Meeting, Session
+from hub.meeting.state.notice_state import Notice
 from hub.meeting.votes.effective_results import results_of
 from hub.record import floor_export, question_export
 from hub.record.act_export import visible_acts
 from hub.record.attendance_export import sitting_record
+from hub.record.chronicle import Chronicle
 from hub.record.election_export import elections
 from hub.record.moments import milliseconds
+from hub.record.proof import VerifiedSession
 from hub.record.public import Reader
 from hub.record.shapes import (
+    ActRecord,
     Export,
     GroupRecord,
     HeadRecord,
@@ -27,17 +32,10 @@ from hub.record.shapes import (
     PersonRecord,
     RoomRecord,
     SessionRecord,
+    SpeechRecord,
 )
 from hub.record.vote_export import vote_record
-
-if TYPE_CHECKING:
-    from hub.meeting.people import Person
-    from hub.meeting.state.meeting import Item, Meeting
-    from hub.meeting.state.notice_state import Notice
-    from hub.record.chronicle import Chronicle
-    from hub.record.proof import VerifiedSession
-    from hub.record.shapes import ActRecord, SpeechRecord
-    from hub.record.vote_shapes import VoteRecord
+from hub.record.vote_shapes import VoteRecord
 
 
 def export(

@@ -4,12 +4,9 @@ import errno
 import shutil
 import sqlite3
 from enum import StrEnum
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from sqlalchemy.exc import DBAPIError
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 SMALLEST = 1 << 20  # with less than this free nothing can be read for sure
 # The classes of PostgreSQL's states: https://www.postgresql.org/docs/current/errcodes-appendix.html

@@ -1,19 +1,16 @@
 """Who asked to speak and who spoke, as an export tells of it."""
 
-from typing import TYPE_CHECKING, NamedTuple, TypedDict
+from collections.abc import Mapping
+from typing import NamedTuple, TypedDict
 
 from hub.meeting.speaking.clocks import spoken
 from hub.meeting.speaking.floor_shapes import groups_speaking, speaking_times
+from hub.meeting.speaking.speech_shapes import SpokenShape
+from hub.meeting.state.meeting import Meeting, Request
+from hub.record.chronicle import Chronicle, Turn
 from hub.record.moments import milliseconds
+from hub.record.public import Reader
 from hub.record.shapes import RequestRecord, SpeakingRecord, SpeechRecord
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from hub.meeting.speaking.speech_shapes import SpokenShape
-    from hub.meeting.state.meeting import Meeting, Request
-    from hub.record.chronicle import Chronicle, Turn
-    from hub.record.public import Reader
 
 
 def requests(meeting: Meeting, chronicle: Chronicle, reader: Reader) -> tuple[RequestRecord, ...]:

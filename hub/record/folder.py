@@ -1,11 +1,13 @@
 """Reads a data folder without changing it, whether a hub serves it or it is a copy."""
 
 import time
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
-from sqlalchemy import LargeBinary, Text, cast, func, inspect, select
+from sqlalchemy import Connection, Engine, LargeBinary, Table, Text, cast, func, inspect, select
 from sqlalchemy.exc import DBAPIError
 
 from db import journal
@@ -18,17 +20,9 @@ from hub.record.boxes import Box
 from hub.record.failures import ReadFailure, classify_failure
 from hub.record.integrity import check_tables, check_version
 from hub.record.proof import VerifiedSession, verify_journal
-from hub.record.replay import VerificationError
+from hub.record.replay import Step, VerificationError
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-    from pathlib import Path
-
-    from sqlalchemy import Connection, Engine, Table
-
-    from hub.record.replay import Step
-
-    See = Callable[[Step], None]
+type See = Callable[[Step], None]
 
 LEFT_BEHIND = frozenset({"sealed_left", "key_left"})
 BURNING_SECONDS = 2.0  # a serving hub burns what an annulled vote leaves within this time

@@ -7,13 +7,14 @@ survives a restore, a move and a new key. What is read from a backup is noted in
 import re
 import sqlite3
 import zlib
+from collections.abc import Iterable
 from contextlib import suppress
 from hashlib import sha256
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Engine, select
 from sqlalchemy.exc import DBAPIError
 
 from db.accounts import account
@@ -25,20 +26,14 @@ from hub.auth import keys
 from hub.auth.audit import AuditAction
 from hub.errors import UserError
 from hub.record import backups
+from hub.record.backups import Backup
 from hub.record.blocks import BlockStore, MissingBlock
 from hub.record.dump import NoTool, read_back
 from hub.record.failures import ReadFailure, classify_failure
 from hub.record.integrity import NotReadable
 from hub.record.packing import unpack_record
 from hub.record.replay import VerificationError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Engine
-
-    from hub.record.backups import Backup
-    from hub.settings import Settings
+from hub.settings import Settings
 
 _NOTE = re.compile(r"(\S+)=([0-9a-f]{16}|):([01]):([0-9a-f,]*);([0-9a-f]{8})?")
 

@@ -1,8 +1,10 @@
 """Whether all of a record can be read, not only its journal: each table, each page of the file."""
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterable, Sequence
+from pathlib import Path
+from typing import Any
 
-from sqlalchemy import inspect
+from sqlalchemy import Column, Connection, Table, inspect
 from sqlalchemy.exc import DBAPIError
 
 from db.journal import event
@@ -10,12 +12,6 @@ from db.migrate import latest_revision, version
 from db.tables import live
 from hub.record.failures import ReadFailure, classify_failure
 from hub.record.replay import VerificationError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-    from pathlib import Path
-
-    from sqlalchemy import Column, Connection, Table
 
 KINDS: dict[type, tuple[type, ...]] = {bytes: (bytes, memoryview), bool: (bool, int)}
 AT_ONCE = 500

@@ -10,26 +10,23 @@ import fcntl
 import os
 import time
 import zlib
+from collections.abc import Iterator, Set
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec import DecodeError, json
 
 from db.engine import LIVE_FILE
 from hub import progress
+from hub.auth.keys import Key
 from hub.record import backups, encrypted_backups
 from hub.record.backup_writer import BackupWriteError
 from hub.record.backups import DUMP, MANIFEST, MANIFEST_BEGINS, SHARED_FILES, sibling_path
 from hub.record.blocks import BlockStore, MissingBlock, Tree, split_lines, split_pages
 from hub.record.encrypted_backups import CONTENT
 from hub.record.replay import VerificationError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Set
-
-    from hub.auth.keys import Key
 
 Manifest = dict[str, Tree]
 

@@ -1,21 +1,16 @@
 """Proves a session's record: its chain, its results and its boxes, up to the last event."""
 
 import re
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Callable, Iterable, Mapping
+from typing import NamedTuple
 
 from db import journal
 from hub.meeting.kinds import VoteStage
 from hub.meeting.state.meeting import Meeting
-from hub.record.boxes import EMPTY
+from hub.record.boxes import EMPTY, Box
 from hub.record.recount import Recount
 from hub.record.recount_keys import check_keys
-from hub.record.replay import VerificationError, replay
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping
-
-    from hub.record.boxes import Box
-    from hub.record.replay import Step
+from hub.record.replay import Step, VerificationError, replay
 
 DIGEST = re.compile(r"\b[0-9a-f]{64}\b")
 

@@ -1,6 +1,7 @@
 """What of a record the public may read: nothing that happened in private, nothing of the desk's."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
+from datetime import date
 
 from msgspec.structs import replace
 
@@ -11,16 +12,11 @@ from hub.meeting.public_record import public_record
 from hub.meeting.rules.day_count import day_of
 from hub.meeting.sitting.closed import PrivacyDecided, kept_from_export
 from hub.meeting.sitting.sittings import SittingClosed
+from hub.meeting.state.meeting import Item, Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.viewers import ViewerKind
+from hub.record.chronicle import Act, Chronicle
 from hub.record.moments import moment
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-    from datetime import date
-
-    from hub.meeting.state.meeting import Item, Meeting
-    from hub.meeting.state.vote_state import Vote
-    from hub.record.chronicle import Act, Chronicle
 
 
 class Reader:

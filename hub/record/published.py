@@ -6,12 +6,14 @@ is beside the figures (a title, a name) is handed back as it came.
 
 import json
 from collections import Counter
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable
+from typing import Any
 
 from hub.meeting.rules.outcomes import (
     BallotFigures,
     Impossible,
     PercentBase,
+    Shares,
     VoteFigures,
     confidence_vote_outcome,
     rating_outcome,
@@ -19,12 +21,7 @@ from hub.meeting.rules.outcomes import (
     written,
 )
 from hub.meeting.rules.thresholds import RULES, newest
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.meeting.rules.outcomes import Shares
-    from hub.meeting.state.vote_state import Rule
+from hub.meeting.state.vote_state import Rule
 
 Row = dict[str, Any]
 

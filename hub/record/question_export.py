@@ -1,6 +1,7 @@
 """Questioning as an export tells of it: to those who follow it up, and to the public."""
 
-from typing import TYPE_CHECKING, TypedDict
+from datetime import date
+from typing import TypedDict
 
 from msgspec import structs
 
@@ -8,7 +9,9 @@ from hub.catalogue import text
 from hub.meeting.kinds import RequestKind, RequestStage
 from hub.meeting.questioning.question_stages import ASKS, stage_of, turns_by_question
 from hub.meeting.questioning.written_answers import words_of
-from hub.meeting.state.question_state import GroupStage, QuestionStage
+from hub.meeting.state.meeting import Meeting, Request
+from hub.meeting.state.question_state import GroupStage, Promise, Question, QuestionStage, Wording
+from hub.record.public import Reader
 from hub.record.question_shapes import (
     IssueGroupRecord,
     PromiseRecord,
@@ -17,13 +20,6 @@ from hub.record.question_shapes import (
     VerdictRecord,
     WordingRecord,
 )
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from hub.meeting.state.meeting import Meeting, Request
-    from hub.meeting.state.question_state import Promise, Question, Wording
-    from hub.record.public import Reader
 
 HEARD = frozenset({RequestStage.SPOKEN, RequestStage.SPEAKING})
 DAYS = ("questioned", "due", "received", "document")

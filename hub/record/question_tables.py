@@ -6,12 +6,12 @@ from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.meeting.sitting.namesakes import told_apart
+from hub.meeting.state.meeting import Meeting
+from hub.record.question_shapes import PromiseRecord, QuestionRecord, Questions
 
 if TYPE_CHECKING:
     from openpyxl.worksheet.worksheet import Worksheet
 
-    from hub.meeting.state.meeting import Meeting
-    from hub.record.question_shapes import PromiseRecord, QuestionRecord, Questions
 
 QUESTIONS = ("number", "asker", "to", "office", "body", "topic", "text", "form", "handed_in",
              "stage", "due", "received", "document", "late")  # fmt: skip

@@ -1,7 +1,7 @@
 """Counts every vote again, from what was pressed, entered or found in the box and nothing else."""
 
 from collections import Counter, defaultdict
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
 from msgspec.structs import replace
 
@@ -10,6 +10,8 @@ from hub.meeting.personnel.sheet_ballots import SheetsCounted
 from hub.meeting.personnel.sheet_results import SheetDeclared
 from hub.meeting.rules.thresholds import needed, passes
 from hub.meeting.sitting.attendance import quorum_of
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Counted, Tally, Vote
 from hub.meeting.votes.ballots import BallotCast, form_pressed
 from hub.meeting.votes.corrections import CorrectionConfirmed, CorrectionEntered
 from hub.meeting.votes.hands import CountConfirmed, CountEntered
@@ -20,17 +22,9 @@ from hub.meeting.votes.vote_quorum import shortfall
 from hub.meeting.votes.vote_results import ResultDeclared, wins_tie
 from hub.meeting.votes.vote_start import VoteOpened
 from hub.meeting.votes.votes import frozen_of, tally_of
-from hub.record.boxes import EMPTY, check_boxes, is_gone, recount_box
+from hub.record.boxes import EMPTY, Box, check_boxes, is_gone, recount_box
 from hub.record.recount_sheets import SheetRecount
-from hub.record.replay import VerificationError
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Counted, Tally, Vote
-    from hub.record.boxes import Box
-    from hub.record.replay import Step
+from hub.record.replay import Step, VerificationError
 
 COUNTED_BY_PEOPLE = frozenset({Form.HANDS, Form.PAPER})
 

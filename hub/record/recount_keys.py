@@ -1,12 +1,13 @@
 """Proves from the journal alone how verifiable boxes were sealed, filled, closed and unlocked."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
+from typing import Any
 
 import msgspec
 
 from hub.meeting.base import ANONYMOUS_ACTOR
 from hub.meeting.kinds import VoteStage
-from hub.meeting.state.box_state import SealingStage
+from hub.meeting.state.box_state import Sealing, SealingStage
 from hub.meeting.verifiable import key_ceremony as keys
 from hub.meeting.verifiable.decryption import BoxClosed, BoxObjected, KeyTurned
 from hub.meeting.verifiable.encrypted_ballots import BallotsIssued, BallotSpoiled, box_of
@@ -15,17 +16,10 @@ from hub.meeting.verifiable.readiness import FEWEST_BALLOTS
 from hub.meeting.votes.committee import LEAST
 from hub.meeting.votes.secret_ballots import SecretBallotGiven
 from hub.meeting.votes.votes import UNDECIDED, frozen_of
-from hub.record.replay import VerificationError
+from hub.record.replay import Step, VerificationError
 from hub.verifiable.ballots import election_in
 from hub.verifiable.keys import check_dealing, check_share
 from hub.verifiable.record import sums_of
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from typing import Any
-
-    from hub.meeting.state.box_state import Sealing
-    from hub.record.replay import Step
 
 
 def check_keys(step: Step) -> None:

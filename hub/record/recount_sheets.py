@@ -1,24 +1,18 @@
 """Counts the sheets of a personnel ballot again, person by person, and what they decided."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
 from db.box_lines import SheetCount
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.personnel.sheet_ballots import SheetsCounted, box_tally
 from hub.meeting.personnel.sheet_counts import SheetsConfirmed, SheetsEntered
 from hub.meeting.personnel.sheet_results import SheetDeclared, outcomes
-from hub.meeting.personnel.sheets import sums_wrong
+from hub.meeting.personnel.sheets import SheetTally, sums_wrong
 from hub.meeting.rules.thresholds import needed
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.votes import frozen_of, sheet_of
-from hub.record.boxes import EMPTY, is_gone, recount_box_sheets
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from hub.meeting.personnel.sheets import SheetTally
-    from hub.meeting.state.vote_state import Vote
-    from hub.record.boxes import Box
-    from hub.record.replay import Step
+from hub.record.boxes import EMPTY, Box, is_gone, recount_box_sheets
+from hub.record.replay import Step
 
 ABOUT_SHEETS = SheetsCounted | SheetsEntered | SheetsConfirmed | SheetDeclared
 

@@ -1,10 +1,11 @@
 """The export written down from its own types: a schema for tools and a guide for people."""
 
 import json
+from enum import Enum
 from importlib.resources import files
-from typing import TYPE_CHECKING
 
 import msgspec
+from msgspec import Struct
 from msgspec import inspect as types
 
 from hub.meeting.viewers import ViewerKind
@@ -12,11 +13,6 @@ from hub.protocol import terms
 from hub.protocol.as_guide import word
 from hub.protocol.terms import unindent
 from hub.record.shapes import Export
-
-if TYPE_CHECKING:
-    from enum import Enum
-
-    from msgspec import Struct
 
 
 def schema() -> str:

@@ -1,7 +1,8 @@
 """Reads a session's journal as one who trusts nothing, and names the first event that is wrong."""
 
 import struct
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
 
 import msgspec
 
@@ -10,9 +11,6 @@ from hub.meeting.base import Event, Stamp
 from hub.meeting.registry import decode_event
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import apply_event
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
 
 
 class VerificationError(Exception):

@@ -2,7 +2,8 @@
 
 import sqlite3
 from contextlib import suppress
-from typing import TYPE_CHECKING
+from datetime import datetime
+from pathlib import Path
 
 from sqlalchemy.exc import DBAPIError
 
@@ -13,16 +14,10 @@ from db.migrate import upgrade
 from hub import progress
 from hub.journal_repair import record_restore
 from hub.record import backups, disks
-from hub.record.backup_writer import SETTINGS, BackupWriteError, copy_record
+from hub.record.backup_writer import SETTINGS, BackupWriteError, Heads, copy_record
 from hub.record.dump import read_back
 from hub.record.folder import RecordLocation, sessions, verify_sessions
 from hub.record.integrity import check_version
-
-if TYPE_CHECKING:
-    from datetime import datetime
-    from pathlib import Path
-
-    from hub.record.backup_writer import Heads
 
 ENDS = ("", "-wal", "-shm", "-journal")
 

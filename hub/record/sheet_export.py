@@ -1,7 +1,5 @@
 """A personnel ballot as an export tells of it: every person's own counts, never a whole ballot."""
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 
 from hub.meeting.personnel.sheet_results import base_of
@@ -14,10 +12,8 @@ from hub.meeting.personnel.sheets import (
     SheetStyle,
 )
 from hub.meeting.rules.thresholds import percent
+from hub.meeting.state.vote_state import Vote
 from hub.record.shape import Exported
-
-if TYPE_CHECKING:
-    from hub.meeting.state.vote_state import Vote
 
 PAPERS = ("issued", "returned", "valid", "invalid")
 

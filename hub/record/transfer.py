@@ -1,8 +1,9 @@
 """Carries a record from one place to another, row by row, and proves that it is the same there."""
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterable
+from typing import Any
 
-from sqlalchemy import delete, func, insert, inspect, select
+from sqlalchemy import Connection, Select, Table, delete, func, insert, inspect, select
 
 from db.audit import audit
 from db.box import counted_ballot, sealed_ballot
@@ -15,14 +16,7 @@ from db.recovery import shared_recovery
 from db.tables import live
 from db.verifiable_tables import encrypted_ballot, key_envelope, voter_credential
 from hub import progress
-from hub.record.folder import sessions, verify_session
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection, Select, Table
-
-    from hub.record.folder import RecordLocation
+from hub.record.folder import RecordLocation, sessions, verify_session
 
 PORTION = 500
 OF_A_SESSION = (

@@ -1,13 +1,16 @@
 """A vote as an export tells of it: the table of who sees what of a vote decides here too."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.rules.thresholds import percent
+from hub.meeting.state.vote_state import Frozen, Halt, Rule, Tally, Vote
+from hub.meeting.votes.effective_results import Results
 from hub.meeting.votes.unreached import unreached_counts, unreached_people
-from hub.meeting.votes.vote_visibility import sight
+from hub.meeting.votes.vote_visibility import VoteVisibility, sight
 from hub.meeting.votes.votes import frozen_of
 from hub.record.box_export import box_record
+from hub.record.public import Reader
 from hub.record.sheet_export import sheet_record
 from hub.record.vote_shapes import (
     ChoiceRecord,
@@ -21,12 +24,6 @@ from hub.record.vote_shapes import (
     TextRecord,
     VoteRecord,
 )
-
-if TYPE_CHECKING:
-    from hub.meeting.state.vote_state import Frozen, Halt, Rule, Tally, Vote
-    from hub.meeting.votes.effective_results import Results
-    from hub.meeting.votes.vote_visibility import VoteVisibility
-    from hub.record.public import Reader
 
 # An annulled vote of these forms shows its counts to nobody any more.
 SECRET = frozenset({Form.SECRET, Form.PAPER})

@@ -1,21 +1,17 @@
 """A ballot is checked without being read: each column holds 0 or 1, and each row an allowed sum."""
 
+from collections.abc import Iterator, Sequence
 from functools import lru_cache
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 import msgspec
 
 from hub.meeting.verifiable.hashes import code_of, digest, election_of
 from hub.meeting.verifiable.layout import Layout, Row
-from hub.meeting.verifiable.manifest import Manifest
+from hub.meeting.verifiable.manifest import Manifest, Transcript
 from hub.verifiable import group
 from hub.verifiable.group import SIZE, Unproven, base, subtract, times, total
 from hub.verifiable.keys import check_transcript, public_key
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from hub.meeting.verifiable.manifest import Transcript
 
 
 class Election(NamedTuple):

@@ -2,15 +2,12 @@
 
 import ctypes
 import hashlib
+from collections.abc import Iterable
 from contextlib import suppress
 from functools import cache, reduce
-from typing import TYPE_CHECKING
 
 from hub.errors import UserError
 from hub.meeting.verifiable.hashes import framed
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
 
 ORDER = 2**252 + 27742317777372353535851937790883648493
 SIZE = 32

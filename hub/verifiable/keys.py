@@ -1,18 +1,13 @@
 """The committee's public keys: dealings are checked, and shares of a decryption combined."""
 
+from collections.abc import Sequence
 from math import prod
-from typing import TYPE_CHECKING
 
-from hub.meeting.state.box_state import threshold_of
+from hub.meeting.state.box_state import Dealing, KeyShare, threshold_of
 from hub.meeting.verifiable.hashes import u32
+from hub.meeting.verifiable.manifest import Transcript
 from hub.verifiable import group
 from hub.verifiable.group import ORDER, Unproven, base, subtract, times, total
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from hub.meeting.state.box_state import Dealing, KeyShare
-    from hub.meeting.verifiable.manifest import Transcript
 
 
 def dealing_challenge(context: bytes, place: int, members: int, *points: bytes) -> int:

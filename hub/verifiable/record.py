@@ -1,22 +1,17 @@
 """A verifiable vote's public record: one JSON file from which anybody can count again."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.errors import UserError
 from hub.meeting.kinds import VoteStage
-from hub.meeting.state.box_state import KeyShare
+from hub.meeting.state.box_state import KeyShare, VoteBox
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.verifiable.encrypted_ballots import box_of
 from hub.meeting.verifiable.hashes import FORMAT
 from hub.verifiable.keys import combine
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from hub.meeting.state.box_state import VoteBox
-    from hub.meeting.state.vote_state import Vote
 
 NOTICE = (
     "Bỏ phiếu kín có kiểm chứng chưa được chuyên gia độc lập thẩm định. "

@@ -1,6 +1,6 @@
 """JSON endpoints of a verifiable vote: its public record, and the committee's data."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 import msgspec
 from starlette.responses import Response
@@ -11,23 +11,18 @@ from db.verifiable_tables import ballots_in, envelopes_for
 from hub.errors import UserError
 from hub.meeting.kinds import Stage, VoteStage
 from hub.meeting.people import Role
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.verifiable.encrypted_ballots import box_of
 from hub.meeting.votes.votes import UNDECIDED, frozen_of
 from hub.verifiable.ballots import election_in
 from hub.verifiable.group import SIZE
 from hub.verifiable.record import record_of
 from hub.web.access import session_number
-from hub.web.requests import get_endpoint
+from hub.web.requests import PageRequest, get_endpoint
 from hub.web.users import known_outlines
 
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
-    from hub.web.requests import PageRequest
-
-    JsonHandler = Callable[[PageRequest, int, Meeting], object]
+type JsonHandler = Callable[[PageRequest, int, Meeting], object]
 
 OFFICIALS = frozenset({Role.PRESIDING, Role.PRESIDIUM, Role.SECRETARY, Role.CLERK})
 UNKNOWN = "box_no_record"

@@ -4,19 +4,15 @@ import json
 from html import escape
 from importlib.resources import files
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from starlette.responses import HTMLResponse, Response
+from starlette.types import Scope
 
 from hub.catalogue import text
+from hub.web.page_owner import Owner
 from hub.web.rendering import owner_script, static_url
 from hub.web.static_files import CachedFiles
-
-if TYPE_CHECKING:
-    from starlette.types import Scope
-
-    from hub.web.page_owner import Owner
 
 
 class Bundle(Struct, frozen=True):

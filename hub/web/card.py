@@ -1,19 +1,13 @@
 """Look up the owner of a card that was scanned at the desk or at an entrance."""
 
-from typing import TYPE_CHECKING
-
 from starlette.concurrency import run_in_threadpool
-from starlette.responses import JSONResponse
+from starlette.requests import Request
+from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
 from hub.auth import accounts
 from hub.auth.limits import address_key
-
-if TYPE_CHECKING:
-    from starlette.requests import Request
-    from starlette.responses import Response
-
-    from hub.web.users import Site, User
+from hub.web.users import Site, User
 
 MAX_DIGITS = 64
 

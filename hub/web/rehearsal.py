@@ -1,25 +1,22 @@
 """Join tablets to a rehearsal: they share one link, and each gets its own seat."""
 
 import secrets
-from typing import TYPE_CHECKING
 
 from db.engine import write
 from hub.auth import accounts, links, sign_in
 from hub.auth.accounts import NewAccount
 from hub.auth.audit import ActingUser
+from hub.auth.links import LinkInfo
 from hub.auth.service import Door
+from hub.auth.sessions import NewSession
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.kinds import Mark
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.membership import AddPerson
-
-if TYPE_CHECKING:
-    from hub.auth.links import LinkInfo
-    from hub.auth.sessions import NewSession
-    from hub.meeting.state.meeting import Meeting
-    from hub.web.requests import PageRequest
+from hub.meeting.state.meeting import Meeting
+from hub.web.requests import PageRequest
 
 MAX_TABLETS = 500
 ID_PREFIX = "tablet-"  # of the seats' person ids

@@ -1,6 +1,8 @@
 """Endpoints of the live screens' pages. The guard has already checked access."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
+
+from starlette.responses import Response
 
 from hub.auth import desks
 from hub.errors import UserError
@@ -10,15 +12,8 @@ from hub.web.bundle import screen_page
 from hub.web.desks import first_council_session, home_path
 from hub.web.page_owner import owner_of
 from hub.web.rendering import with_cookies
-from hub.web.requests import get_endpoint
+from hub.web.requests import Endpoint, PageRequest, get_endpoint
 from hub.web.sessions import SessionLoading
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from starlette.responses import Response
-
-    from hub.web.requests import Endpoint, PageRequest
 
 DEMO_START = "/demo"  # only `nghitruong demo` serves it
 

@@ -2,21 +2,17 @@
 
 import asyncio
 import gzip
+import os
 import re
 from functools import cache, cached_property, lru_cache
 from hashlib import sha256
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from starlette.concurrency import run_in_threadpool
 from starlette.datastructures import Headers
 from starlette.responses import FileResponse, Response
 from starlette.staticfiles import StaticFiles
-
-if TYPE_CHECKING:
-    import os
-
-    from starlette.types import Scope
+from starlette.types import Scope
 
 CACHE_FOREVER = "public, max-age=31536000, immutable"
 _NOT_REFUSED = r"(?!\s*;\s*q=0(?!\.\d*[1-9]))"

@@ -4,22 +4,17 @@ The page reloads itself, except after a POST, whose URL may have no GET handler.
 """
 
 import logging
-from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import DBAPIError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 from starlette.requests import HTTPConnection
+from starlette.responses import Response
+from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from db.faults import StorageFault, classify_error
 from hub.errors import UserError
 from hub.web.rendering import render_page
-from hub.web.users import anonymous_user
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-    from starlette.types import ASGIApp, Message, Receive, Scope, Send
-
-    from hub.web.users import Site
+from hub.web.users import Site, anonymous_user
 
 log = logging.getLogger(__name__)
 

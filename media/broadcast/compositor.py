@@ -1,17 +1,13 @@
 """Mixes all voices, and shows the first party on the stage who sends video. It reads no clock."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.media.gates import Track
+from hub.meeting.people import Party
 from media.broadcast.encoder import STEP, STEPS, Encoder
 from media.broadcast.segments import Segment
 from media.broadcast.sources import AudioSource, VideoSource
 from media.clips.pcm import RATE, mixed
+from media.control.messages import TappedPacket
 from media.recording.recorder import VIDEO_TIMEOUT_SECONDS
-
-if TYPE_CHECKING:
-    from hub.meeting.people import Party
-    from media.control.messages import TappedPacket
 
 
 class Compositor:

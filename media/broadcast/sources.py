@@ -3,7 +3,6 @@
 import heapq
 from collections import deque
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 import av
 
@@ -11,9 +10,7 @@ from media.clips.pcm import RATE, SAMPLE
 from media.recording.recorder import VIDEO_TIMEOUT_SECONDS
 from media.rtp.clock import RtpClock
 from media.rtp.frame_assembler import FrameAssembler
-
-if TYPE_CHECKING:
-    from media.rtp.retransmission import ForwardedPacket
+from media.rtp.retransmission import ForwardedPacket
 
 MAX_QUEUED = 1000
 SEAMLESS = RATE // 100 * SAMPLE  # a smaller step is the clock's jitter, and would click

@@ -1,8 +1,9 @@
 """Makes a sitting's clips, one after the other, and goes on where it was interrupted."""
 
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from hashlib import sha256
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import msgspec
 from msgspec.structs import replace
@@ -27,17 +28,11 @@ from media.clips.decoder import Unreadable, length_of, read_pcm
 from media.clips.loudness import BLOCK, normalize, peaks_of
 from media.clips.mixer import gains_of, write_mix
 from media.clips.pcm import FORMATS, RATE, SAMPLE, silence
-from media.clips.pieces import SourceFile, mixed, pieces_of
+from media.clips.pieces import Piece, SourceFile, mixed, pieces_of
 from media.clips.recorded import recorded_in
 from media.clips.remux import remux
 from media.clips.waveform import waveform_svg
 from media.clips.workspace import Workspace, read
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Sequence
-    from pathlib import Path
-
-    from media.clips.pieces import Piece
 
 SECOND = 1_000_000
 HALL_VOICE = Party(room=HALL).key  # whose voice the mix of the hall counts as

@@ -5,27 +5,22 @@ from before the cut is in the file.
 """
 
 import heapq
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from fractions import Fraction
 from itertools import zip_longest
-from typing import TYPE_CHECKING, Any, NamedTuple
+from pathlib import Path
+from typing import Any, NamedTuple
 
 import av
 import av.error
+from av.container import InputContainer
 
+from hub.meeting.media.clips import Film, Span
 from media.clips.decoder import SECOND, audio_stream, open_media
 from media.clips.encoder import Vp8Encoder
-from media.clips.pieces import SourceFile, in_order
+from media.clips.pieces import Piece, SourceFile, in_order
 from media.clips.remux import as_unreadable, readable_packets
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-    from pathlib import Path
-
-    from av.container import InputContainer
-
-    from hub.meeting.media.clips import Film, Span
-    from media.clips.pieces import Piece
 
 MILLISECOND = SECOND // 1000
 FREEZE_TIME = SECOND  # the last picture stands so long, then it is dark

@@ -1,21 +1,17 @@
 """Reads recorded files as plain sound, as far as they can be read."""
 
+from collections.abc import Iterator
 from contextlib import closing, suppress
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import av
 import av.error
+from av.audio.frame import AudioFrame
 from av.audio.resampler import AudioResampler
+from av.audio.stream import AudioStream
+from av.container import InputContainer
 
 from media.clips.pcm import RATE, SAMPLE, silence
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from av.audio.frame import AudioFrame
-    from av.audio.stream import AudioStream
-    from av.container import InputContainer
 
 SECOND = 1_000_000
 PRE_ROLL = 100_000  # an Opus decoder needs a moment before what it says is right

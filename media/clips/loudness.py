@@ -1,7 +1,11 @@
 """Brings a clip's sound to one loudness (EBU R128) and writes it as MP3 and Opus."""
 
+from collections.abc import Iterator, Mapping
 from contextlib import ExitStack
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
+
+from av.audio.frame import AudioFrame
 
 from media.clips.pcm import (
     FORMATS,
@@ -13,12 +17,6 @@ from media.clips.pcm import (
     loudness_of,
     peak,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-    from pathlib import Path
-
-    from av.audio.frame import AudioFrame
 
 BLOCK = RATE * SAMPLE  # a second at a time
 MAX_GAIN = 30.0  # what is fainter is noise, and stays faint

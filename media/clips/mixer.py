@@ -1,7 +1,8 @@
 """Mixes what was heard in the hall into one file for the archive, a stretch at a time."""
 
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from media.clips.decoder import SECOND, Unreadable, read_pcm
 from media.clips.pcm import (
@@ -14,12 +15,7 @@ from media.clips.pcm import (
     mixed,
     silence,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-    from pathlib import Path
-
-    from media.clips.pieces import Piece
+from media.clips.pieces import Piece
 
 BLOCK_LENGTH = 10 * SECOND
 MEASURED_LENGTH = 120 * SECOND

@@ -3,7 +3,6 @@
 import warnings
 from contextlib import suppress
 from fractions import Fraction
-from typing import TYPE_CHECKING
 
 import av
 import av.error
@@ -16,12 +15,10 @@ with warnings.catch_warnings():
     warnings.simplefilter("ignore")
     from pydub import AudioSegment
 
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping
-    from pathlib import Path
-    from types import TracebackType
-    from typing import Self
-
+from collections.abc import Iterable, Iterator, Mapping
+from pathlib import Path
+from types import TracebackType
+from typing import Self
 
 RATE = 48_000
 SAMPLE = 2  # bytes

@@ -3,14 +3,11 @@
 Plain arithmetic in microseconds of the journal's clock.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Mapping, Sequence
 
 from msgspec import Struct
 
 from hub.meeting.media.clips import Span
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
 
 
 class SourceFile(Struct, frozen=True, kw_only=True):

@@ -1,6 +1,8 @@
 """What the recorder has left in a sitting's folder: whose voices, which films, what is broken."""
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator
+from pathlib import Path
+from typing import NamedTuple
 
 import msgspec
 from msgspec import Struct
@@ -9,10 +11,6 @@ from hub.meeting.media.clips import Problem
 from hub.meeting.people import Party
 from media.clips.decoder import Unreadable, length_of
 from media.clips.pieces import SourceFile
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 INDEX = "index.jsonl"
 MAX_LINES = 100_000

@@ -1,20 +1,16 @@
 """Remuxes the recorded stage video with an index, so that players can seek in it."""
 
+from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import av
 import av.error
+from av.container import InputContainer, OutputContainer
+from av.packet import Packet
+from av.stream import Stream
 
 from media.clips.decoder import SECOND, Unreadable, open_media
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from av.container import InputContainer, OutputContainer
-    from av.packet import Packet
-    from av.stream import Stream
 
 MIN_LENGTH = SECOND // 10
 

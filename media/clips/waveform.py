@@ -1,11 +1,8 @@
 """Draws a clip's waveform as an SVG for light and dark themes."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from hub.meeting.media.clips import HALF_HEIGHT, waveform
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
 
 SVG = """<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {wide} {high}" \
 preserveAspectRatio="none">

@@ -2,17 +2,13 @@
 
 import fcntl
 import os
+from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import msgspec
 
 from hub.meeting.media.clips import MADE, PROGRESS, Made, Progress
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
 
 LOCK, UNFINISHED = ".lock", ".unfinished-"
 MAX_ATTEMPTS = 3  # a clip that crashed the builder this often is skipped

@@ -2,10 +2,21 @@
 
 import asyncio
 import contextlib
-from typing import TYPE_CHECKING
+from collections.abc import Callable
+from pathlib import Path
 
 from media.control import messages
-from media.control.messages import Done, Hello, InForce, Levels, Order, Refused
+from media.control.messages import (
+    Done,
+    Hello,
+    HubMessage,
+    InForce,
+    Levels,
+    Order,
+    ProcessMessage,
+    Refused,
+    Request,
+)
 from media.engines.interface import (
     Connected,
     Disconnected,
@@ -13,14 +24,7 @@ from media.engines.interface import (
     RequestError,
     TrackActivity,
 )
-from media.forwarding.policy import RENEW_SECONDS
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from media.control.messages import HubMessage, ProcessMessage, Request
-    from media.forwarding.policy import Policy
+from media.forwarding.policy import RENEW_SECONDS, Policy
 
 RETRY_SECONDS = 0.1  # until the next attempt to connect
 TIMEOUT_SECONDS = 5.0  # for a reply

@@ -1,11 +1,8 @@
 """The lowest journal number that all media processes have confirmed for a meeting."""
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 
-if TYPE_CHECKING:
-    from media.control.messages import InForce
+from media.control.messages import InForce
 
 
 class Confirmations:

@@ -1,15 +1,16 @@
 """One hub's control connections to all media processes of its machine, used as one."""
 
 import asyncio
+from collections.abc import Callable, Sequence
 from functools import partial
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from msgspec.structs import replace
 
 from media.control import sharding
-from media.control.client import ControlClient
+from media.control.client import ControlClient, Notification
 from media.control.confirmations import Confirmations
-from media.control.messages import InForce, Kick, Publish, Subscribe
+from media.control.messages import InForce, Kick, Publish, Request, Subscribe
 from media.engines.interface import (
     Connected,
     Disconnected,
@@ -17,14 +18,7 @@ from media.engines.interface import (
     RequestError,
     TrackActivity,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-    from pathlib import Path
-
-    from media.control.client import Notification
-    from media.control.messages import Request
-    from media.forwarding.policy import Policy
+from media.forwarding.policy import Policy
 
 
 class PoolMember:

@@ -3,24 +3,26 @@
 import asyncio
 import logging
 import time
-from typing import TYPE_CHECKING, assert_never
+from collections.abc import Callable, Coroutine
+from pathlib import Path
+from typing import assert_never
 
 from msgspec import DecodeError
 
 from media.control import messages
-from media.control.messages import Done, Hello, InForce, Levels, Refused
+from media.control.messages import Done, Hello, HubMessage, InForce, Levels, ProcessMessage, Refused
 from media.control.tap import Tee
-from media.engines.interface import Connected, Disconnected, RequestError, TrackActivity
+from media.engines.interface import (
+    Connected,
+    Disconnected,
+    Engine,
+    EngineEvent,
+    RequestError,
+    TrackActivity,
+)
 from media.forwarding.policy import Policy
+from media.recording.recorder import Recordings
 from media.transport.unix import listening
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Coroutine
-    from pathlib import Path
-
-    from media.control.messages import HubMessage, ProcessMessage
-    from media.engines.interface import Engine, EngineEvent
-    from media.recording.recorder import Recordings
 
 log = logging.getLogger("media")
 MAX_BUFFERED_BYTES = 1 << 20  # a hub this far behind is disconnected, and starts afresh

@@ -1,20 +1,19 @@
 """Copies what passes into the plenary to the broadcast's encoder, beside the recorder."""
 
 import time
+from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from hub.meeting.base import HALL
 from hub.meeting.media.gates import Gate, Track
+from hub.meeting.people import Party
 from media.control.messages import Tap, TappedPacket
 from media.forwarding.policy import LEASE_SECONDS, Lease
+from media.recording.recorder import Recordable
+from media.rtp.retransmission import ForwardedPacket
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.meeting.people import Party
     from media.forwarding.producer import Recorder
-    from media.recording.recorder import Recordable
-    from media.rtp.retransmission import ForwardedPacket
 
 
 class Tee:

@@ -4,27 +4,26 @@ import logging
 import time
 from abc import ABC, abstractmethod
 from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping, Set
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from hub.meeting.media.gates import Track
+from hub.meeting.people import Party
 from media.engines.interface import (
     MAX_SLOTS,
     Connected,
     Disconnected,
+    EngineEvent,
     LeaseExpired,
+    PublishRequest,
     RequestError,
+    SubscribeRequest,
     TrackActivity,
 )
 from media.engines.router import Router
+from media.forwarding.policy import SourceKey
 from media.transport import sdp
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping, Set
-
-    from hub.meeting.people import Party
-    from media.engines.interface import EngineEvent, PublishRequest, SubscribeRequest
-    from media.forwarding.policy import SourceKey
 
 log = logging.getLogger("media")
 MAX_CONNECTIONS = 1000

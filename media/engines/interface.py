@@ -4,17 +4,16 @@ Browsers signal only to the hub. It decides who may connect, and carries the SDP
 the engine. `rename` keeps the released field names on the control socket.
 """
 
+from collections.abc import Mapping
 from typing import TYPE_CHECKING, Protocol
 
 from msgspec import Struct
 
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
+from media.forwarding.policy import Policy, SourceKey
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from media.forwarding.policy import Policy, SourceKey
     from media.forwarding.producer import Recorder
 
 MAX_SLOTS = 40

@@ -1,16 +1,14 @@
 """What both engines keep for one meeting: its lease, publishers and subscribers."""
 
 from abc import ABC, abstractmethod
+from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Protocol
 
 from hub.meeting.media.gates import Track
-from media.forwarding.policy import CLOSED, Lease
+from hub.meeting.people import Party
+from media.forwarding.policy import CLOSED, Lease, SourceKey
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from hub.meeting.people import Party
-    from media.forwarding.policy import SourceKey
     from media.forwarding.producer import Producer, Recorder
 
 

@@ -3,19 +3,16 @@
 Each consumer has its own numbering and SRTP key. All use one buffer, to avoid allocations.
 """
 
+from collections.abc import Callable, Iterable
 from struct import Struct as Layout
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from media.rtp.packet import HEADER
+from media.rtp.retransmission import ForwardedPacket
 from media.rtp.rewriter import TL0_SPAN, StreamOffsets
+from media.rtp.vp8 import Descriptor
 from media.rtp.wraparound import PICTURE_ID_SPAN
 from media.transport.srtp import MAX_PLAIN_BYTES, OUT, protect
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-
-    from media.rtp.retransmission import ForwardedPacket
-    from media.rtp.vp8 import Descriptor
 
 WRITE_HEADER = Layout("!BBHLL").pack_into
 WRITE_UINT16 = Layout("!H").pack_into

@@ -1,16 +1,12 @@
 """A track relayed from another media process to this one's subscribers."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
+from hub.meeting.media.gates import Track
+from hub.meeting.people import Party
 from media.forwarding.source import Source
 from media.rtp import vp8
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.meeting.media.gates import Track
-    from hub.meeting.people import Party
-    from media.rtp.retransmission import ForwardedPacket
+from media.rtp.retransmission import ForwardedPacket
 
 
 class PipeProducer(Source):

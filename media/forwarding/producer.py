@@ -1,23 +1,20 @@
 """One incoming RTP track: checks its gate and forwards its packets."""
 
-from typing import TYPE_CHECKING, Protocol
+from collections.abc import Callable
+from typing import Protocol
 
+from hub.meeting.media.gates import Track
+from hub.meeting.people import Party
 from media.forwarding.source import Source
 from media.rtp import vp8
 from media.rtp.audio_level import AudioLevel
 from media.rtp.feedback import ReportBlock
+from media.rtp.packet import RtpPacket
 from media.rtp.receive_stream import ReceiveStream
 from media.rtp.retransmission import ForwardedPacket
+from media.rtp.sender_reports import SenderReport
 from media.rtp.sequence import SequenceManager
 from media.rtp.wraparound import SEQUENCE_SPAN
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.meeting.media.gates import Track
-    from hub.meeting.people import Party
-    from media.rtp.packet import RtpPacket
-    from media.rtp.sender_reports import SenderReport
 
 
 class Recorder(Protocol):

@@ -1,22 +1,17 @@
 """A gated track, and the subscribers' slots that it feeds."""
 
-from typing import TYPE_CHECKING, Protocol
+from collections.abc import Callable
+from typing import Protocol
 
 from hub.meeting.media.gates import Track
-from media.forwarding.consumer import fan_out
+from hub.meeting.people import Party
+from media.forwarding.consumer import Consumer, fan_out
+from media.forwarding.policy import Policy
 from media.rtp.keyframes import KeyFrameRequestManager
-from media.rtp.retransmission import RetransmissionBuffer
+from media.rtp.retransmission import ForwardedPacket, RetransmissionBuffer
 from media.rtp.rewriter import StreamPosition
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.meeting.people import Party
-    from media.forwarding.consumer import Consumer
-    from media.forwarding.policy import Policy
-    from media.rtp.retransmission import ForwardedPacket
-    from media.rtp.sender_reports import SenderReport
-    from media.rtp.vp8 import Descriptor
+from media.rtp.sender_reports import SenderReport
+from media.rtp.vp8 import Descriptor
 
 
 class WaitingSlot(Protocol):

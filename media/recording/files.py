@@ -3,28 +3,27 @@
 import contextlib
 import os
 import secrets
+from collections.abc import Iterator
 from contextlib import contextmanager
 from fractions import Fraction
 from io import BytesIO
+from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import msgspec
 from msgspec import Struct
 
+from hub.meeting.people import Party
 from media.recording.filenames import safe_name
 from media.rtp import ogg, opus, vp8
 from media.rtp.clock import DISCONTINUITY_SECONDS, RtpClock
 from media.rtp.frame_assembler import Frame, FrameAssembler
 from media.rtp.opus_muxer import OpusMuxer
+from media.rtp.retransmission import ForwardedPacket
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
     from av import FFmpegError
 
-    from hub.meeting.people import Party
-    from media.rtp.retransmission import ForwardedPacket
 
 MICROSECONDS = 1_000_000
 SYNC_SECONDS = 10.0  # seconds a power cut may cost; a crash of this process costs one

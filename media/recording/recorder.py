@@ -5,9 +5,12 @@ This is the part that runs in the forwarding loop. The writer's thread does the 
 
 import asyncio
 import time
+from collections.abc import Callable
+from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 from hub.meeting.media.gates import Track
+from hub.meeting.people import Party
 from media.forwarding.policy import CLOSED, Lease, Policy
 from media.recording.filenames import safe_name
 from media.recording.writer import (
@@ -18,14 +21,10 @@ from media.recording.writer import (
     StopRecording,
     Writer,
 )
+from media.rtp.retransmission import ForwardedPacket
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from hub.meeting.people import Party
     from media.forwarding.producer import Recorder
-    from media.rtp.retransmission import ForwardedPacket
 
 STOP_SECONDS = 5.0
 START_SECONDS = 3.0  # for the writer to open the folder

@@ -1,16 +1,11 @@
 """What is being recorded of one sitting: a file for each voice, and one for the stage."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from hub.meeting.media.gates import Track
-from media.recording.files import StageFile, VoiceFile, close_quietly
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.people import Party
-    from media.recording.files import Folder
-    from media.rtp.retransmission import ForwardedPacket
+from hub.meeting.people import Party
+from media.recording.files import Folder, StageFile, VoiceFile, close_quietly
+from media.rtp.retransmission import ForwardedPacket
 
 
 class SittingFiles:

@@ -5,21 +5,20 @@ import logging
 import os
 import time
 from collections import deque
+from collections.abc import Callable
+from pathlib import Path
 from threading import Event, Thread
 from typing import TYPE_CHECKING, NamedTuple
 
+from hub.meeting.media.gates import Track
+from hub.meeting.people import Party
 from media.recording.files import Folder, write_errors
 from media.recording.sitting import SittingFiles
+from media.rtp.retransmission import ForwardedPacket
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
     from av import FFmpegError
 
-    from hub.meeting.media.gates import Track
-    from hub.meeting.people import Party
-    from media.rtp.retransmission import ForwardedPacket
 
 log = logging.getLogger("media")
 MAX_QUEUED = 20_000  # packets: five seconds of a full council, while the disk stalls

@@ -1,11 +1,8 @@
 """Audio levels from the RTP header extension, trusted only among open microphones."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
 from media.rtp.packet import SILENT
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
 
 STALE = 0.5  # seconds without a packet: nobody speaks
 FALL = 8  # decibels a packet by which a peak fades, so that a pause between words is none

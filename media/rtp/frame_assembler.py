@@ -1,11 +1,9 @@
 """Assembles RTP packets into complete video frames, in order."""
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from media.rtp import vp8
-
-if TYPE_CHECKING:
-    from media.rtp.retransmission import ForwardedPacket
+from media.rtp.retransmission import ForwardedPacket
 
 MAX_QUEUED = 192  # packets behind a gap, after which the gap is given up
 MAX_FRAME_PACKETS = 512

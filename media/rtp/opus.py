@@ -1,9 +1,6 @@
 """The duration of an Opus packet, and silent packets to fill gaps."""
 
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
+from collections.abc import Iterator
 
 RATE = 48_000
 MIN_SAMPLES, MAX_SAMPLES = 120, 5760  # samples of one packet

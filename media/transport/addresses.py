@@ -3,12 +3,9 @@
 import asyncio
 import logging
 import socket
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from media.transport.udp import UdpPort
+from media.transport.udp import UdpPort
 
 log = logging.getLogger("media")
 LOCAL_POLL_SECONDS = 1.0

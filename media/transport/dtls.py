@@ -6,8 +6,9 @@ them before the first connection.
 
 import asyncio
 import time
+from collections.abc import Callable
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import Any, Protocol
 
 from aiortc.rtcdtlstransport import (
     RTCCertificate,
@@ -18,9 +19,6 @@ from aiortc.rtcdtlstransport import (
 from OpenSSL import SSL
 
 from media.transport.srtp import SrtpSession
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
 
 MAX_QUEUED = 64  # unread handshake datagrams
 DAY = 86_400.0

@@ -1,11 +1,9 @@
 """One peer's ICE-lite state on the shared port: its credentials and its paths."""
 
 from abc import ABC, abstractmethod
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from media.transport.stun import BindingRequest
-    from media.transport.udp import UdpPath, UdpPort
+from media.transport.stun import BindingRequest
+from media.transport.udp import UdpPath, UdpPort
 
 MAX_PATHS = 8
 

@@ -4,6 +4,7 @@ Each function imports it, so that a process without connections never loads it.
 """
 
 import struct
+from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, Any
 
 from media.rtp.feedback import (
@@ -17,8 +18,6 @@ from media.rtp.feedback import (
 )
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
     from aiortc.rtp import RtcpPsfbPacket
 
 

@@ -4,14 +4,12 @@ The parser reads only the attributes in use, and bounds the length and the numbe
 """
 
 import re
-from typing import TYPE_CHECKING, NoReturn
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NoReturn
 
 from msgspec import Struct, field
 
 from hub.meeting.media.gates import Track
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
 
 MAX_BYTES, MAX_LINE_LENGTH, MAX_LINES, MAX_SECTIONS = 64 * 1024, 1024, 2000, 50
 DIRECTIONS = frozenset({"sendrecv", "sendonly", "recvonly", "inactive"})

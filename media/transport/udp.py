@@ -9,14 +9,13 @@ import contextlib
 import errno
 import socket
 import time
+from collections.abc import Iterable
 from typing import TYPE_CHECKING, NamedTuple
 
 from media.rtp.token_bucket import TokenBucket
 from media.transport import stun
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-
     from media.transport.ice import IceSession
 
 Address = tuple[str, int]

@@ -2,10 +2,7 @@
 
 import os
 import socket
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from pathlib import Path
+from pathlib import Path
 
 
 def listening(path: Path) -> socket.socket:

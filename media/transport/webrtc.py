@@ -6,17 +6,16 @@ import time
 from typing import TYPE_CHECKING, Protocol
 
 from media.rtp import extended_reports
+from media.rtp.feedback import Feedback
 from media.transport import stun
 from media.transport.ice import IceSession
 from media.transport.rtcp import parse
-from media.transport.sdp import LocalTransport
+from media.transport.sdp import Description, LocalTransport
+from media.transport.stun import BindingRequest
+from media.transport.udp import UdpPath, UdpPort
 
 if TYPE_CHECKING:
-    from media.rtp.feedback import Feedback
-    from media.transport.sdp import Description
     from media.transport.srtp import SrtpSession
-    from media.transport.stun import BindingRequest
-    from media.transport.udp import UdpPath, UdpPort
 
 LOCAL_SSRC = 1  # the sender SSRC of our RTCP
 CONSENT_SECONDS = 30.0  # without a binding request, consent expires (RFC 7675)

@@ -3,11 +3,12 @@
 import asyncio
 import gc
 import logging
+from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from functools import partial
-from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import SQLAlchemyError
+from starlette.routing import Route
 
 from db.box import SecretBox
 from db.box_count import sessions_to_finalize
@@ -18,6 +19,7 @@ from hub.app.media_process import MediaProcess
 from hub.app.pointer_relay import decode_pointer_message
 from hub.app.presence import decode_presence
 from hub.app.recordings import RecordingCutter
+from hub.app.replay import BackgroundReplay
 from hub.app.session_index import SessionIndex
 from hub.app.snapshots import SnapshotStore
 from hub.app.socket_users import SocketUsers
@@ -29,11 +31,15 @@ from hub.bus import Topic, decode_rows
 from hub.errors import NotFound, UserError
 from hub.journal_repair import sessions_to_repair
 from hub.journal_tail import JournalTail, tail_file
+from hub.meeting.base import Command, Event
 from hub.meeting.conditions import has_begun
+from hub.meeting.people import Role
 from hub.meeting.sitting.clock_checks import sits
+from hub.meeting.state.meeting import Meeting
 from hub.memory import release_free_memory
 from hub.metrics import HubMetrics
 from hub.processor import MeetingProcessor
+from hub.settings import Settings
 from hub.storage_monitor import StorageMonitor
 from hub.web.users import HubFaults, Site
 from nghitruong.app.agendas import update_agendas
@@ -63,17 +69,6 @@ from office.kit.council.store import last_profile
 from office.kit.rights.actors import posts_of
 from office.kit.stored_settings.store import follow_stored
 from office.roster.in_office import is_suspended, mandate_ended, roles_by_roster
-
-if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable, Sequence
-
-    from starlette.routing import Route
-
-    from hub.app.replay import BackgroundReplay
-    from hub.meeting.base import Command, Event
-    from hub.meeting.people import Role
-    from hub.meeting.state.meeting import Meeting
-    from hub.settings import Settings
 
 START_SECONDS = 3.0
 RETRY_SECONDS = 0.5

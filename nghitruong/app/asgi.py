@@ -2,29 +2,23 @@
 
 import asyncio
 import logging
+from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from time import monotonic
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 from starlette.applications import Starlette
+from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
-from starlette.routing import Route, WebSocketRoute
+from starlette.routing import BaseRoute, Route, WebSocketRoute
+from starlette.types import Receive, Scope, Send
 
 from hub.web.bundle import load_bundle
 from hub.web.guard import build_middleware
+from nghitruong.app.application import Application
 from nghitruong.app.endpoint import LiveEndpoint
 from office.kit.council.store import load_profile
 from office.kit.registry import import_slices
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Callable
-
-    from starlette.requests import Request
-    from starlette.routing import BaseRoute
-    from starlette.types import Receive, Scope, Send
-
-    from nghitruong.app.application import Application
 
 log = logging.getLogger(__name__)
 

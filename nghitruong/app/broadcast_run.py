@@ -5,25 +5,21 @@ import os
 import secrets
 import sys
 import time
+from asyncio.subprocess import Process
 from collections import deque
+from collections.abc import AsyncIterator, Iterable
 from contextlib import asynccontextmanager, suppress
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import msgspec
 
 from hub.meeting.agenda.agenda import ItemStarted
 from hub.meeting.base import HALL
 from hub.meeting.media.broadcast import filmed, items_in_hand, public_stretch
+from hub.meeting.state.meeting import Meeting
 from media.broadcast.segments import Segment
 from nghitruong.app.captions import with_parents
 from office.kit.priority import NICE
-
-if TYPE_CHECKING:
-    from asyncio.subprocess import Process
-    from collections.abc import AsyncIterator, Iterable
-    from pathlib import Path
-
-    from hub.meeting.state.meeting import Meeting
 
 LONGEST_LINE = 4 << 20
 SILENT_SECONDS = 60.0

@@ -3,21 +3,19 @@
 import asyncio
 import logging
 import time
+from collections.abc import Iterable
 from typing import TYPE_CHECKING
 from weakref import WeakSet
 
 from msgspec.structs import replace
 
-from media.broadcast.segments import SEGMENT_SECONDS
+from hub.meeting.state.meeting import Meeting
+from hub.processor import MeetingProcessor
+from media.broadcast.segments import SEGMENT_SECONDS, Segment
 from nghitruong.app.broadcast_run import BroadcastRun, run_encoder
 from portal.broadcast.storage import Listing, Shelf
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.processor import MeetingProcessor
-    from media.broadcast.segments import Segment
     from nghitruong.app.application import Application
 
 log = logging.getLogger(__name__)

@@ -1,5 +1,6 @@
 """Build the portal's live bulletin. Closed sittings are omitted regardless of the settings."""
 
+from collections.abc import Iterator
 from datetime import date, datetime
 from typing import TYPE_CHECKING
 
@@ -18,20 +19,18 @@ from hub.meeting.sitting.closed import UNDER_WAY
 from hub.meeting.sitting.disclosure import matters_of
 from hub.meeting.sitting.roll import attendance_part
 from hub.meeting.sitting.session import session_part
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.verifiable.hashes import code_of, grouped
 from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes.descriptions import INCIDENTAL, describe
 from hub.meeting.votes.effective_results import results_of
+from hub.meeting.votes.vote_shapes import VotePart
 from hub.meeting.votes.vote_views import vote_part
 from hub.meeting.votes.vote_visibility import sight
 from nghitruong.app.captions import with_parents
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
-    from hub.meeting.votes.vote_shapes import VotePart
     from nghitruong.app.application import Application
 
 # A bulletin must fit into one datagram.

@@ -3,32 +3,26 @@
 import asyncio
 import fcntl
 import logging
-from typing import TYPE_CHECKING
+from asyncio.subprocess import Process
+from collections.abc import Callable
+from io import BufferedWriter
+from pathlib import Path
 
 from msgspec import json
-from sqlalchemy import select
+from sqlalchemy import Engine, select
 
 from hub.app.media_process import stop_process
 from hub.media_frames import Caption
 from hub.meeting.base import SECOND
+from hub.settings import Settings
 from nghitruong.app.caption_child import Transcription, Window
+from nghitruong.app.captions import Turn
+from nghitruong.app.live import LiveMeeting
 from office.documents.tables import paper_items
 from office.ml_models.store import model_folder
 from office.record.recordings.storage import RecordingFolder
 from office.record.transcripts.hints import TERMS
 from office.record.transcripts.model import child_command, child_environment, missing_requirement
-
-if TYPE_CHECKING:
-    from asyncio.subprocess import Process
-    from collections.abc import Callable
-    from io import BufferedWriter
-    from pathlib import Path
-
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
-    from nghitruong.app.captions import Turn
-    from nghitruong.app.live import LiveMeeting
 
 log = logging.getLogger(__name__)
 

@@ -5,18 +5,17 @@ from typing import TYPE_CHECKING, NamedTuple
 import msgspec
 
 from hub import wire
-from hub.bus import Topic
+from hub.bus import Bus, Topic
 from hub.feed import FEED_VIEWERS
 from hub.media_frames import Caption
 from hub.meeting.base import HALL
 from hub.meeting.media.recording import recorded
 from hub.meeting.sitting.closed import sits_in_private
+from hub.meeting.state.meeting import Meeting
 from office.record.recordings.rules import voices_of
 
 if TYPE_CHECKING:
-    from hub.bus import Bus
     from hub.fanout import Fanout
-    from hub.meeting.state.meeting import Meeting
     from hub.processor import MeetingProcessor
 
 _encode = msgspec.msgpack.Encoder().encode

@@ -6,29 +6,25 @@ other hubs read it from the journal.
 
 import asyncio
 import logging
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from functools import partial
 from statistics import median
-from typing import TYPE_CHECKING
 
 from hub.auth.clock_changes import restore_sessions, shift_expiries
+from hub.auth.service import AuthService
 from hub.errors import UserError
 from hub.meeting.base import HUB_ACTOR, SECOND, CommandContext
 from hub.meeting.deadlines import derived_id
 from hub.meeting.kinds import Stage
 from hub.meeting.sitting.clock_checks import AGREE, Clocks, Seen, compare, slow_by
 from hub.meeting.sitting.hours import clock_shape
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping
-
-    from hub.auth.service import AuthService
-    from hub.meeting.state.hour_state import ClockShape
-    from hub.meeting.state.meeting import Meeting
-    from hub.processor import MeetingProcessor
-    from hub.screens import Screen
-    from nghitruong.app.live import LiveMeeting
-    from nghitruong.app.storage import Storage
+from hub.meeting.state.hour_state import ClockShape
+from hub.meeting.state.meeting import Meeting
+from hub.processor import MeetingProcessor
+from hub.screens import Screen
+from nghitruong.app.live import LiveMeeting
+from nghitruong.app.storage import Storage
 
 log = logging.getLogger(__name__)
 

@@ -9,29 +9,22 @@ import asyncio
 import logging
 import time
 from collections import deque
+from collections.abc import Awaitable
 from contextlib import suppress
-from typing import TYPE_CHECKING
+from typing import Any
 
+from redis import asyncio as redis_asyncio
+from redis.asyncio.client import Pipeline
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.auth import sessions
-from hub.feed import BEAT_SECONDS, FeedBeat, FeedKeys, FeedMessage, encode, feed_streams
-from hub.meeting.views import as_json
+from hub.feed import BEAT_SECONDS, FeedBeat, FeedKeys, FeedMessage, FeedStream, encode, feed_streams
+from hub.meeting.views import Json, as_json
 from hub.redis_bus import REDIS_ERRORS
 from hub.redis_client import async_redis_client
+from nghitruong.app.application import Application
 from nghitruong.app.bulletins import build_bulletin
-
-if TYPE_CHECKING:
-    from collections.abc import Awaitable
-    from typing import Any
-
-    from redis import asyncio as redis_asyncio
-    from redis.asyncio.client import Pipeline
-
-    from hub.feed import FeedStream
-    from hub.meeting.views import Json
-    from nghitruong.app.application import Application
-    from nghitruong.app.live import LiveMeeting
+from nghitruong.app.live import LiveMeeting
 
 log = logging.getLogger(__name__)
 

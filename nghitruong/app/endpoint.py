@@ -6,15 +6,18 @@ import secrets
 from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import SQLAlchemyError
+from starlette.websockets import WebSocket
 
-from hub.app.socket_users import GuestUser
+from hub.app.socket_users import GuestUser, SocketUser
 from hub.auth.networks import may_administer
 from hub.conversation import TRY_LATER, Conversation, serve_socket
 from hub.errors import UserError
 from hub.meeting.base import HALL
 from hub.meeting.people import Role
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import roles_in_force
 from hub.meeting.viewer_roles import viewer_for
+from hub.meeting.viewers import ViewerKind
 from hub.screens import Screen
 from hub.socket import EXTENSION, LiveProtocol
 from hub.web import page_owner
@@ -24,11 +27,6 @@ from hub.web.users import anonymous_user, screen_token
 from nghitruong.app.session_cache import TooManyOpen
 
 if TYPE_CHECKING:
-    from starlette.websockets import WebSocket
-
-    from hub.app.socket_users import SocketUser
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.viewers import ViewerKind
     from nghitruong.app.application import Application
     from nghitruong.app.live import LiveMeeting
 

@@ -2,19 +2,15 @@
 
 import asyncio
 import logging
-from typing import TYPE_CHECKING
+from collections.abc import Callable
+from pathlib import Path
 
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.auth import links
 from hub.catalogue import terminal_language, text
 from hub.errors import UserError
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from nghitruong.app.application import Application
+from nghitruong.app.application import Application
 
 REFRESH_SECONDS = 2.0
 log = logging.getLogger(__name__)

@@ -2,38 +2,32 @@
 
 import asyncio
 import time
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
+from db.box import SecretBox
 from db.faults import STORAGE_FAULTS
 from hub import wire
 from hub.app.box_counter import BoxCounter
+from hub.app.hybrid import HybridMeeting
 from hub.app.pointer_relay import PointerRelay
 from hub.app.presence import Presence
+from hub.bus import Bus
 from hub.errors import UserError
 from hub.fanout import Fanout
-from hub.meeting.base import HUB_ACTOR, SECOND, CommandContext
-from hub.meeting.deadlines import derived_id, next_deadline
+from hub.meeting.base import HUB_ACTOR, SECOND, Command, CommandContext, Event
+from hub.meeting.deadlines import Due, derived_id, next_deadline
 from hub.meeting.kinds import VoteStage
 from hub.meeting.media.call import EndCall
 from hub.meeting.media.call_access import is_running
 from hub.meeting.sitting.outline import Outline, outline_of
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.vote_end import MarkInterrupted
+from hub.processor import MeetingProcessor
 from hub.timers import run_timers
 from nghitruong.app.captions import Captions
 from nghitruong.app.replication import ReplicationRecorder
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from db.box import SecretBox
-    from hub.app.hybrid import HybridMeeting
-    from hub.bus import Bus
-    from hub.meeting.base import Command, Event
-    from hub.meeting.deadlines import Due
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
-    from hub.processor import MeetingProcessor
-    from nghitruong.app.vote_priority import VotePriority
+from nghitruong.app.vote_priority import VotePriority
 
 BEAT_SECONDS = 2.0
 LEFT_OPEN = 60 * SECOND  # a running hub would have closed the vote by then

@@ -1,16 +1,14 @@
 """Track lost screens across hubs, so that desks and the technician's page agree."""
 
 from collections import defaultdict
+from collections.abc import Iterator, Mapping
 from itertools import chain
 from typing import TYPE_CHECKING
 
-from hub.app.devices import NO_NAMES, MissingDevices, merge_devices
+from hub.app.devices import NO_NAMES, Device, MissingDevices, merge_devices
 from hub.meeting.base import SECOND
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from hub.app.devices import Device
     from nghitruong.app.live import LiveMeeting
     from nghitruong.app.monitor import Report
 

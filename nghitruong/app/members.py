@@ -12,6 +12,7 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from hub.errors import UserError
 from hub.meeting.agenda.purposes import RELIEF, says
+from hub.meeting.base import Command
 from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import Stage
 from hub.meeting.sitting.membership import (
@@ -21,11 +22,10 @@ from hub.meeting.sitting.membership import (
     completed,
     without_mandate,
 )
+from hub.meeting.state.meeting import Meeting
+from hub.web.users import Site
 
 if TYPE_CHECKING:
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
-    from hub.web.users import Site
     from office.meetings.refresh import MemberRefresher
     from office.personnel.following import ResultFollower
 

@@ -4,25 +4,25 @@ The client library is imported on the first request. `hub/metrics.py` does the c
 """
 
 from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import Route
 
 from db.faults import StorageFault
+from hub.metrics import Histogram
 from nghitruong.app.monitor import outbox_sizes
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping
-
     from prometheus_client import CollectorRegistry
     from prometheus_client.metrics_core import Metric
-    from starlette.requests import Request
 
-    from hub.metrics import Histogram
     from nghitruong.app.application import Application
 
-    Values = Mapping[Any, float]  # by the values of the labels
+
+type Values = Mapping[Any, float]  # by the values of the labels
 
 PREFIX = "nghitruong_"
 

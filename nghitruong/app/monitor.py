@@ -8,6 +8,7 @@ import logging
 import os
 import time
 from collections import deque
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from math import inf
 from pathlib import Path
@@ -18,19 +19,16 @@ from msgspec import Struct
 from msgspec.structs import replace
 from sqlalchemy.exc import SQLAlchemyError
 
-from hub.app.devices import NO_NAMES, Device, Moment, NameDirectory, device_status
+from hub.app.devices import NO_NAMES, Device, DeviceKey, Moment, NameDirectory, device_status
 from hub.auth import pairing
 from hub.auth.backups import Backups, last_backup
 from hub.bus import Topic
 from hub.meeting.base import SECOND
 from hub.meeting.sitting.namesakes import told_apart
+from hub.meeting.state.meeting import Meeting
 from nghitruong.app.lost_screens import SILENT, LostScreens
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping
-
-    from hub.app.devices import DeviceKey
-    from hub.meeting.state.meeting import Meeting
     from hub.screens import Screen
     from nghitruong.app.application import Application
 

@@ -1,34 +1,30 @@
 """The technician's page, with the live status of hubs, displays and tablets."""
 
 import re
-from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
+from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import Route
 
 from hub.app.devices import STATES, Device
+from hub.app.hybrid import HybridMeeting
 from hub.auth.backups import Backups
 from hub.catalogue import catalogue
 from hub.meeting.shapes import CopiesShape
 from hub.meeting.sitting.hours import clock_shape
 from hub.meeting.sitting.standby import copies_shape
 from hub.meeting.state.hour_state import ClockShape
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.viewers import ViewerKind
 from hub.web.requests import PageRequest, get_endpoint
+from nghitruong.app.application import Application
 from nghitruong.app.monitor import MAX_SAMPLES, Sample
 from office.kit.council.profile import call_with_profile
 from office.kit.council.store import load_profile
 from office.kit.rendering import render
-
-if TYPE_CHECKING:
-    from starlette.requests import Request
-
-    from hub.app.hybrid import HybridMeeting
-    from hub.meeting.state.meeting import Meeting
-    from nghitruong.app.application import Application
 
 SHOWN = re.compile(r"watch\.|words\.(?:clock|span|wall)_")
 EVERY_MS = 1000

@@ -7,8 +7,9 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
+from hub.web.users import Site
+
 if TYPE_CHECKING:
-    from hub.web.users import Site
     from office.paperwork.journal_updates import JournalUpdater
 
 log = logging.getLogger(__name__)

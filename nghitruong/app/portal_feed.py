@@ -6,7 +6,9 @@ Each datagram is a whole bulletin and sending never blocks, so a slow portal can
 import asyncio
 import os
 import socket
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 import msgspec
@@ -16,9 +18,6 @@ from hub.feed import BEAT_SECONDS, encode
 from nghitruong.app.bulletins import build_bulletin
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-    from pathlib import Path
-
     from nghitruong.app.application import Application
 
 NAME = "portal-feed.sock"

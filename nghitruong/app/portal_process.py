@@ -5,20 +5,16 @@ import logging
 import pickle
 import socket
 import subprocess
+from collections.abc import Callable
 from contextlib import suppress
 from time import monotonic
-from typing import TYPE_CHECKING
 
 from hub.app.media_process import STOP_SECONDS
+from hub.settings import Settings
 from nghitruong.app import portal_lease
 from nghitruong.app.sockets import try_listening
 from nghitruong.app.worker_process import LONGEST_PAUSE_SECONDS, watched_command
 from office.kit.stored_settings.store import snapshot
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.settings import Settings
 
 log = logging.getLogger(__name__)
 FIRST_PAUSE_SECONDS = 0.25

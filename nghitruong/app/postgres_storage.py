@@ -2,18 +2,15 @@
 
 import asyncio
 import logging
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Engine
 
 from db import postgres, replication
 from db.failover import FILE, NoPrimary, PrimaryFinder
+from db.faults import StorageFault
 from db.migrate import upgrade
+from hub.settings import Settings
 from nghitruong.app.storage import StandbyMissing, Storage
-
-if TYPE_CHECKING:
-    from sqlalchemy import Engine
-
-    from db.faults import StorageFault
-    from hub.settings import Settings
 
 log = logging.getLogger(__name__)
 

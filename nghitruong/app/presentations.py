@@ -1,22 +1,18 @@
 """Stops a presentation whose version is no longer issued to all, whichever process changed that."""
 
 import asyncio
+from collections.abc import Mapping
 from contextlib import suppress
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Engine
 
 from hub.errors import UserError
 from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.deadlines import derived_id
 from hub.meeting.sitting.presentations import StopPresenting
+from hub.processor import MeetingProcessor
+from nghitruong.app.live import LiveMeeting
 from office.documents.presenting.presentable import is_presentable
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Engine
-
-    from hub.processor import MeetingProcessor
-    from nghitruong.app.live import LiveMeeting
 
 POLL_SECONDS = 1.0
 

@@ -2,26 +2,26 @@
 
 import asyncio
 import logging
+from collections.abc import Awaitable, Callable, Mapping
 from typing import TYPE_CHECKING, NamedTuple
 
 from sqlalchemy.exc import SQLAlchemyError
 
+from db.replication import ReplicationStatus
+from hub.batch import PendingCommand
 from hub.errors import UserError
+from hub.meeting.base import Command
 from hub.meeting.deadlines import derived_id
 from hub.meeting.kinds import Stage
 from hub.meeting.sitting.standby import RecordCopies
+from hub.processor import MeetingProcessor
+from nghitruong.app.storage import Storage
 
 if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable, Mapping
-
-    from db.replication import ReplicationStatus
-    from hub.batch import PendingCommand
-    from hub.meeting.base import Command
-    from hub.processor import MeetingProcessor
     from nghitruong.app.live import LiveMeeting
-    from nghitruong.app.storage import Storage
 
-    SubmitCommand = Callable[[str, Command], Awaitable[str]]
+
+type SubmitCommand = Callable[[str, Command], Awaitable[str]]
 
 log = logging.getLogger(__name__)
 

@@ -10,9 +10,9 @@ from hub.auth import sessions
 from hub.auth.service import Door
 from hub.meeting.kinds import Stage
 from hub.meeting.sitting.clock_checks import sits
+from hub.meeting.state.meeting import Meeting
 
 if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
     from nghitruong.app.application import Application
 
 log = logging.getLogger(__name__)

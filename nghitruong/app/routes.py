@@ -1,25 +1,20 @@
 """The routes of all pages. Importing them is slow, so the hub first serves its screens."""
 
-from typing import TYPE_CHECKING
-
+from starlette.requests import Request
 from starlette.responses import JSONResponse, Response
 from starlette.routing import BaseRoute, Match, Mount, Route
+from starlette.types import Receive, Scope, Send
 
 import chair_console.pages
 import delegate_ui.pages
 import office.routes
 import room_display.pages
+from hub.web.access import AccessTable
 from hub.web.bundle import BundleFiles, bundle_dir
 from hub.web.routes import base_routes
+from nghitruong.app.application import Application
 from nghitruong.app.metrics import MetricsEndpoint
 from nghitruong.app.monitor_views import monitor_routes
-
-if TYPE_CHECKING:
-    from starlette.requests import Request
-    from starlette.types import Receive, Scope, Send
-
-    from hub.web.access import AccessTable
-    from nghitruong.app.application import Application
 
 SCREENS = ("chair_console", "delegate_ui", "room_display")
 

@@ -3,8 +3,9 @@
 import asyncio
 import os
 import time
+from collections.abc import Callable
 from contextlib import suppress
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import msgspec
 from msgspec.structs import replace
@@ -12,12 +13,7 @@ from msgspec.structs import replace
 from hub.bulletin import Bulletin
 from hub.feed import encode
 from hub.meeting.base import SECOND
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from hub.settings import Settings
+from hub.settings import Settings
 
 NAME = "portal-last.bin"
 POLL_SECONDS = 1.0

@@ -3,8 +3,11 @@
 import asyncio
 import logging
 import os
+import socket
 import sys
 import threading
+from collections import Counter
+from collections.abc import Callable, Coroutine, Sequence
 from functools import partial
 from time import monotonic
 from typing import TYPE_CHECKING, Any
@@ -16,18 +19,13 @@ from hub.app.address_monitor import AddressMonitor
 from hub.app.connection_limits import MAX_PER_ADDRESS, ConnectionLimiter
 from hub.app.listener import Listener
 from hub.memory import freeze_loaded
-from hub.settings import raise_descriptor_limit
+from hub.settings import Settings, raise_descriptor_limit
 from hub.socket import MAX_FRAME_BYTES, LiveProtocol
 from nghitruong.app.paced_bodies import PacedBodies
 from nghitruong.app.sockets import BACKLOG, bind_sockets
 
 if TYPE_CHECKING:
-    import socket
-    from collections import Counter
-    from collections.abc import Callable, Coroutine, Sequence
-
     from hub.auth.certificates import CertificateFiles
-    from hub.settings import Settings
     from nghitruong.app.application import Application
 
 PING_SECONDS = 20.0

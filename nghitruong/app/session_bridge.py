@@ -2,31 +2,28 @@
 
 import asyncio
 import time
+from collections.abc import Coroutine
 from concurrent.futures import CancelledError
 from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
 
 from db import journal
-from hub.app.operations import DuplicateSession, create_session, enrol
+from hub.app.operations import DuplicateSession, SubmitCommand, create_session, enrol
 from hub.auth.audit import ActingUser
 from hub.batch import BrokenJournal, Checkpoint, replay_rows
 from hub.errors import UserError
-from hub.web.sessions import SessionLoading
+from hub.meeting.base import CommandContext
+from hub.meeting.sitting.outline import Outline
+from hub.meeting.sitting.schedule import Schedule
+from hub.meeting.sitting.session import PlanSession
+from hub.meeting.state.meeting import Item, Meeting
+from hub.processor import MeetingProcessor
+from hub.web.sessions import CommandList, SessionLoading
+from nghitruong.app.live import LiveMeeting
 
 if TYPE_CHECKING:
-    from collections.abc import Coroutine
-
-    from hub.app.operations import SubmitCommand
-    from hub.meeting.base import CommandContext
-    from hub.meeting.sitting.outline import Outline
-    from hub.meeting.sitting.schedule import Schedule
-    from hub.meeting.sitting.session import PlanSession
-    from hub.meeting.state.meeting import Item, Meeting
-    from hub.processor import MeetingProcessor
-    from hub.web.sessions import CommandList
     from nghitruong.app.application import Application
-    from nghitruong.app.live import LiveMeeting
 
 
 ANSWER_SECONDS = 10.0

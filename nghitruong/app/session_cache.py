@@ -7,6 +7,7 @@ Listing sessions loads none.
 import asyncio
 import logging
 import time
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -23,8 +24,6 @@ from hub.meeting.kinds import Stage
 from hub.meeting.sitting.schedule import Schedule, Timing
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
     from nghitruong.app.application import Application
     from nghitruong.app.live import LiveMeeting
 

@@ -3,13 +3,13 @@
 import asyncio
 from typing import TYPE_CHECKING
 
+from hub.app.socket_users import SocketUser
 from hub.meeting.base import SECOND
 from hub.meeting.sitting.schedule import NO_ROLES, Timing
+from hub.screens import Screen
 from hub.web.access import SCREENS
 
 if TYPE_CHECKING:
-    from hub.app.socket_users import SocketUser
-    from hub.screens import Screen
     from nghitruong.app.application import Application
 
 CHECK_SECONDS = 2.0

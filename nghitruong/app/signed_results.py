@@ -4,19 +4,14 @@ Signatures are in the office's database, which all hubs share, and not in the jo
 """
 
 import logging
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Engine, select
 
 from hub.errors import UserError
+from hub.meeting.base import Command
 from hub.meeting.kinds import Stage
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.overturned_results import overturned_items
-
-if TYPE_CHECKING:
-    from sqlalchemy import Engine
-
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
 
 log = logging.getLogger(__name__)
 

@@ -4,16 +4,13 @@ The file outlasts a crash or a power cut, so the province's server starts such a
 """
 
 import asyncio
+from collections.abc import Callable
 from contextlib import suppress
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from hub.bulletin import Bulletin, Sitting
 from hub.clock import machine_time
 from nghitruong.app.saved_bulletin import read_saved_bulletin
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
 
 SITTING_FILE = "sitting"
 POLL_SECONDS = 0.25

@@ -2,17 +2,13 @@
 
 import asyncio
 import logging
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
+from hub.app.snapshots import SnapshotStore
 from hub.batch import BrokenJournal, Checkpoint
 from hub.meeting.kinds import VoteStage
 from hub.memory import release_free_memory
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from hub.app.snapshots import SnapshotStore
-    from nghitruong.app.live import LiveMeeting
+from nghitruong.app.live import LiveMeeting
 
 log = logging.getLogger(__name__)
 

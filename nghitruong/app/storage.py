@@ -5,30 +5,23 @@ import fcntl
 import logging
 import os
 import sqlite3
+from pathlib import Path
 from threading import Event
-from typing import TYPE_CHECKING
 
-from sqlalchemy import event
+from sqlalchemy import Connection, Engine, event
+from sqlalchemy.engine import ExceptionContext
 
 from db.engine import LIVE_FILE, live_engine, office_engine
-from db.faults import disk_fault
+from db.faults import StorageFault, disk_fault
 from db.integrity import CorruptDatabase, find_corruption, is_corruption
 from db.migrate import upgrade
+from db.replication import ReplicationStatus
 from hub.catalogue import terminal_language, text
 from hub.clock import Clock, machine_time
+from hub.settings import Settings
 from office.agenda.upgrade import link_released_items
 from office.kit.database.engine import migrate_on_first_use
 from office.kit.rights.closed_accounts import copy_closed_accounts
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from sqlalchemy import Connection, Engine
-    from sqlalchemy.engine import ExceptionContext
-
-    from db.faults import StorageFault
-    from db.replication import ReplicationStatus
-    from hub.settings import Settings
 
 LOCK_FILE = "serving.lock"
 CHECKED_AT_ONCE = 32 << 20  # bytes; a larger file is checked after startup

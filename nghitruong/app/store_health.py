@@ -3,14 +3,11 @@
 import asyncio
 import logging
 from threading import Thread
-from typing import TYPE_CHECKING
 
 from db.engine import OFFICE_FILE, read_only_engine
+from hub.settings import Settings
 from office.kit.files.availability import is_available
 from office.kit.files.store import Store, open_store
-
-if TYPE_CHECKING:
-    from hub.settings import Settings
 
 INTERVAL = 5.0  # seconds; a check that takes longer has failed
 log = logging.getLogger(__name__)

@@ -9,14 +9,11 @@ import asyncio
 import gc
 import sys
 from contextlib import ExitStack, suppress
-from typing import TYPE_CHECKING
+from pathlib import Path
+
+from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from hub.vote_signal import clear_vote_signal, signal_vote
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 YOUNG_COLLECTIONS_ONLY = (1_000, 1, 2**30)  # and small ones: at 5,000 they take up to 50 ms
 SWITCH_SECONDS = 0.0005

@@ -4,27 +4,22 @@ This runs in its own task, so a slow or damaged office database never delays a v
 """
 
 import asyncio
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Engine
 
 from hub.errors import UserError
-from hub.meeting.base import HUB_ACTOR, CommandContext
+from hub.meeting.base import HUB_ACTOR, CommandContext, Event
 from hub.meeting.deadlines import derived_id
 from hub.meeting.kinds import Stage
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote, VoteText
 from hub.meeting.votes.texts import RecordVoteTexts, text_items
 from hub.meeting.votes.votes import OVER
+from hub.processor import MeetingProcessor
+from nghitruong.app.live import LiveMeeting
 from office.documents.vote_texts import find_texts
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from sqlalchemy import Engine
-
-    from hub.meeting.base import Event
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote, VoteText
-    from hub.processor import MeetingProcessor
-    from nghitruong.app.live import LiveMeeting
 
 POLL_SECONDS = 1.0
 

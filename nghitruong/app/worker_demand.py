@@ -5,9 +5,9 @@ Jobs that repeat within minutes look for changes. While nothing changes, they ca
 
 from datetime import timedelta
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeGuard
+from typing import TypeGuard
 
-from sqlalchemy import func, inspect, select
+from sqlalchemy import Connection, Engine, func, inspect, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.audit import audit
@@ -15,15 +15,11 @@ from db.engine import OFFICE_FILE, write_rows
 from db.journal import newest_events
 from hub.meeting.base import SECOND
 from hub.meeting.registry import EVENTS
+from hub.settings import Settings
 from office.kit.database.tables import changes
 from office.kit.jobs import queue, wake
 from office.kit.jobs.tables import State, jobs
 from office.kit.registry import job_kinds
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Engine
-
-    from hub.settings import Settings
 
 IDLE_AFTER = 60 * SECOND
 LONGEST_TURN = 30 * SECOND  # a long conversion must not hold up other councils' reminders

@@ -5,13 +5,10 @@ hub that gets none, as from a server of an earlier release, starts its worker al
 """
 
 import asyncio
+from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager, closing, suppress
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Callable
-
-    from hub.settings import Settings
+from hub.settings import Settings
 
 SOCKET_SUFFIX = ".places"  # after the name of the slots' socket
 WAIT_SECONDS = 600.0

@@ -4,24 +4,19 @@ import asyncio
 import logging
 import pickle
 import sys
+from collections.abc import Callable
 from contextlib import suppress
 from time import monotonic
-from typing import TYPE_CHECKING
 
+from sqlalchemy import Engine
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import office_engine
 from hub.app.media_process import stop_process
+from hub.settings import Settings
 from nghitruong.app.worker_demand import WorkerDemand
 from nghitruong.app.worker_place import take_place
 from office.kit.stored_settings.store import snapshot
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
 
 log = logging.getLogger(__name__)
 

@@ -1,20 +1,17 @@
 """What the people who look after the hall's machine can ask of it by typing."""
 
 import os
+from argparse import ArgumentParser, _SubParsersAction
+from collections.abc import Callable
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Self
 
 from hub import settings
 from hub.catalogue import terminal_language, text
 from hub.catalogue.errors import describe_os_error
+from hub.settings import Settings
 
-if TYPE_CHECKING:
-    from argparse import ArgumentParser, _SubParsersAction
-    from collections.abc import Callable
-
-    from hub.settings import Settings
-
-    Subparsers = _SubParsersAction[ArgumentParser]
+type Subparsers = _SubParsersAction[ArgumentParser]
 
 __all__ = ["DEFAULT_DATA", "CommandError", "TemporaryError", "terminal_language"]
 

@@ -1,5 +1,7 @@
 """Writes a session as one folder that needs nothing else, and reads such a folder back."""
 
+from argparse import Namespace
+from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from functools import partial
 from pathlib import Path
@@ -12,8 +14,10 @@ from hub import progress
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.record import backups
+from hub.settings import Settings
 from nghitruong.cli import (
     CommandError,
+    Subparsers,
     command_parser,
     load_office_settings,
     path,
@@ -27,11 +31,6 @@ from office.kit.database.engine import open_office
 from office.record.account import Part
 
 if TYPE_CHECKING:
-    from argparse import Namespace
-    from collections.abc import Iterator
-
-    from hub.settings import Settings
-    from nghitruong.cli import Subparsers
     from office.record.archive.folder import Summary
 
 

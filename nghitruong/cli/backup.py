@@ -3,10 +3,10 @@
 import os
 import sqlite3
 import sys
-from argparse import ArgumentTypeError
+from argparse import ArgumentTypeError, Namespace
 from contextlib import suppress
+from pathlib import Path
 from threading import Timer
-from typing import TYPE_CHECKING
 
 import psycopg
 from sqlalchemy.exc import DBAPIError, SQLAlchemyError
@@ -29,8 +29,16 @@ from hub.record.backup_writer import (
 from hub.record.dump import NoTool, ToolFailed
 from hub.record.installations import ForeignFolder
 from hub.record.integrity import NotReadable
+from hub.record.proof import VerifiedSession
 from hub.record.replay import VerificationError
-from nghitruong.cli import CommandError, command_parser, load_settings, path, terminal_language
+from nghitruong.cli import (
+    CommandError,
+    Subparsers,
+    command_parser,
+    load_settings,
+    path,
+    terminal_language,
+)
 from nghitruong.cli.backup_age import newest, report_age
 from nghitruong.cli.ownership import FULL, preserve_ownership
 from nghitruong.cli.storage_errors import AWAY, NEWER, not_done, unreadable
@@ -43,13 +51,6 @@ from nghitruong.cli.verify import (
     report_mismatch,
 )
 from office.admin.backups.operations import BackupRun, CannotEncrypt, TidyResult, recovery_state
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-    from pathlib import Path
-
-    from hub.record.proof import VerifiedSession
-    from nghitruong.cli import Subparsers
 
 OLD = 1
 NOTED_SECONDS = 5.0

@@ -3,7 +3,7 @@
 import json
 from contextlib import suppress
 from datetime import timedelta
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import psycopg
 from sqlalchemy.exc import DBAPIError
@@ -12,9 +12,6 @@ from hub.catalogue import text
 from hub.record import backups
 from hub.record.installations import backups_of, installation_of, owners
 from nghitruong.cli import CommandError, load_settings, terminal_language
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 OLD = 1
 

@@ -1,13 +1,11 @@
 """Tells whoever looks at the terminal that the machine's clock is wrong, and when it is not."""
 
-from typing import TYPE_CHECKING, TextIO
+from typing import TextIO
 
 from hub.catalogue import text
 from hub.clock import localtime, machine_time
+from hub.meeting.state.hour_state import ClockShape
 from nghitruong.cli import terminal_language
-
-if TYPE_CHECKING:
-    from hub.meeting.state.hour_state import ClockShape
 
 
 def print_clock_problem(amiss: ClockShape | None, file: TextIO | None = None) -> None:

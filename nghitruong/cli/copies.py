@@ -2,7 +2,9 @@
 
 import json
 import secrets
-from typing import TYPE_CHECKING
+from argparse import Namespace
+
+from sqlalchemy import Engine
 
 from db import journal
 from db.engine import live_engine
@@ -13,14 +15,13 @@ from hub.clock import Clock
 from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.sitting.standby import RecordCopies
 from hub.writer import JournalWriter
-from nghitruong.cli import CommandError, command_parser, load_settings, terminal_language
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-
-    from sqlalchemy import Engine
-
-    from nghitruong.cli import Subparsers
+from nghitruong.cli import (
+    CommandError,
+    Subparsers,
+    command_parser,
+    load_settings,
+    terminal_language,
+)
 
 
 def add_parser(subparsers: Subparsers) -> None:

@@ -3,10 +3,12 @@
 import json
 import re
 import sqlite3
+from argparse import Namespace
+from collections.abc import Iterator
 from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec import structs
 from sqlalchemy.exc import DBAPIError
@@ -22,7 +24,14 @@ from hub.record.transfer import TransferError, transfer_record
 from hub.settings import FILE, Settings
 from hub.settings_file import read_settings_file
 from nghitruong.app.storage import open_storage
-from nghitruong.cli import CommandError, command_parser, load_settings, non_empty, terminal_language
+from nghitruong.cli import (
+    CommandError,
+    Subparsers,
+    command_parser,
+    load_settings,
+    non_empty,
+    terminal_language,
+)
 from nghitruong.cli.ownership import preserve_ownership
 from nghitruong.cli.storage_errors import unusable
 from nghitruong.cli.verify import office_facts, office_line, report_mismatch
@@ -30,13 +39,7 @@ from office.kit.database.backup import copy_office, has_changes, verify_office
 from office.kit.database.verify import VerifiedOffice
 from office.kit.files.store import open_store
 
-if TYPE_CHECKING:
-    from argparse import Namespace
-    from collections.abc import Iterator
-
-    from nghitruong.cli import Subparsers
-
-    Opened = tuple[RecordLocation, Settings]
+type Opened = tuple[RecordLocation, Settings]
 
 SCHEMES = ("postgresql://", "postgres://")
 STORE_SETTINGS = ("files_at", "s3_bucket")

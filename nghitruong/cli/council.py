@@ -3,17 +3,12 @@
 The server may be of an earlier release, so these arguments and fields are a stable format.
 """
 
-from typing import TYPE_CHECKING
+from argparse import Namespace
 
 import msgspec
 
 from hub.catalogue import text
-from nghitruong.cli import command_parser, load_settings, terminal_language
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-
-    from nghitruong.cli import Subparsers
+from nghitruong.cli import Subparsers, command_parser, load_settings, terminal_language
 
 
 def add_parser(subparsers: Subparsers) -> None:

@@ -1,16 +1,13 @@
 """Says what keeps a command from its PostgreSQL: by the server's words, without any secret."""
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
 import psycopg
 
 from db.failover import NoPrimary
 from db.postgres import MIN_VERSION
 from nghitruong.cli import CommandError, TemporaryError
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
 
 HOST = re.compile(r"server (?:at|on socket) \"([^\"]+)\"")
 # What an error says, and the words for it. An address that was taken apart wrongly, because of a

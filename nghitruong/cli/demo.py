@@ -3,10 +3,12 @@
 import os
 import subprocess
 import sys
+from argparse import Namespace
+from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
+from socket import socket
 
 import msgspec
 import segno
@@ -15,17 +17,19 @@ from hub.addresses import lan_addresses
 from hub.app.operations import create_session, enrol
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
+from hub.settings import Settings
 from nghitruong.app.application import Application
 from nghitruong.app.portal_process import reserve_any_port
-from nghitruong.cli import CommandError, command_parser, terminal_language
+from nghitruong.cli import CommandError, Subparsers, command_parser, terminal_language
 from nghitruong.cli.clock import print_clock_problem
 from nghitruong.cli.progress import show_progress
 from nghitruong.cli.serve import check_data_folder, serve
 from nghitruong.cli.serve_command import add_address, settings_of
 from nghitruong.demo.axis import FOLDER as AXIS
 from nghitruong.demo.axis import with_axis
-from nghitruong.demo.links import current_links, issue_links, simulation_orders
+from nghitruong.demo.links import DemoLinks, current_links, issue_links, simulation_orders
 from nghitruong.demo.office import install_demo_hooks
+from nghitruong.demo.orders import Orders
 from nghitruong.demo.phone import with_phone
 from nghitruong.demo.signing_plugin import with_signing_plugin
 from nghitruong.demo.sso import link_clerk, with_provider
@@ -35,16 +39,6 @@ from nghitruong.demo.web.pages import DemoPages, start_address
 from nghitruong.demo.zalo import with_zalo
 from nghitruong.demo.zalo_account import connect_simulated_zalo
 from office.exchange.simulator.state import prepare
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-    from collections.abc import Iterator
-    from socket import socket
-
-    from hub.settings import Settings
-    from nghitruong.cli import Subparsers
-    from nghitruong.demo.links import DemoLinks
-    from nghitruong.demo.orders import Orders
 
 END_SECONDS = 5.0
 LOG, STDERR = "demo.log", 2

@@ -2,8 +2,10 @@
 
 import json
 import os
-from contextlib import closing, nullcontext, suppress
-from typing import TYPE_CHECKING
+from argparse import Namespace
+from collections.abc import Iterator
+from contextlib import AbstractContextManager, closing, nullcontext, suppress
+from pathlib import Path
 
 from msgspec import convert, to_builtins
 from sqlalchemy import select
@@ -18,7 +20,14 @@ from hub.clock import machine_time
 from hub.settings import BadSettings, Settings, load
 from media.transport.udp import is_taken
 from nghitruong.app.storage import is_locked
-from nghitruong.cli import CommandError, command_parser, path, province, terminal_language
+from nghitruong.cli import (
+    CommandError,
+    Subparsers,
+    command_parser,
+    path,
+    province,
+    terminal_language,
+)
 from nghitruong.cli.address_check import check_address
 from nghitruong.cli.folder_check import folder_problem
 from nghitruong.province.settings import FILE as PROVINCE_FILE
@@ -37,14 +46,6 @@ from office.admin.health.measures import LevelReport, assess_level
 from office.admin.health.runner import TIMEOUT, run_checks
 from office.admin.health.support import support_file
 from office.admin.health.tables import health_problem
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-    from collections.abc import Iterator
-    from contextlib import AbstractContextManager
-    from pathlib import Path
-
-    from nghitruong.cli import Subparsers
 
 PROBLEMS_FOUND = 1
 SCAN_SECONDS = 20.0

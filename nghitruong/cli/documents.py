@@ -1,16 +1,22 @@
 """Takes documents in from this machine's disk, whether or not a hub is serving the folder."""
 
 import sys
+from argparse import Namespace
+from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
-from threading import Thread
+from pathlib import Path
+from threading import Event, Thread
 from typing import TYPE_CHECKING, Any
 
 import msgspec
+from sqlalchemy import Engine
 
 from hub import progress
 from hub.catalogue import text
+from hub.settings import Settings
 from nghitruong.cli import (
     CommandError,
+    Subparsers,
     command_parser,
     load_office_settings,
     path,
@@ -21,15 +27,6 @@ from nghitruong.cli.import_record import ImportRecord
 from office.kit.priority import lower_priority
 
 if TYPE_CHECKING:
-    from argparse import Namespace
-    from collections.abc import Iterator
-    from pathlib import Path
-    from threading import Event
-
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
-    from nghitruong.cli import Subparsers
     from office.documents.intake.guessing.items import Point
     from office.documents.intake.unattended import Result, UnattendedImport
 

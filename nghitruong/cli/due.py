@@ -1,19 +1,23 @@
 """Prints the last day of a deadline, by the council's calendar or else the national one."""
 
 import json
+from argparse import Namespace
+from datetime import date
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text
-from nghitruong.cli import CommandError, command_parser, load_settings, terminal_language
+from hub.settings import Settings
+from nghitruong.cli import (
+    CommandError,
+    Subparsers,
+    command_parser,
+    load_settings,
+    terminal_language,
+)
+from office.deadlines.rules import Due
 
 if TYPE_CHECKING:
-    from argparse import Namespace
-    from datetime import date
-
-    from hub.settings import Settings
-    from nghitruong.cli import Subparsers
     from office.deadlines.calculator import Deadlines
-    from office.deadlines.rules import Due
 
 MOST_DAYS = 3660
 LAST_YEAR = 2100  # for which the holidays are known

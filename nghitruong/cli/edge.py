@@ -1,18 +1,15 @@
 """Serves what full hubs show the public and the hall, with nothing of its own."""
 
 import os
-from typing import TYPE_CHECKING
 
 from hub import logs
 from hub.auth.keys import VARIABLE
+from hub.settings import Settings
 from nghitruong.cli import CommandError
 from nghitruong.cli.address_check import check_address
 from nghitruong.cli.run_server import run_server
 from nghitruong.edge.application import EdgeApplication
 from nghitruong.edge.server import edge_server
-
-if TYPE_CHECKING:
-    from hub.settings import Settings
 
 
 def serve_edge(settings: Settings) -> int:

@@ -1,9 +1,10 @@
 """Reads an edXML package, tries the configured end, and runs the simulator of the axis."""
 
 import sqlite3
+from argparse import ArgumentParser, Namespace
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 
@@ -12,6 +13,7 @@ from hub.catalogue import text
 from hub.errors import UserError
 from nghitruong.cli import (
     CommandError,
+    Subparsers,
     command_parser,
     exchange_read,
     load_office_settings,
@@ -19,11 +21,6 @@ from nghitruong.cli import (
     plain_parser,
     terminal_language,
 )
-
-if TYPE_CHECKING:
-    from argparse import ArgumentParser, Namespace
-
-    from nghitruong.cli import Subparsers
 
 PORT, STATE = 8400, Path("axis-data")
 SHOWN_RECIPIENTS = 20

@@ -3,10 +3,10 @@
 import os
 import shutil
 import sys
+from argparse import Namespace
 from itertools import count
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING
 
 import msgspec
 
@@ -14,9 +14,6 @@ from hub.catalogue import text
 from nghitruong.cli import CommandError, terminal_language
 from office.exchange.edxml.faults import LIMIT, BadPackage
 from office.exchange.edxml.messages import Attachment, Document, Message
-
-if TYPE_CHECKING:
-    from argparse import Namespace
 
 
 def run(arguments: Namespace) -> int:

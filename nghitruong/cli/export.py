@@ -4,10 +4,10 @@ import os
 import sqlite3
 import sys
 import tempfile
+from argparse import Namespace
 from contextlib import suppress
 from getpass import getuser
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import msgspec
 from sqlalchemy.exc import DBAPIError
@@ -24,20 +24,21 @@ from hub.clock import Clock
 from hub.meeting.kinds import VoteStage
 from hub.record.chronicle import Chronicle
 from hub.record.export import as_bytes, export
-from hub.record.folder import sessions, verify_session
+from hub.record.folder import RecordLocation, sessions, verify_session
+from hub.record.proof import VerifiedSession
 from hub.record.replay import VerificationError
 from hub.record.sketch import council_journals
 from hub.verifiable.record import record_of
-from nghitruong.cli import CommandError, command_parser, load_settings, path, terminal_language
+from nghitruong.cli import (
+    CommandError,
+    Subparsers,
+    command_parser,
+    load_settings,
+    path,
+    terminal_language,
+)
 from nghitruong.cli.failures import explain_error
 from nghitruong.cli.verify import place_of, report_mismatch
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-
-    from hub.record.folder import RecordLocation
-    from hub.record.proof import VerifiedSession
-    from nghitruong.cli import Subparsers
 
 FOR_US, FOR_ALL = 0o600, 0o644
 

@@ -2,7 +2,7 @@
 
 import errno
 import sqlite3
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from sqlalchemy.exc import DBAPIError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
@@ -20,9 +20,6 @@ from nghitruong.cli.folder_check import folder_problem
 from nghitruong.cli.storage_errors import AWAY
 from office.kit.database.migrate import NewerOffice
 from office.kit.files.store import BucketUnavailable
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 
 def explain_error(failure: BaseException, data: Path) -> CommandError | None:

@@ -2,16 +2,13 @@
 
 import errno
 import os
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+from pathlib import Path
 
 from db.engine import LIVE_FILE
 from hub.auth.keys import FILE as KEY_FILE
 from hub.catalogue.errors import login_name
 from nghitruong.cli import CommandError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 
 def folder_problem(data: Path) -> CommandError | None:

@@ -1,19 +1,17 @@
 """Asks whoever imports a list who is who, where names leave a doubt."""
 
 import sys
+from argparse import ArgumentParser, Namespace
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text
+from hub.meeting.sitting.session import Plan
 from nghitruong.cli import CommandError, terminal_language
 from nghitruong.cli.import_report import print_message
-from office.session.matching.rules import NEW, match_people
+from office.session.matching.rules import NEW, Doubt, ExistingPerson, match_people
 
 if TYPE_CHECKING:
-    from argparse import ArgumentParser, Namespace
-
-    from hub.meeting.sitting.session import Plan
     from office.session.importing.placement import Placement
-    from office.session.matching.rules import Doubt, ExistingPerson
 
 
 def add_answers(parser: ArgumentParser) -> None:

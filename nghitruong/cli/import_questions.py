@@ -1,7 +1,9 @@
 """The preview's questions in the shell: they end an import until they are answered or accepted."""
 
+from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING
 
+from hub.meeting.sitting.outline import Outline
 from nghitruong.cli import CommandError, terminal_language
 from nghitruong.cli.import_report import print_message, print_question
 from office.kit.preview.rules import allowed_answers
@@ -9,9 +11,6 @@ from office.kit.tables.review import Choice, Question, Review
 from office.session.importing.labels import labels_in
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from hub.meeting.sitting.outline import Outline
     from office.session.importing.placement import Placement
 
 STOP = Choice("stop", "cli.import_stop")

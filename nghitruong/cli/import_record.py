@@ -1,52 +1,43 @@
 """The record as an import from the shell uses it; a hub may be serving it meanwhile."""
 
+from contextlib import ExitStack
 from functools import cached_property, partial
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
+from sqlalchemy import Engine
 from sqlalchemy.exc import SQLAlchemyError
 
 from db import journal
 from db.engine import OFFICE_FILE, live_engine, office_engine
 from db.migrate import upgrade
 from db.summaries import read_outline_rows
-from hub.app.operations import change_session, create_session, enrol
+from hub.app.operations import SubmitCommand, change_session, create_session, enrol
 from hub.app.session_index import SessionIndex
 from hub.auth import accounts
 from hub.auth.audit import shell_user
 from hub.auth.keys import load_key
 from hub.auth.service import AuthService
-from hub.batch import EMPTY_CHECKPOINT, replay_rows
+from hub.batch import EMPTY_CHECKPOINT, Checkpoint, replay_rows
 from hub.clock import Clock, localtime
 from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.people import Role
 from hub.meeting.sitting.clock_checks import resumed
-from hub.meeting.sitting.session import PlanSession
+from hub.meeting.sitting.outline import Outline
+from hub.meeting.sitting.session import Plan, PlanSession
+from hub.meeting.state.meeting import Meeting
 from hub.record.sketch import sketch_in
+from hub.settings import Settings
 from nghitruong.cli import has_record
 from office.kit.preview.layouts import LayoutStore
+from office.kit.tables.review import Layout
 from office.roster.queries import roster_on, roster_spans
+from office.roster.rules import Roster
 from office.session.importing.labels import KIND
 from office.session.importing.placement import NO_ROSTER, Placement, RosterDays, lists_offered
-from office.session.matching.rules import existing_people
+from office.session.matching.rules import ExistingPerson, existing_people
 from office.session.membership.queries import known_people
 from office.session.settings.rule_set import RuleSet
 from office.session.settings.store import COUNCIL, saved_rules
-
-if TYPE_CHECKING:
-    from contextlib import ExitStack
-
-    from sqlalchemy import Engine
-
-    from hub.app.operations import SubmitCommand
-    from hub.batch import Checkpoint
-    from hub.meeting.sitting.outline import Outline
-    from hub.meeting.sitting.session import Plan
-    from hub.meeting.state.meeting import Meeting
-    from hub.settings import Settings
-    from office.kit.tables.review import Layout
-    from office.roster.rules import Roster
-    from office.session.matching.rules import ExistingPerson
 
 
 class ImportRecord:

@@ -2,8 +2,9 @@
 
 import json
 import sys
+from argparse import Namespace
 from contextlib import ExitStack
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from hub import progress
 from hub.catalogue import text
@@ -12,6 +13,7 @@ from hub.errors import UserError
 from hub.web.rendering import error_message
 from nghitruong.cli import (
     CommandError,
+    Subparsers,
     command_parser,
     load_office_settings,
     path,
@@ -25,17 +27,9 @@ from office.kit.preview.rules import layouts_to_save
 from office.kit.tables.review import Decisions
 from office.session.importing.defaults import complete_plan
 from office.session.importing.differences import changes_nothing
-from office.session.importing.placement import SEPARATE, find_placement
+from office.session.importing.placement import SEPARATE, Placement, find_placement
 from office.session.membership.plans import off_roster
-from office.session.reading import open_source
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-    from pathlib import Path
-
-    from nghitruong.cli import Subparsers
-    from office.session.importing.placement import Placement
-    from office.session.reading import Source
+from office.session.reading import Source, open_source
 
 MAX_BYTES = 32 * 1024 * 1024
 

@@ -1,18 +1,23 @@
 """Imports, lists and searches the library of acts, whether or not a hub is serving the folder."""
 
 import sys
+from argparse import Namespace
 from collections import Counter
+from collections.abc import Callable
 from contextlib import ExitStack
 from functools import partial
+from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import msgspec
 
 from hub import progress
 from hub.catalogue import text
+from hub.settings import Settings
 from hub.vote_signal import wait_for_vote
 from nghitruong.cli import (
     CommandError,
+    Subparsers,
     command_parser,
     has_record,
     load_office_settings,
@@ -23,14 +28,8 @@ from nghitruong.cli import (
 from office.kit.priority import lower_priority
 
 if TYPE_CHECKING:
-    from argparse import Namespace
-    from collections.abc import Callable
-    from pathlib import Path
-
     from sqlalchemy import Engine
 
-    from hub.settings import Settings
-    from nghitruong.cli import Subparsers
     from office.library.act_import.folders import Result
 
 SOME_FAILED = 1

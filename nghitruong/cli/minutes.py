@@ -2,16 +2,18 @@
 
 import os
 import tempfile
+from argparse import Namespace
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import msgspec
 
 from hub import progress
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.settings import Settings
 from nghitruong.cli import (
     CommandError,
+    Subparsers,
     command_parser,
     load_office_settings,
     path,
@@ -20,12 +22,6 @@ from nghitruong.cli import (
 from nghitruong.cli.export import FOR_US, audit_export, select_session_in
 from nghitruong.cli.verify import place_of
 from office.kit.priority import lower_priority
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-
-    from hub.settings import Settings
-    from nghitruong.cli import Subparsers
 
 UNFIT = 1  # as `verify` and `export` end
 

@@ -1,27 +1,29 @@
 """Lists, installs, exports and removes the speech and similarity models."""
 
 import json
+from argparse import ArgumentParser, Namespace
+from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.progress import step
-from nghitruong.cli import CommandError, command_parser, load_settings, path, terminal_language
+from hub.settings import Settings
+from nghitruong.cli import (
+    CommandError,
+    Subparsers,
+    command_parser,
+    load_settings,
+    path,
+    terminal_language,
+)
 from office.admin.models.install import install_choice, install_paths
 from office.ml_models import store
 from office.ml_models.archive import pack
 from office.ml_models.choices import PURPOSES, Choice, choices_for
 from office.ml_models.status import ModelStatus, model_status
 
-if TYPE_CHECKING:
-    from argparse import ArgumentParser, Namespace
-    from collections.abc import Callable
-
-    from hub.settings import Settings
-    from nghitruong.cli import Subparsers
-
-    Action = Callable[[Settings, Namespace], None]
+type Action = Callable[[Settings, Namespace], None]
 
 ATTEMPTS = 3
 

@@ -1,18 +1,13 @@
 """Works out published figures: percentages, what was needed, what was decided."""
 
 import sys
+from argparse import Namespace
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from hub.catalogue import text
+from hub.meeting.rules.outcomes import Impossible
 from hub.record.published import BadRow, Unreadable, compute_outcomes
-from nghitruong.cli import CommandError, non_empty, plain_parser, terminal_language
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-
-    from hub.meeting.rules.outcomes import Impossible
-    from nghitruong.cli import Subparsers
+from nghitruong.cli import CommandError, Subparsers, non_empty, plain_parser, terminal_language
 
 MAX_BYTES = 32 * 1024 * 1024
 STDIN = "-"

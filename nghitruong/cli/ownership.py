@@ -8,18 +8,14 @@ import stat
 import sys
 import time
 from argparse import Namespace
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from threading import Event, Thread
-from typing import TYPE_CHECKING
 
 from db.peer_auth import SERVICE
 from hub import settings
 from nghitruong.cli import CommandError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 Run = Callable[[Namespace], int]
 EVERY_SECONDS = 1.0

@@ -1,16 +1,11 @@
 """The group of commands for voters' petitions."""
 
+from argparse import ArgumentParser, Namespace
+from collections.abc import Callable
 from importlib import import_module
-from typing import TYPE_CHECKING
 
 from hub.catalogue import text
-from nghitruong.cli import command_parser, terminal_language
-
-if TYPE_CHECKING:
-    from argparse import ArgumentParser, Namespace
-    from collections.abc import Callable
-
-    from nghitruong.cli import Subparsers
+from nghitruong.cli import Subparsers, command_parser, terminal_language
 
 ACTS = ("import", "report", "similar")  # each has a module `petitions_<act>` with `add_parser`
 

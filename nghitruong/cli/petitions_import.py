@@ -2,22 +2,27 @@
 
 import json
 import sys
+from argparse import Namespace
 from contextlib import ExitStack
 from itertools import batched
+from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from hub import progress
 from hub.catalogue import text
-from nghitruong.cli import CommandError, has_record, load_office_settings, path, terminal_language
+from nghitruong.cli import (
+    CommandError,
+    Subparsers,
+    has_record,
+    load_office_settings,
+    path,
+    terminal_language,
+)
 from nghitruong.cli.petitions import act_parser
 
 if TYPE_CHECKING:
-    from argparse import Namespace
-    from pathlib import Path
-
     from sqlalchemy import Engine
 
-    from nghitruong.cli import Subparsers
     from office.kit.imports.draft import ImportDraft
 
 ROWS_LEFT = 1

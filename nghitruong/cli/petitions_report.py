@@ -1,18 +1,15 @@
 """Counts the petitions of one round, or of all."""
 
 import json
+from argparse import Namespace
 from typing import TYPE_CHECKING, Any
 
 from hub.catalogue import text
-from nghitruong.cli import CommandError, load_office_settings, terminal_language
+from nghitruong.cli import CommandError, Subparsers, load_office_settings, terminal_language
 from nghitruong.cli.petitions import act_parser
 
 if TYPE_CHECKING:
-    from argparse import Namespace
-
     from sqlalchemy import Connection
-
-    from nghitruong.cli import Subparsers
 
 
 def add_parser(acts: Subparsers) -> None:

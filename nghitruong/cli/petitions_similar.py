@@ -2,20 +2,18 @@
 
 import json
 import sys
+from argparse import Namespace
 from typing import TYPE_CHECKING, Any
 
 from hub import progress
 from hub.catalogue import text
-from nghitruong.cli import CommandError, load_office_settings, terminal_language
+from hub.settings import Settings
+from nghitruong.cli import CommandError, Subparsers, load_office_settings, terminal_language
 from nghitruong.cli.petitions import act_parser
 
 if TYPE_CHECKING:
-    from argparse import Namespace
-
     from sqlalchemy import Engine
 
-    from hub.settings import Settings
-    from nghitruong.cli import Subparsers
     from office.petitions.likeness.suggestions import Suggestion
 
 

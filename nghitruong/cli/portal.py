@@ -3,17 +3,19 @@
 import pickle
 import socket
 import sys
-from argparse import SUPPRESS
+from argparse import SUPPRESS, Namespace
 from functools import partial
 from typing import TYPE_CHECKING
 
 from hub import logs
 from hub.catalogue import text
 from hub.memory import freeze_loaded, share_one_heap
+from hub.settings import Settings
 from hub.systemd import take_sockets
 from nghitruong.app import portal_lease
 from nghitruong.cli import (
     CommandError,
+    Subparsers,
     command_parser,
     has_record,
     load_settings,
@@ -25,10 +27,6 @@ from nghitruong.cli.portal_watch import HubWatcher
 from office.kit.priority import lower_priority, use_batch_scheduling
 
 if TYPE_CHECKING:
-    from argparse import Namespace
-
-    from hub.settings import Settings
-    from nghitruong.cli import Subparsers
     from portal.kit.portal import Portal
 
 

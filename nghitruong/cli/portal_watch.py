@@ -6,16 +6,12 @@ import stat
 import sys
 import tempfile
 import time
+from collections.abc import Callable
 from threading import Event
-from typing import TYPE_CHECKING
 
+from hub.settings import Settings
 from nghitruong.app import portal_lease
 from nghitruong.cli.work import stop_with_the_hub
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.settings import Settings
 
 LOOK_SECONDS = 0.25
 

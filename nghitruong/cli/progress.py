@@ -2,16 +2,14 @@
 
 import os
 import sys
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from threading import Event, Lock, Thread
 from time import monotonic
-from typing import TYPE_CHECKING, TextIO
+from typing import TextIO
 
 from hub import progress
 from hub.catalogue import terminal_language, text
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
 
 TICK_SECONDS = 0.25
 TERMINAL_DELAY = 1.0  # seconds; shorter work shows nothing

@@ -1,16 +1,19 @@
 """The provincial technician's command. Most of it asks the running server."""
 
 import sys
+from argparse import ArgumentParser, Namespace
+from collections.abc import Callable
 from functools import partial
 from getpass import getpass
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.settings import BadSettings
 from nghitruong.cli import (
     CommandError,
+    Subparsers,
     command_parser,
     non_empty,
     path,
@@ -18,12 +21,6 @@ from nghitruong.cli import (
     terminal_language,
 )
 from nghitruong.province import settings as province_settings
-
-if TYPE_CHECKING:
-    from argparse import ArgumentParser, Namespace
-    from collections.abc import Callable
-
-    from nghitruong.cli import Subparsers
 
 FOLDER = Path("/var/lib/nghitruong-province")
 DEMO_FOLDER = Path("province-data")

@@ -1,9 +1,10 @@
 """Serves a made-up province with three communes on this machine, behind an nginx of its own."""
 
 import os
+from argparse import Namespace
+from pathlib import Path
 from tempfile import TemporaryDirectory
 from threading import Thread
-from typing import TYPE_CHECKING
 
 from hub import logs, progress
 from hub.auth import recovery
@@ -16,17 +17,12 @@ from nghitruong.cli.demo import LOG, open_demonstration, stderr_to
 from nghitruong.province import demo, server
 from nghitruong.province import settings as province_settings
 from nghitruong.province.client import ProvinceClient
+from nghitruong.province.council import Council
 from nghitruong.province.nginx import find_nginx, running_nginx
 from nghitruong.province.province import Province
 from nghitruong.province.records import State
+from nghitruong.province.settings import ProvinceSettings
 from office.exchange.simulator.bodies import DEMO_COUNCIL
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-    from pathlib import Path
-
-    from nghitruong.province.council import Council
-    from nghitruong.province.settings import ProvinceSettings
 
 DOMAIN = "localhost"  # browsers take every name under it for this machine
 

@@ -1,6 +1,6 @@
 """`nghitruong doctor` on a province's folder, whether or not its server runs."""
 
-from typing import TYPE_CHECKING
+from argparse import Namespace
 
 from msgspec.structs import replace
 
@@ -12,13 +12,8 @@ from nghitruong.cli.province_output import print_status
 from nghitruong.province import settings as province_settings
 from nghitruong.province.client import ProvinceClient
 from nghitruong.province.province import Province
-from nghitruong.province.status import province_status
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-
-    from nghitruong.province.settings import ProvinceSettings
-    from nghitruong.province.status import ProvinceStatus
+from nghitruong.province.settings import ProvinceSettings
+from nghitruong.province.status import ProvinceStatus, province_status
 
 
 def run(arguments: Namespace) -> int:

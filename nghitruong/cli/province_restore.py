@@ -3,8 +3,9 @@
 import asyncio
 import os
 import pwd
+from argparse import Namespace
 from contextlib import suppress
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from db.peer_auth import SERVICE
 from hub import progress
@@ -20,13 +21,7 @@ from nghitruong.province import settings as province_settings
 from nghitruong.province.actions import Action
 from nghitruong.province.client import ProvinceClient
 from nghitruong.province.province import Province
-from nghitruong.province.status import province_status
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-    from pathlib import Path
-
-    from nghitruong.province.status import ProvinceStatus
+from nghitruong.province.status import ProvinceStatus, province_status
 
 
 def run(arguments: Namespace, typed: str) -> int:

@@ -2,7 +2,9 @@
 
 import sqlite3
 import sys
-from typing import TYPE_CHECKING
+from argparse import Namespace
+from datetime import date
+from pathlib import Path
 
 import msgspec
 from sqlalchemy.exc import SQLAlchemyError
@@ -12,22 +14,15 @@ from hub.catalogue import text
 from hub.clock import Clock, localtime
 from hub.record.chronicle import Chronicle
 from hub.record.folder import verify_session
+from hub.record.proof import VerifiedSession
 from hub.record.public import Reader
 from hub.record.question_export import followed_up, with_verdicts
 from hub.record.question_shapes import VerdictRecord
 from hub.record.question_tables import TABLES, as_csv, as_workbook, rows_of
 from hub.record.replay import VerificationError
-from nghitruong.cli import command_parser, load_settings, path, terminal_language
+from nghitruong.cli import Subparsers, command_parser, load_settings, path, terminal_language
 from nghitruong.cli.export import note_export, select_session_in, write_atomically
 from nghitruong.cli.verify import place_of, report_mismatch
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-    from datetime import date
-    from pathlib import Path
-
-    from hub.record.proof import VerifiedSession
-    from nghitruong.cli import Subparsers
 
 FORMATS = ("json", "csv", "xlsx")
 

@@ -1,31 +1,30 @@
 """Cuts recorded sittings into their speeches and votes, by the times of the journal."""
 
 import json
-from typing import TYPE_CHECKING
+from argparse import Namespace
+from collections.abc import Callable, Iterable
+from pathlib import Path
 
 from db import journal
+from db.journal import Row
 from hub.catalogue import text
 from hub.meeting.kinds import Stage
-from hub.meeting.media.clips import MADE, folder_name
+from hub.meeting.media.clips import MADE, Plan, Progress, folder_name
 from hub.meeting.state.meeting import Meeting
 from hub.progress import Step, paused, step, track
-from hub.record.folder import readable
+from hub.record.folder import RecordLocation, readable
 from hub.record.replay import VerificationError, replay
-from nghitruong.cli import CommandError, command_parser, load_settings, terminal_language
+from nghitruong.cli import (
+    CommandError,
+    Subparsers,
+    command_parser,
+    load_settings,
+    terminal_language,
+)
 from nghitruong.cli.export import select_session_in
 from nghitruong.cli.verify import place_of, report_mismatch
 from office.kit.priority import lower_priority
 from office.record.recordings.rules import AudioTimeline, plan_of
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-    from collections.abc import Callable, Iterable
-    from pathlib import Path
-
-    from db.journal import Row
-    from hub.meeting.media.clips import Plan, Progress
-    from hub.record.folder import RecordLocation
-    from nghitruong.cli import Subparsers
 
 
 def add_parser(subparsers: Subparsers) -> None:

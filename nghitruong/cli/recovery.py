@@ -6,21 +6,17 @@ Every step can be repeated, so after a power cut the next start finishes the wor
 import shutil
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from hub.auth import keys, recovery
 from hub.record import backups, disks, installations
 from hub.record.restore import install_record
 from hub.record.transfer import TransferError
-from hub.settings import FILE
+from hub.settings import FILE, Settings
 from nghitruong.cli.restore import fill_database, lock_folder
 from office.admin.backups import extras
 from office.admin.backups.restoring import MOUNT_FILE, REPLACE_ACCOUNTS_FILE, is_empty
 from office.admin.backups.trusted import restore_trusted
 from office.kit.database.backup import backup_store, copy_office, has_changes
-
-if TYPE_CHECKING:
-    from hub.settings import Settings
 
 BEGUN = "begun"
 

@@ -6,19 +6,21 @@ import os
 import platform
 import sys
 import time
+from argparse import Namespace
+from collections.abc import Iterable
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import msgspec
 import segno
 
 from hub.catalogue import text
 from hub.clock import localtime
-from hub.settings import raise_descriptor_limit
+from hub.settings import Settings, raise_descriptor_limit
 from nghitruong.app.storage import AlreadyServed
 from nghitruong.cli import (
     DEFAULT_DATA,
     CommandError,
+    Subparsers,
     command_parser,
     load_settings,
     path,
@@ -27,22 +29,13 @@ from nghitruong.cli import (
 from nghitruong.cli.address_check import check_address
 from nghitruong.cli.serve_command import add_address, settings_of
 from nghitruong.rehearsal import folder, notes
-from nghitruong.rehearsal.figures import Verdict, figures
-from nghitruong.rehearsal.prepare import prepare
+from nghitruong.rehearsal.figures import Figures, Verdict, figures
+from nghitruong.rehearsal.prepare import Links, Prepared, prepare
 from nghitruong.rehearsal.process import NotServing
 from nghitruong.rehearsal.report import report
 from nghitruong.rehearsal.run import FACTORS, Bounds, Rehearsal
 from nghitruong.rehearsal.server import FIXED
 from nghitruong.rehearsal.verification import prove
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-    from collections.abc import Iterable
-
-    from hub.settings import Settings
-    from nghitruong.cli import Subparsers
-    from nghitruong.rehearsal.figures import Figures
-    from nghitruong.rehearsal.prepare import Links, Prepared
 
 USUAL = 85  # delegates, where no real session says how many
 LEAST, MOST = 6, 500

@@ -1,7 +1,7 @@
 """Lets an administrator who has lost their password or phone back in, from the server's shell."""
 
 import json
-from typing import TYPE_CHECKING
+from argparse import Namespace
 
 from db.engine import live_engine, office_engine, write
 from hub.auth import keys, links
@@ -11,16 +11,12 @@ from hub.catalogue import text
 from hub.clock import Clock
 from nghitruong.cli import (
     CommandError,
+    Subparsers,
     command_parser,
     has_record,
     load_settings,
     terminal_language,
 )
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-
-    from nghitruong.cli import Subparsers
 
 
 def add_parser(subparsers: Subparsers) -> None:

@@ -2,11 +2,13 @@
 
 import os
 import sys
-from contextlib import contextmanager, suppress
+from argparse import Namespace
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import AbstractContextManager, contextmanager, suppress
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec import structs
 from sqlalchemy.exc import DBAPIError
@@ -17,7 +19,7 @@ from hub.auth.audit import sheet_holder
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.record import backups
-from hub.record.backup_writer import SETTINGS, BackupWriteError
+from hub.record.backup_writer import SETTINGS, BackupWriteError, Heads
 from hub.record.choosing import Choice, choose_backup, open_backup
 from hub.record.dump import NoTool
 from hub.record.folder import RecordLocation
@@ -28,10 +30,12 @@ from hub.record.proof import check_witness
 from hub.record.replay import VerificationError
 from hub.record.restore import find_backup, find_on_disk, has_links, install_record, is_taken, stage
 from hub.record.transfer import TransferError, transfer_record
+from hub.settings import Settings
 from nghitruong.app import portal_lease
 from nghitruong.app.storage import AlreadyServed, lock
 from nghitruong.cli import (
     CommandError,
+    Subparsers,
     command_parser,
     load_settings,
     restore_keys,
@@ -58,17 +62,8 @@ from office.admin.backups.trusted import restore_trusted
 from office.kit.database import backup as office_backup
 from office.kit.database.verify import VerifiedOffice
 
-if TYPE_CHECKING:
-    from argparse import Namespace
-    from collections.abc import Callable, Iterator, Sequence
-    from contextlib import AbstractContextManager
-
-    from hub.record.backup_writer import Heads
-    from hub.settings import Settings
-    from nghitruong.cli import Subparsers
-
-    Prepare = Callable[[Path], "Proof"]
-    BringExtras = Callable[[Settings], AbstractContextManager[None]]
+type Prepare = Callable[[Path], Proof]
+type BringExtras = Callable[[Settings], AbstractContextManager[None]]
 
 
 class Proof(NamedTuple):

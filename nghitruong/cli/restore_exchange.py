@@ -1,6 +1,6 @@
 """Warns that a restored backup lacks what was exchanged with other bodies after it was made."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from sqlalchemy import select
 from sqlalchemy.exc import DBAPIError
@@ -10,9 +10,6 @@ from hub.catalogue import text
 from hub.record import backups
 from nghitruong.cli import terminal_language
 from office.exchange.tables import inbox, outbox
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 
 def has_exchanged(folder: Path) -> bool:

@@ -2,8 +2,8 @@
 
 import json
 import os
+from argparse import Namespace
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import DBAPIError, SQLAlchemyError
 
@@ -15,14 +15,10 @@ from hub.clock import Clock
 from hub.errors import UserError
 from hub.record.choosing import find_keys
 from hub.record.installations import installation_of
+from hub.settings import Settings
 from nghitruong.cli import CommandError, load_settings, terminal_language
 from nghitruong.cli.storage_errors import unreadable
 from nghitruong.cli.verify import ask_for_code, place_of
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-
-    from hub.settings import Settings
 
 
 def run(arguments: Namespace) -> int:

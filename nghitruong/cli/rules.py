@@ -2,25 +2,26 @@
 
 import json
 import sys
-from typing import TYPE_CHECKING, Any
+from argparse import Namespace
+from typing import Any
 
 from db.engine import LIVE_FILE
 from hub.catalogue import catalogue, text
 from hub.meeting.kinds import Base
-from hub.meeting.rules.rule_table import rule_table
+from hub.meeting.rules.rule_table import RuleTable, SettingLine, rule_table
 from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Rule
 from hub.record.folder import sessions, verify_session
 from hub.record.replay import VerificationError
-from nghitruong.cli import CommandError, command_parser, load_settings, terminal_language
+from nghitruong.cli import (
+    CommandError,
+    Subparsers,
+    command_parser,
+    load_settings,
+    terminal_language,
+)
 from nghitruong.cli.export import select_session_in
 from nghitruong.cli.verify import place_of
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-
-    from hub.meeting.rules.rule_table import RuleTable, SettingLine
-    from hub.meeting.state.vote_state import Rule
-    from nghitruong.cli import Subparsers
 
 Json = dict[str, Any]
 

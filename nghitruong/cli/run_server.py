@@ -1,13 +1,12 @@
 """Runs the server of a hub, an edge or the portal."""
 
 import signal
+from socket import socket
 from typing import TYPE_CHECKING
 
 from nghitruong.cli import CommandError
 
 if TYPE_CHECKING:
-    from socket import socket
-
     from nghitruong.app.server import Server
 
 

@@ -2,23 +2,20 @@
 
 import json
 import sys
-from typing import TYPE_CHECKING, Any
+from argparse import Namespace
+from typing import Any
 
 from hub.catalogue import text
+from hub.settings import Settings
 from nghitruong.cli import (
     CommandError,
+    Subparsers,
     command_parser,
     has_record,
     load_settings,
     non_empty,
     terminal_language,
 )
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-
-    from hub.settings import Settings
-    from nghitruong.cli import Subparsers
 
 NOTHING_FOUND = 1  # as grep ends
 

@@ -5,10 +5,11 @@ import gc
 import logging
 import os
 import sys
-from collections.abc import Callable, Coroutine
+from argparse import Namespace
+from collections.abc import Callable, Coroutine, Iterator, Sequence
 from contextlib import suppress
 from functools import cache, partial
-from typing import TYPE_CHECKING
+from socket import socket
 
 from sqlalchemy.exc import SQLAlchemyError
 
@@ -21,6 +22,7 @@ from hub.auth.keys import FILE, is_lost, is_missing, read_spares, restrict_permi
 from hub.auth.shared_recovery import share_at_start
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.settings import Settings
 from hub.systemd import runtime_directory
 from nghitruong.app import portal_lease
 from nghitruong.app.application import Application
@@ -29,7 +31,7 @@ from nghitruong.app.launcher import publish_address
 from nghitruong.app.portal_feed import send_bulletins
 from nghitruong.app.portal_process import supervise_portal
 from nghitruong.app.saved_bulletin import portal_saves_bulletin, save_bulletins
-from nghitruong.app.server import create_server, do_nothing
+from nghitruong.app.server import Server, create_server, do_nothing
 from nghitruong.app.sleep import mark_sittings
 from nghitruong.cli import CommandError, terminal_language
 from nghitruong.cli.address_check import check_address
@@ -39,14 +41,6 @@ from nghitruong.cli.run_server import run_server
 from nghitruong.cli.serve_command import settings_of
 from nghitruong.demo.office import install_demo_hooks
 from office.admin.audit.settings_file import log_hub_settings
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-    from collections.abc import Iterator, Sequence
-    from socket import socket
-
-    from hub.settings import Settings
-    from nghitruong.app.server import Server
 
 Callback = Callable[[], None]
 Work = Callable[[], Coroutine[None, None, None]]

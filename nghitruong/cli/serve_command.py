@@ -1,20 +1,15 @@
 """The arguments of `serve`. It opens its port before it loads the server, which takes a while."""
 
+from argparse import ArgumentParser, Namespace
 from contextlib import ExitStack
-from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.memory import share_one_heap
+from hub.settings import Settings
 from hub.systemd import take_sockets
 from nghitruong.app.sockets import try_listening
-from nghitruong.cli import command_parser, load_settings, non_empty, terminal_language
+from nghitruong.cli import Subparsers, command_parser, load_settings, non_empty, terminal_language
 from office.kit.priority import use_batch_scheduling
-
-if TYPE_CHECKING:
-    from argparse import ArgumentParser, Namespace
-
-    from hub.settings import Settings
-    from nghitruong.cli import Subparsers
 
 
 def add_parser(subparsers: Subparsers) -> None:

@@ -1,17 +1,19 @@
 """Says who signed a PDF, and whether it has changed since."""
 
 import sys
-from typing import TYPE_CHECKING
+from argparse import Namespace
 
 import msgspec
 
 from hub.catalogue import text
-from nghitruong.cli import CommandError, command_parser, load_settings, path, terminal_language
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-
-    from nghitruong.cli import Subparsers
+from nghitruong.cli import (
+    CommandError,
+    Subparsers,
+    command_parser,
+    load_settings,
+    path,
+    terminal_language,
+)
 
 NOT_VALID = 1
 

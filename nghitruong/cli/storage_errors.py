@@ -1,21 +1,16 @@
 """What to say, and how to end, where a record can't be read: the cause and the cure."""
 
 import os
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from sqlalchemy.exc import DBAPIError
 
-from hub.record.backup_writer import BackupMismatch
+from hub.record.backup_writer import BackupMismatch, BackupWriteError
 from hub.record.dump import NoTool, ToolFailed
 from hub.record.failures import ReadFailure, classify_failure
 from hub.record.integrity import NotReadable
 from nghitruong.cli import CommandError, TemporaryError, load_settings
 from nghitruong.cli.ownership import DENIED, FULL, permission_error
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from hub.record.backup_writer import BackupWriteError
 
 # 2 is a wrong call, or a record that is not what was recorded; with the others nothing is known
 # against it.

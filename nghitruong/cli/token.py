@@ -1,18 +1,14 @@
 """Runs the agent for a USB token on the signer's own PC."""
 
 import re
+from argparse import Namespace
 from contextlib import suppress
 from getpass import getpass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from hub.catalogue import text
 from hub.errors import UserError
-from nghitruong.cli import CommandError, non_empty, plain_parser, terminal_language
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-
-    from nghitruong.cli import Subparsers
+from nghitruong.cli import CommandError, Subparsers, non_empty, plain_parser, terminal_language
 
 PORT = 8750
 ORIGIN = re.compile(r"(https?://[^/\s]+)(/\S*)?")

@@ -2,8 +2,9 @@
 
 import json
 import sys
+from argparse import ArgumentParser, Namespace
 from getpass import getpass
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from sqlalchemy.exc import DBAPIError
 
@@ -21,20 +22,20 @@ from hub.record.dump import NoTool
 from hub.record.folder import RecordLocation, verify_sessions
 from hub.record.integrity import NotReadable
 from hub.record.packing import unpacked
-from hub.record.proof import check_witness, find_digests
+from hub.record.proof import VerifiedSession, check_witness, find_digests
 from hub.record.replay import VerificationError
-from nghitruong.cli import CommandError, command_parser, load_settings, path, terminal_language
+from nghitruong.cli import (
+    CommandError,
+    Subparsers,
+    command_parser,
+    load_settings,
+    path,
+    terminal_language,
+)
 from nghitruong.cli.storage_errors import not_done, unreadable
 from office.kit.database.backup import verify_backup, verify_office
+from office.kit.database.verify import VerifiedOffice
 from office.kit.files.store import open_store
-
-if TYPE_CHECKING:
-    from argparse import ArgumentParser, Namespace
-    from pathlib import Path
-
-    from hub.record.proof import VerifiedSession
-    from nghitruong.cli import Subparsers
-    from office.kit.database.verify import VerifiedOffice
 
 
 def add_parser(subparsers: Subparsers) -> None:

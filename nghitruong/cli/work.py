@@ -5,22 +5,16 @@ import os
 import pickle
 import signal
 import sys
-from argparse import SUPPRESS
+from argparse import SUPPRESS, Namespace
+from collections.abc import Callable
 from threading import Thread
-from typing import TYPE_CHECKING
 
 from hub import logs
 from hub.memory import GrowthCollector, freeze_loaded, share_one_heap
-from nghitruong.cli import CommandError, command_parser, has_record, load_settings
+from hub.settings import Settings
+from nghitruong.cli import CommandError, Subparsers, command_parser, has_record, load_settings
 from nghitruong.demo.office import install_demo_hooks
 from office.kit.priority import lower_priority
-
-if TYPE_CHECKING:
-    from argparse import Namespace
-    from collections.abc import Callable
-
-    from hub.settings import Settings
-    from nghitruong.cli import Subparsers
 
 
 def add_parser(subparsers: Subparsers) -> None:

@@ -1,10 +1,12 @@
 """A made-up commune's petitions and its consent, beside a provincial council."""
 
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from datetime import date, timedelta
+
+from sqlalchemy import Engine
 
 from db.engine import write
 from hub.clock import localtime
+from hub.settings import Settings
 from nghitruong.demo.office.registers import CLERK
 from office.centre.sharing import operations as sharing
 from office.centre.sharing.counting import count_totals
@@ -12,7 +14,7 @@ from office.exchange.level_messages import TOTALS
 from office.exchange.outbox import wake
 from office.exchange.passing.commune import pass_up
 from office.exchange.rounds import ROUND
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.council.profile import call_with_profile, current_profile
 from office.kit.council.store import load_profile
 from office.kit.jobs.queue import schedule
@@ -20,14 +22,6 @@ from office.kit.jobs.worker import Worker
 from office.petitions import store
 from office.petitions.directory import Directory
 from office.petitions.rules import Level, Source, State
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
 
 DAY = timedelta(days=1)
 # Each commune passes up another one, so that the province sees no duplicates.

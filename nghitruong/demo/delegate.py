@@ -1,28 +1,24 @@
 """A simulated delegate: looks at a tablet's parts and, after a while, acts as people do."""
 
 import asyncio
-from typing import TYPE_CHECKING, Any
+import random
+from collections.abc import Iterator
+from typing import Any
 
+from hub.meeting.base import Command
 from hub.meeting.kinds import AttendanceKind, Choice
 from hub.meeting.personnel.sheet_ballots import DropSheet
 from hub.meeting.questioning.question_requests import RegisterQuestion
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.speaking.speakers import AskToSpeak
+from hub.meeting.verifiable.encrypted_ballots import DropEncryptedBallot
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.room_hands import ReportHands
 from hub.meeting.votes.secret_ballots import DropSecretBallot
 from hub.meeting.votes.vote_start import ReadyToVote
 from nghitruong.demo.box.voter import Voter
 from nghitruong.demo.orders import GUIDED_SECONDS
-from nghitruong.demo.screen import Refusal, Unanswered
-
-if TYPE_CHECKING:
-    import random
-    from collections.abc import Iterator
-
-    from hub.meeting.base import Command
-    from hub.meeting.verifiable.encrypted_ballots import DropEncryptedBallot
-    from nghitruong.demo.screen import SocketScreen
+from nghitruong.demo.screen import Refusal, SocketScreen, Unanswered
 
 WEIGHTS = (86, 8, 6)
 LEVELS = (62, 30, 8)  # how a hundred rate somebody

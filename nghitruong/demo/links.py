@@ -1,10 +1,11 @@
 """The ways into a demonstration: links for its people and displays, cookies for the rest."""
 
+from collections.abc import Callable, Iterator
 from functools import cache, partial
-from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec import Struct
+from sqlalchemy import Connection
 
 from db.engine import write
 from hub.addresses import WILDCARD_HOSTS
@@ -14,22 +15,15 @@ from hub.auth.links import Purpose
 from hub.auth.service import ClientInfo, Door
 from hub.catalogue import text
 from hub.meeting.base import HALL, HUB_ACTOR
-from hub.meeting.people import Party, Role
+from hub.meeting.people import Party, Person, Role
 from hub.meeting.sitting.home import HOME
+from hub.meeting.state.meeting import Meeting
+from hub.settings import Settings
 from hub.web.users import cookie_name
+from nghitruong.app.application import Application
 from nghitruong.demo import cast
 from nghitruong.demo.office.feedback_messages import link_to_judge
 from nghitruong.demo.orders import Actor, Cookies, Feed, Orders
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.meeting.people import Person
-    from hub.meeting.state.meeting import Meeting
-    from hub.settings import Settings
-    from nghitruong.app.application import Application
 
 OUR_OWN = ActingUser(HUB_ACTOR, "")
 SHOWN_DELEGATES = 3

@@ -4,16 +4,14 @@ import json
 import re
 import secrets
 from base64 import b64decode, b64encode, encodebytes
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from threading import Lock, Thread
 from time import monotonic
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct, field
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Sequence
 
 PARTNER = "mo-phong"
 SECRET = "simulated-secret"

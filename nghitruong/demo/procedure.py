@@ -1,11 +1,11 @@
 """What the demonstration's council decides beside its resolutions: programme, people, lists."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 from hub.catalogue import text
 from hub.meeting.agenda.agenda_versions import ProposeAgendaChange
 from hub.meeting.agenda.insertion import InsertItem
-from hub.meeting.base import HALL
+from hub.meeting.base import HALL, Command
 from hub.meeting.kinds import Form, SeriesKind, SubjectKind
 from hub.meeting.personnel.election_ballots import PrepareElection
 from hub.meeting.personnel.elections import Nominate, PlanElection
@@ -13,6 +13,7 @@ from hub.meeting.personnel.sheet_counts import ConfirmSheets, EnterSheets
 from hub.meeting.personnel.sheet_setup import PrepareRating
 from hub.meeting.personnel.sheets import LineTally, SheetLine, SheetMark
 from hub.meeting.state.election_state import Nomination, Post
+from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.amendments import ProposeAmendment
 from hub.meeting.votes.committee import ChooseCommittee
@@ -23,13 +24,7 @@ from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from hub.meeting.votes.vote_subjects import of_candidates
 from nghitruong.demo.decisions import POST, Amendment, load_decisions
 
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Item, Meeting
-
-    Do = Callable[[str, Command, float], Meeting]
+type Do = Callable[[str, Command, float], Meeting]
 
 
 class Procedure:

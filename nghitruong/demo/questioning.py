@@ -1,12 +1,12 @@
 """What was asked, answered and promised in the demonstration, and the questioning still to come."""
 
+from collections.abc import Callable
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec import Struct
 
-from hub.meeting.base import HALL
+from hub.meeting.base import HALL, Command
 from hub.meeting.questioning.office_holders import ListOfficeHolder
 from hub.meeting.questioning.oral_answers import GiveAnswer
 from hub.meeting.questioning.promises import CapturePromise
@@ -18,16 +18,11 @@ from hub.meeting.questioning.written_answers import DeferAnswer
 from hub.meeting.rules.day_count import day_of
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.state.question_state import InWriting
 from nghitruong.demo.texts import read_text
 
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Item, Meeting
-
-    Do = Callable[[str, Command, float], Meeting]
+type Do = Callable[[str, Command, float], Meeting]
 
 
 class _Group(Struct, frozen=True):

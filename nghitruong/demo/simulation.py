@@ -4,12 +4,13 @@ import asyncio
 import random
 import sys
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 import msgspec
 from websockets.exceptions import WebSocketException
 
+from hub.meeting.base import Command
 from hub.meeting.media.admission import Admit
+from hub.meeting.people import Party
 from hub.meeting.rules.setting_table import ChangeSettings
 from hub.meeting.sitting.home import AttendFromHome
 from hub.settings import raise_descriptor_limit
@@ -20,10 +21,6 @@ from nghitruong.demo.box.tablet import BoxTablet
 from nghitruong.demo.delegate import SEEN_AGAIN_SECONDS, SimulatedDelegate, SimulatedOperator
 from nghitruong.demo.orders import Actor, Cookies, Feed, Orders
 from nghitruong.demo.screen import Refusal, SocketScreen, Unanswered
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Command
-    from hub.meeting.people import Party
 
 AGAIN_SECONDS = (0.5, 3.0)
 RECORDED_SECONDS = 30 * 60

@@ -3,14 +3,14 @@
 import random
 from datetime import datetime, timedelta
 from importlib.resources import files
-from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec.structs import replace
 
+from hub.app.operations import SubmitCommand
 from hub.catalogue import text
 from hub.meeting.agenda.agenda import FinishItem, StartItem
-from hub.meeting.base import HALL, HUB_ACTOR, SECOND, CommandContext
+from hub.meeting.base import HALL, HUB_ACTOR, SECOND, Command, CommandContext
 from hub.meeting.kinds import AttendanceKind, Choice, ItemKind, Mark, SubjectKind
 from hub.meeting.media.admission import Admit
 from hub.meeting.people import Role, Sex
@@ -19,13 +19,13 @@ from hub.meeting.sitting.attendance import RecordAttendance, present_delegates
 from hub.meeting.sitting.group_rooms import members_of
 from hub.meeting.sitting.home import AttendFromHome
 from hub.meeting.sitting.rooms import AppointPresiding
-from hub.meeting.sitting.session import OpenSitting, PlanSession
+from hub.meeting.sitting.session import OpenSitting, Plan, PlanSession
 from hub.meeting.sitting.sittings import CloseSitting
 from hub.meeting.sitting.summaries import AppointGroupSecretary, SendSummary
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
-from hub.meeting.state.meeting import Meeting, SeatPlan, Sitting
+from hub.meeting.state.meeting import Item, Meeting, SeatPlan, Sitting
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
@@ -38,12 +38,6 @@ from nghitruong.demo.questioning import Questioning
 from nghitruong.demo.texts import read_text
 from office.session.reading import read_session
 from office.session.reading.commands import plan_of
-
-if TYPE_CHECKING:
-    from hub.app.operations import SubmitCommand
-    from hub.meeting.base import Command
-    from hub.meeting.sitting.session import Plan
-    from hub.meeting.state.meeting import Item
 
 MINUTE = 60 * SECOND
 ABSENT = 5

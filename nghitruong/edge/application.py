@@ -3,28 +3,25 @@
 import asyncio
 import logging
 import time
+from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from hub import wire
+from hub.bulletin import Bulletin
 from hub.clock import Clock
 from hub.errors import UserError
-from hub.feed import SILENT_SECONDS, FeedStream, parse_stream
+from hub.feed import SILENT_SECONDS, FeedBeat, FeedMessage, FeedStream, parse_stream
 from hub.media_frames import Caption, Recording
-from hub.meeting.base import SECOND, CommandContext
+from hub.meeting.base import SECOND, Command, CommandContext
 from hub.metrics import AT_ONCE, HubMetrics
+from hub.screens import Screen
 from hub.wire import frame
 from nghitruong.edge.mirror import UNREADABLE, Mirror
 from nghitruong.edge.subscriber import FeedSubscriber
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Sequence
-
     from hub.batch import OutcomeCallback
-    from hub.bulletin import Bulletin
-    from hub.feed import FeedBeat, FeedMessage
-    from hub.meeting.base import Command
-    from hub.screens import Screen
     from hub.settings import Settings
 
 log = logging.getLogger(__name__)

@@ -2,28 +2,21 @@
 
 import asyncio
 import logging
+from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
-from typing import TYPE_CHECKING
 
 from starlette.applications import Starlette
 from starlette.middleware import Middleware
-from starlette.responses import JSONResponse
-from starlette.routing import Route, WebSocketRoute
+from starlette.requests import Request
+from starlette.responses import JSONResponse, Response
+from starlette.routing import BaseRoute, Route, WebSocketRoute
 
 from hub.web.bundle import load_bundle
 from hub.web.security import BodyLimitMiddleware, SecurityHeadersMiddleware, TrustedOriginMiddleware
+from nghitruong.edge.application import EdgeApplication
 from nghitruong.edge.endpoint import EdgeEndpoint
 from nghitruong.edge.metrics import EdgeMetrics
 from portal.pages import public_routes
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Callable
-
-    from starlette.requests import Request
-    from starlette.responses import Response
-    from starlette.routing import BaseRoute
-
-    from nghitruong.edge.application import EdgeApplication
 
 log = logging.getLogger(__name__)
 

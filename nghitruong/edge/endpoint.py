@@ -5,7 +5,9 @@ Every socket that is turned away is told why by its closing code and, in one wor
 
 import logging
 import secrets
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
+
+from starlette.websockets import WebSocket
 
 from hub.auth.keys import token_digest
 from hub.conversation import TRY_LATER, Conversation, serve_socket
@@ -16,13 +18,8 @@ from hub.screens import Screen
 from hub.socket import EXTENSION, LiveProtocol
 from hub.web.users import prefixed_cookie_name
 from nghitruong.app.endpoint import NOT_ALLOWED, NOT_SIGNED_IN, reject_socket
-from nghitruong.edge.application import Viewer
-
-if TYPE_CHECKING:
-    from starlette.websockets import WebSocket
-
-    from nghitruong.edge.application import EdgeApplication
-    from nghitruong.edge.mirror import Mirror
+from nghitruong.edge.application import EdgeApplication, Viewer
+from nghitruong.edge.mirror import Mirror
 
 log = logging.getLogger(__name__)
 

@@ -1,8 +1,10 @@
 """An edge's figures for a scraper, which brings the token of the settings."""
 
 from collections import Counter
+from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
+from starlette.requests import Request
 from starlette.responses import PlainTextResponse, Response
 from starlette.routing import Route
 
@@ -11,11 +13,8 @@ from nghitruong.app.metrics import MEASURES, Measure, histogram, scalar_metric
 from nghitruong.app.monitor import outbox_sizes
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-
     from prometheus_client import CollectorRegistry
     from prometheus_client.metrics_core import Metric
-    from starlette.requests import Request
 
     from nghitruong.edge.application import EdgeApplication
 

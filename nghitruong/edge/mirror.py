@@ -6,6 +6,7 @@ later sees the same. What does not follow on is not shown: the whole is read fir
 
 import struct
 from collections import deque
+from collections.abc import Callable, Iterator
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
@@ -13,15 +14,12 @@ import msgspec
 
 from hub import wire
 from hub.meeting.merge import diff, merge
-from hub.meeting.views import parts_for
+from hub.meeting.views import Json, parts_for
 from hub.screens import Screen, ScreenSet
 from hub.wire import frame
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
     from hub.feed import FeedMessage, FeedStream
-    from hub.meeting.views import Json
 
 MOST_KEPT = 256
 _patch_of = msgspec.json.Decoder(wire.Patch).decode

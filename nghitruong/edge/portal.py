@@ -2,31 +2,25 @@
 
 import asyncio
 from collections import Counter
+from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
 from math import inf
+from pathlib import Path
 from time import monotonic
-from typing import TYPE_CHECKING
 
 import uvicorn
+from starlette.types import ASGIApp, Receive, Scope, Send
 
 from hub.app.address_monitor import AddressMonitor
+from hub.bulletin import Bulletin
 from hub.feed import BEAT_SECONDS, SILENT_SECONDS
-from hub.settings import raise_descriptor_limit
+from hub.settings import Settings, raise_descriptor_limit
 from nghitruong.app.portal_feed import receive_bulletins
 from nghitruong.app.server import OPTIONS, Server, do_nothing, listen_options, tls_options
 from nghitruong.app.sleep import bulletin_between_sittings
 
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from starlette.types import ASGIApp, Receive, Scope, Send
-
-    from hub.bulletin import Bulletin
-    from hub.settings import Settings
-
-    Take = Callable[[Bulletin], None]
+type Take = Callable[[Bulletin], None]
 
 BODY_SECONDS = 300.0  # photos come over a weak mobile network
 FIRST_NEWS_SECONDS = 1.5

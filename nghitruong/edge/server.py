@@ -1,17 +1,14 @@
 """Serving an edge over HTTP and WebSockets, the same way a full hub is served."""
 
 import logging
-from typing import TYPE_CHECKING
 
 import uvicorn
 
 from hub.app.address_monitor import AddressMonitor
 from hub.settings import raise_descriptor_limit
 from nghitruong.app.server import OPTIONS, Server, do_nothing, listen_options
+from nghitruong.edge.application import EdgeApplication
 from nghitruong.edge.asgi import create_asgi_app
-
-if TYPE_CHECKING:
-    from nghitruong.edge.application import EdgeApplication
 
 log = logging.getLogger(__name__)
 

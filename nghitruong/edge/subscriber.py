@@ -3,20 +3,24 @@
 import asyncio
 import logging
 import time
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable, Iterable
+from typing import Any
 
 import msgspec
+from redis.asyncio.client import PubSub
 from redis.exceptions import RedisError
 
-from hub.feed import BEAT_SECONDS, FeedKeys, decode_beat, decode_message, parse_stream
+from hub.feed import (
+    BEAT_SECONDS,
+    FeedBeat,
+    FeedKeys,
+    FeedMessage,
+    FeedStream,
+    decode_beat,
+    decode_message,
+    parse_stream,
+)
 from hub.redis_client import async_redis_client
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-
-    from redis.asyncio.client import PubSub
-
-    from hub.feed import FeedBeat, FeedMessage, FeedStream
 
 log = logging.getLogger(__name__)
 

@@ -1,28 +1,23 @@
 """The forms with which a technician sets up an account, signs in and changes the password."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 from starlette.concurrency import run_in_threadpool
+from starlette.requests import Request
 from starlette.responses import RedirectResponse, Response
 
 from hub.auth import credentials, devices, forms, links, sessions, sign_in, totp
 from hub.auth.service import DAY, ClientInfo
+from hub.auth.sessions import Session
 from hub.errors import UserError
 from hub.meeting.base import SECOND
 from hub.web.links import SECRET, enrolment_context, password_context, read_new_password
 from hub.web.users import DEVICE_DAYS, device_id, prefixed_cookie_name
 from nghitruong.province.rendering import render
 from nghitruong.province.sign_in import SESSION_SECONDS
+from nghitruong.province.technicians import Technicians
 
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from starlette.requests import Request
-
-    from hub.auth.sessions import Session
-    from nghitruong.province.technicians import Technicians
-
-    Form = dict[str, str]
+type Form = dict[str, str]
 
 
 def client_address(request: Request) -> str:

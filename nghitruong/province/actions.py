@@ -3,7 +3,8 @@
 import asyncio
 import os
 from functools import partial
-from typing import TYPE_CHECKING, Annotated, Literal
+from pathlib import Path
+from typing import Annotated, Literal
 
 from msgspec import Meta, Struct
 
@@ -12,17 +13,13 @@ from hub.errors import UserError
 from hub.settings import Settings
 from hub.web.requests import Upload
 from nghitruong.province import commune_list, maintenance, moving, releases, restore_plan
+from nghitruong.province.council import Council
+from nghitruong.province.province import Province
 from nghitruong.province.records import State
 from office.kit.files import viruses
 from office.kit.tables.isolation import read_in_child
 from office.kit.tables.messages import format_problem
 from office.kit.tables.problems import Unreadable
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from nghitruong.province.council import Council
-    from nghitruong.province.province import Province
 
 Name = Literal[
     "add",

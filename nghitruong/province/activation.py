@@ -9,17 +9,15 @@ import logging
 import os
 import signal
 import socket
+from collections.abc import AsyncIterator, Callable
 from contextlib import ExitStack, asynccontextmanager, nullcontext, suppress
+from pathlib import Path
 from time import monotonic
-from typing import IO, TYPE_CHECKING, NamedTuple
+from typing import IO, NamedTuple
 
 from hub.app.media_process import stop_process
 from nghitruong.app.sockets import BACKLOG
 from nghitruong.province.commands import STOP_SECONDS
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Callable
-    from pathlib import Path
 
 log = logging.getLogger(__name__)
 

@@ -2,7 +2,6 @@
 
 import logging
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from msgspec import DecodeError, Struct, json
 
@@ -11,11 +10,8 @@ from hub.catalogue import text
 from hub.errors import UserError
 from hub.meeting.base import SECOND
 from hub.settings import BadSettings, load
-from nghitruong.province.settings import PAGE_HOST
+from nghitruong.province.settings import PAGE_HOST, ProvinceSettings
 from office.kit.notices.sender import RETRY_INTERVAL, send_mail
-
-if TYPE_CHECKING:
-    from nghitruong.province.settings import ProvinceSettings
 
 log = logging.getLogger(__name__)
 

@@ -3,25 +3,20 @@
 import asyncio
 import logging
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 import msgspec
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import write
-from hub.auth.audit import AuditAction, record_audit
+from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.errors import UserError
-from nghitruong.province.actions import perform
+from nghitruong.province.actions import Action, perform
+from nghitruong.province.province import Province
+from nghitruong.province.settings import ProvinceSettings
+from nghitruong.province.technicians import Technicians
 from office.admin.audit import forwarding, syslog
 from office.admin.audit.settings_file import log_settings
 from office.kit.connections import ServiceError
-
-if TYPE_CHECKING:
-    from hub.auth.audit import ActingUser
-    from nghitruong.province.actions import Action
-    from nghitruong.province.province import Province
-    from nghitruong.province.settings import ProvinceSettings
-    from nghitruong.province.technicians import Technicians
 
 CURSOR_FILE = "syslog.json"
 log = logging.getLogger(__name__)

@@ -13,11 +13,11 @@ from hub import progress
 from hub.auth.audit import shell_user
 from hub.errors import UserError
 from nghitruong.app.storage import is_locked
+from nghitruong.province.settings import ProvinceSettings
 from nghitruong.province.status import ProvinceStatus
 
 if TYPE_CHECKING:
     from nghitruong.province.actions import Action
-    from nghitruong.province.settings import ProvinceSettings
 
 TIMEOUT_SECONDS = 180.0  # reading a list may take a while
 START_SECONDS = 30.0

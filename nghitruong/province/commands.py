@@ -3,6 +3,7 @@
 import asyncio
 import os
 from contextlib import suppress
+from pathlib import Path
 from subprocess import DEVNULL, PIPE
 from tempfile import TemporaryFile
 from typing import IO, TYPE_CHECKING
@@ -10,12 +11,10 @@ from typing import IO, TYPE_CHECKING
 from hub.app.media_process import stop_process
 from hub.settings import PREFIX
 from hub.settings_env import KEY_VARIABLE, UNPREFIXED
+from nghitruong.province.settings import ProvinceSettings
 
 if TYPE_CHECKING:
-    from pathlib import Path
-
     from nghitruong.province.records import Record
-    from nghitruong.province.settings import ProvinceSettings
 
 STOP_SECONDS = 15.0
 COMMAND_SECONDS = 4 * 3600.0

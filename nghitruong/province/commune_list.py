@@ -1,7 +1,7 @@
 """Read the list of a province's communes, from a file or from typed lines."""
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from msgspec import Struct
 
@@ -9,18 +9,14 @@ from office.exchange.edxml.messages import ORGAN_ID
 from office.kit.council.profile import CouncilLevel
 from office.kit.tables.findings import Findings
 from office.kit.tables.formats import open_file
+from office.kit.tables.grid import Grid
 from office.kit.tables.problems import Unreadable
 from office.kit.tables.reader import read_tables
 from office.kit.tables.review import Decisions
+from office.kit.tables.rows import Row
 from office.kit.tables.schema import Schema, Table
 from office.places.register import COMMUNES
 from office.profile.rules import is_abolished, parse_name
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from office.kit.tables.grid import Grid
-    from office.kit.tables.rows import Row
 
 MAX_COMMUNES = 500
 LONGEST_PLACE = 80

@@ -4,11 +4,12 @@ Only the server's own user can open it, so it needs no sign-in.
 """
 
 from http import HTTPStatus
-from typing import TYPE_CHECKING, cast
+from typing import cast
 
 import msgspec
 from starlette.applications import Starlette
 from starlette.concurrency import run_in_threadpool
+from starlette.requests import Request
 from starlette.responses import PlainTextResponse, Response
 from starlette.routing import Route
 
@@ -16,16 +17,12 @@ from hub.auth.audit import ActingUser
 from hub.errors import UserError
 from nghitruong.province.actions import Action
 from nghitruong.province.audit_log import AuditLog
+from nghitruong.province.province import Province
 from nghitruong.province.settings import PAGE_HOST
+from nghitruong.province.sign_in import SignIn
 from nghitruong.province.status import province_status
+from nghitruong.province.technicians import Technicians
 from nghitruong.province.watch import save_records
-
-if TYPE_CHECKING:
-    from starlette.requests import Request
-
-    from nghitruong.province.province import Province
-    from nghitruong.province.sign_in import SignIn
-    from nghitruong.province.technicians import Technicians
 
 
 def control_application(province: Province, sign_in: SignIn, technicians: Technicians) -> Starlette:

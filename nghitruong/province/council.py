@@ -4,9 +4,11 @@ import asyncio
 import logging
 import os
 import sqlite3
+from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager, closing, contextmanager, suppress
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 import msgspec
 from msgspec.structs import replace
@@ -22,14 +24,8 @@ from nghitruong.app import sleep
 from nghitruong.province import commands, records
 from nghitruong.province.activation import Program, Service, ServicePool
 from nghitruong.province.commands import CommandFailed
-from nghitruong.province.records import Prepared, Report, State
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Iterator
-    from pathlib import Path
-
-    from nghitruong.province.records import Record
-    from nghitruong.province.settings import ProvinceSettings
+from nghitruong.province.records import Prepared, Record, Report, State
+from nghitruong.province.settings import ProvinceSettings
 
 log = logging.getLogger(__name__)
 

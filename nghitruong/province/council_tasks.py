@@ -1,9 +1,8 @@
 """Prepare a council's folder and report on it. This runs in a process of that council's own."""
 
 from contextlib import ExitStack
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Engine, select
 
 from db.engine import live_engine
 from db.migrate import upgrade
@@ -15,6 +14,7 @@ from hub.catalogue import text
 from hub.clock import machine_time
 from hub.errors import UserError
 from hub.meeting.base import HUB_ACTOR
+from hub.settings import Settings
 from nghitruong.province.records import Prepared, Report
 from office.admin.health.tables import health_problem
 from office.kit.changes import change
@@ -24,11 +24,6 @@ from office.kit.files.quota import used_mb
 from office.kit.jobs.wake import next_wake
 from office.profile.forms import ProfileForm
 from office.profile.operations import save_profile, switch_modules
-
-if TYPE_CHECKING:
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
 
 
 def prepare_council(settings: Settings, name: str = "", *, link: bool = False) -> Prepared:

@@ -1,7 +1,6 @@
 """The councils of the demonstration's province, prepared in this process."""
 
 from contextlib import ExitStack
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
@@ -11,12 +10,10 @@ from hub.meeting.people import Role
 from nghitruong.demo.communes import add_commune_data
 from nghitruong.demo.links import OUR_OWN
 from nghitruong.demo.office.registers import CLERK
+from nghitruong.province.council import Council
 from nghitruong.province.council_tasks import open_databases, prepare_council
 from nghitruong.province.records import State
 from office.kit.council.profile import CouncilLevel
-
-if TYPE_CHECKING:
-    from nghitruong.province.council import Council
 
 # With whether each shares its totals.
 COMMUNES = (

@@ -2,7 +2,7 @@
 
 from hmac import compare_digest
 from tempfile import TemporaryFile
-from typing import IO, TYPE_CHECKING
+from typing import IO
 
 import msgspec
 from msgspec import Struct
@@ -17,15 +17,13 @@ from hub.auth.keys import token_digest
 from hub.errors import UserError
 from hub.web.rendering import error_message
 from hub.web.security import limit_body
+from nghitruong.province.province import Province
 from nghitruong.province.records import State
 from office.exchange.edxml.faults import CHUNK, LIMIT
 from office.exchange.ends.axis import Answer, Delivery, Failure
 from office.exchange.ends.folder import FolderEnd
 from office.exchange.ends.packages import chunks_of, digest_of
 from office.exchange.ends.port import Progress, Rejected
-
-if TYPE_CHECKING:
-    from nghitruong.province.province import Province
 
 
 class About(Struct, rename="camel"):

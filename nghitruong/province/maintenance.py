@@ -1,7 +1,7 @@
 """What the technician does to one council: prepare, suspend, upgrade or remove it."""
 
 import asyncio
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import msgspec
 from msgspec.structs import replace
@@ -11,15 +11,9 @@ from hub.errors import UserError
 from hub.record.installations import own_backups
 from hub.settings import Settings
 from nghitruong.province.commands import CommandFailed, run_command
-from nghitruong.province.council import FAILURES
+from nghitruong.province.council import FAILURES, Council
 from nghitruong.province.records import Prepared, State
-from nghitruong.province.releases import version_key
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from nghitruong.province.council import Council
-    from nghitruong.province.releases import Release
+from nghitruong.province.releases import Release, version_key
 
 
 async def prepare(council: Council) -> None:

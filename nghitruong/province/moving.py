@@ -3,8 +3,9 @@
 import asyncio
 import os
 import shutil
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import msgspec
 from msgspec.structs import replace
@@ -19,16 +20,11 @@ from hub.record.installations import owners
 from hub.settings import FILE as SETTINGS_FILE
 from hub.settings_file import format_settings, read_settings_file
 from nghitruong.province.commands import run_command
+from nghitruong.province.council import Council
 from nghitruong.province.notices import Notice
 from nghitruong.province.records import Prepared, State
 from nghitruong.province.settings import GATEWAY_HOST
 from office.profile.rules import parse_name
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
-    from nghitruong.province.council import Council
 
 STAGED = "data-incoming"
 

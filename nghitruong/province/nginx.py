@@ -4,18 +4,14 @@ import os
 import re
 import shutil
 import subprocess
+from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from string import Template
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING
 
 from hub.errors import UserError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from nghitruong.province.settings import ProvinceSettings
+from nghitruong.province.settings import ProvinceSettings
 
 STOP_SECONDS = 10
 

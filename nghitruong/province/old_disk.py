@@ -3,7 +3,8 @@
 import logging
 from contextlib import suppress
 from itertools import count
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
 from sqlalchemy import select
 from sqlalchemy.exc import SQLAlchemyError
@@ -19,15 +20,11 @@ from hub.record.replay import VerificationError
 from nghitruong.province import records
 from nghitruong.province.records import Record, Report, State
 from nghitruong.province.restoring import newest_backups
+from nghitruong.province.settings import ProvinceSettings
 from office.exchange.tables import listed
 from office.kit.council.profile import CouncilLevel
 from office.kit.council.tables import looks
 from office.profile.rules import parse_name
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from nghitruong.province.settings import ProvinceSettings
 
 log = logging.getLogger(__name__)
 

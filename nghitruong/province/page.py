@@ -2,9 +2,9 @@
 
 import shutil
 from collections import Counter
+from collections.abc import Awaitable, Callable
 from functools import partial, wraps
 from hmac import compare_digest
-from typing import TYPE_CHECKING
 
 import msgspec
 from starlette.applications import Starlette
@@ -14,6 +14,7 @@ from starlette.middleware import Middleware
 from starlette.requests import Request
 from starlette.responses import PlainTextResponse, RedirectResponse, Response
 from starlette.routing import Mount, Route
+from starlette.types import ASGIApp, Receive, Scope, Send
 
 from hub.auth import accounts, sessions
 from hub.auth.audit import ActingUser, AuditAction
@@ -22,6 +23,7 @@ from hub.auth.networks import may_administer
 from hub.catalogue import LANGUAGES, text
 from hub.errors import UserError
 from hub.record.question_tables import as_csv
+from hub.settings import Settings
 from hub.web.download import file_response
 from hub.web.routes import BaseStaticFiles
 from hub.web.security import BodyLimitMiddleware, SecurityHeadersMiddleware, TrustedOriginMiddleware
@@ -29,22 +31,15 @@ from nghitruong.province import actions, moving, releases
 from nghitruong.province.account_pages import AccountPages, client_address
 from nghitruong.province.audit_log import AuditLog
 from nghitruong.province.commands import log_file
+from nghitruong.province.province import Province
 from nghitruong.province.rendering import render
+from nghitruong.province.sign_in import SignIn
 from nghitruong.province.status import province_status
 from nghitruong.province.technicians import Technicians
 from office.admin.audit.report import HEADINGS, LogReport
 from office.kit.log_export import csv_chunks
 
-if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable
-
-    from starlette.types import ASGIApp, Receive, Scope, Send
-
-    from hub.settings import Settings
-    from nghitruong.province.province import Province
-    from nghitruong.province.sign_in import SignIn
-
-    Handler = Callable[["TechnicianPage", Request], Awaitable[Response]]
+type Handler = Callable[[TechnicianPage, Request], Awaitable[Response]]
 
 LANGUAGE_COOKIE = "nt-language"
 PASSWORD_PATH = "/password"

@@ -3,6 +3,7 @@
 import asyncio
 import logging
 from collections import deque
+from collections.abc import Awaitable, Callable, Iterable
 from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING
@@ -17,18 +18,17 @@ from nghitruong.province.council import POLL_SECONDS, Council, Limits
 from nghitruong.province.notices import Notice
 from nghitruong.province.records import Record, State
 from nghitruong.province.releases import Release, own_release, release_in
+from nghitruong.province.settings import ProvinceSettings
 from office.exchange.ends.folder import DIRECTORY
 from office.exchange.ends.port import Agency
 from office.kit.council.profile import CouncilLevel
 from office.profile.rules import parse_name
 
 if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable, Iterable
-
     from nghitruong.province.commune_list import Entry
-    from nghitruong.province.settings import ProvinceSettings
 
-    Work = Callable[[Council], Awaitable[Notice | list[Notice] | None]]
+
+type Work = Callable[[Council], Awaitable[Notice | list[Notice] | None]]
 
 log = logging.getLogger(__name__)
 

@@ -2,10 +2,11 @@
 
 import logging
 import re
+from collections.abc import Collection, Iterator
 from datetime import datetime
 from enum import StrEnum, auto
 from itertools import count
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import msgspec
 from msgspec import Struct
@@ -15,10 +16,6 @@ from nghitruong.province.settings import GATEWAY_HOST, HUB_PREFIX, PAGE_HOST
 from office.kit.council.profile import COUNCIL, LEVEL_WORDS, CouncilLevel
 from office.kit.tables.words import normalize_text
 from office.places.rules import toned
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-    from pathlib import Path
 
 log = logging.getLogger(__name__)
 

@@ -5,7 +5,7 @@ All of it is sealed with the province's recovery code, in a folder named after t
 
 from contextlib import suppress
 from hashlib import sha256
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from msgspec import Struct, json, structs
 
@@ -17,12 +17,8 @@ from hub.record.backups import sync_to_disk
 from nghitruong.province import records
 from nghitruong.province.records import Record, State
 from nghitruong.province.settings import FILE as SETTINGS_FILE
+from nghitruong.province.settings import ProvinceSettings
 from office.exchange.ends.folder import PACKAGE
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from nghitruong.province.settings import ProvinceSettings
 
 FOLDER = "nghitruong.province-{}"  # no council's name has a dot
 FILES = ("records", "records.copy")

@@ -4,10 +4,9 @@ import re
 import sys
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-if TYPE_CHECKING:
-    from nghitruong.province.settings import ProvinceSettings
+from nghitruong.province.settings import ProvinceSettings
 
 
 class Release(NamedTuple):

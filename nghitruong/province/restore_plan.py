@@ -8,7 +8,7 @@ import shutil
 from contextlib import suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -27,9 +27,7 @@ from nghitruong.province.province import Province
 from nghitruong.province.records import Record, State
 from nghitruong.province.records_backup import Saved
 from nghitruong.province.restoring import holds_work
-
-if TYPE_CHECKING:
-    from nghitruong.province.settings import ProvinceSettings
+from nghitruong.province.settings import ProvinceSettings
 
 # nginx is configured with them, and a running server listens by them.
 ADDRESS_SETTINGS = ("domain", "scheme", "port", "sockets_at")

@@ -2,7 +2,8 @@
 
 import asyncio
 from contextlib import suppress
-from typing import TYPE_CHECKING
+from datetime import datetime
+from pathlib import Path
 
 from msgspec.structs import replace
 
@@ -14,14 +15,9 @@ from hub.record import backups
 from hub.record.installations import backups_of, note_owners, owners
 from nghitruong.province import moving
 from nghitruong.province.commands import CommandFailed
+from nghitruong.province.council import Council
 from nghitruong.province.notices import Notice
 from nghitruong.province.records import Report, State
-
-if TYPE_CHECKING:
-    from datetime import datetime
-    from pathlib import Path
-
-    from nghitruong.province.council import Council
 
 MAX_TRIES = 3  # backups of one council, if the newest are damaged
 NO_BACKUP = ("cli.restore_none", "doors.recovery_other_sheet", "doors.recovery_no_keys")

@@ -3,10 +3,12 @@
 import asyncio
 import os
 import signal
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import uvicorn
+from starlette.applications import Starlette
 
 from hub.settings import raise_descriptor_limit
 from nghitruong.app.server import OPTIONS
@@ -16,18 +18,11 @@ from nghitruong.province.control import control_application
 from nghitruong.province.gateway import Gateway
 from nghitruong.province.page import TechnicianPage
 from nghitruong.province.province import Province
-from nghitruong.province.settings import GATEWAY_HOST, PAGE_HOST
+from nghitruong.province.settings import GATEWAY_HOST, PAGE_HOST, ProvinceSettings
 from nghitruong.province.sign_in import SignIn
 from nghitruong.province.unavailable import unavailable_application
 from nghitruong.province.watch import keep_records_saved, mail_failures, save_records
 from nghitruong.province.workers import share_workers
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from starlette.applications import Starlette
-
-    from nghitruong.province.settings import ProvinceSettings
 
 OWNER_ONLY = 0o600
 WITH_NGINX = 0o660

@@ -1,17 +1,14 @@
 """How each council is, for the technician's page and command."""
 
 from datetime import datetime
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
 from hub.catalogue import catalogue, text
 from hub.web.rendering import error_message
+from nghitruong.province.council import Council
+from nghitruong.province.province import Province
 from nghitruong.province.records import State
-
-if TYPE_CHECKING:
-    from nghitruong.province.council import Council
-    from nghitruong.province.province import Province
 
 NEARLY_FULL = 0.9
 

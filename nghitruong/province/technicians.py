@@ -1,25 +1,20 @@
 """The technicians' personal accounts: a council's sign-in code on a database of its own."""
 
 import re
+from collections.abc import Callable
 from threading import Lock
-from typing import TYPE_CHECKING
 
 from db.engine import LIVE_FILE, live_engine
 from db.migrate import upgrade
 from hub.auth import accounts, cleanup, idle, keys, links, sessions
 from hub.auth.audit import shell_user
 from hub.auth.service import AuthService
+from hub.auth.sessions import Session
 from hub.clock import machine_time
 from hub.errors import UserError
 from hub.meeting.people import Role
 from hub.settings import Settings
-from nghitruong.province.settings import PAGE_HOST
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.auth.sessions import Session
-    from nghitruong.province.settings import ProvinceSettings
+from nghitruong.province.settings import PAGE_HOST, ProvinceSettings
 
 LOGIN = re.compile(r"[a-z][a-z0-9._-]{1,39}")
 IDLE_MINUTES = 5

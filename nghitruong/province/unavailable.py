@@ -1,25 +1,20 @@
 """The page to which nginx turns when a host name has no council that answers."""
 
-from typing import TYPE_CHECKING
-
 from starlette.applications import Starlette
 from starlette.middleware import Middleware
+from starlette.requests import Request
+from starlette.responses import Response
 from starlette.routing import Mount, Route
 
 from hub.catalogue import text
 from hub.settings import Settings
 from hub.web.routes import BaseStaticFiles
 from hub.web.security import SecurityHeadersMiddleware
+from nghitruong.province.council import Council
+from nghitruong.province.province import Province
 from nghitruong.province.records import State
 from nghitruong.province.rendering import render
 from nghitruong.province.settings import HUB_PREFIX
-
-if TYPE_CHECKING:
-    from starlette.requests import Request
-    from starlette.responses import Response
-
-    from nghitruong.province.council import Council
-    from nghitruong.province.province import Province
 
 REASONS = {
     State.NEW: "province.away_for_now",

@@ -2,7 +2,6 @@
 
 import asyncio
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from hub.auth import recovery
 from hub.catalogue.errors import describe_os_error
@@ -13,12 +12,10 @@ from hub.web.rendering import error_message
 from nghitruong.province import records_backup
 from nghitruong.province.alerts import Alerts
 from nghitruong.province.council import POLL_SECONDS
+from nghitruong.province.province import Province
+from nghitruong.province.records import Record
+from nghitruong.province.settings import ProvinceSettings
 from nghitruong.province.status import failures_of
-
-if TYPE_CHECKING:
-    from nghitruong.province.province import Province
-    from nghitruong.province.records import Record
-    from nghitruong.province.settings import ProvinceSettings
 
 SAVE_SECONDS = 10.0  # for which a command or the server's end waits
 

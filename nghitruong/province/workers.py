@@ -5,11 +5,8 @@ Heavy jobs ask through `office.kit.jobs.slots`. Hubs ask another instance, throu
 """
 
 import asyncio
+import socket
 from contextlib import suppress
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    import socket
 
 GRANTED, WANTED = b"G", b"W"  # as in the client, whose package would load the whole office
 MAX_WAITING = 1000

@@ -1,13 +1,10 @@
 """The report of a rehearsal on one sheet of A4: the verdict first, then what it rests on."""
 
 from math import log10
-from typing import TYPE_CHECKING
 
 from nghitruong.rehearsal.figures import LIMIT_MS, Verdict
+from nghitruong.rehearsal.report import Bar, Report, Table
 from office.kit.pdf import GREY, SANS, SERIF, A4PdfWriter
-
-if TYPE_CHECKING:
-    from nghitruong.rehearsal.report import Bar, Report, Table
 
 COLOURS = {
     Verdict.READY: (0x2E, 0x6B, 0x3F),

@@ -1,6 +1,6 @@
 """The council of a rehearsal: as many delegates as the real one, none of them real."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -9,9 +9,6 @@ from hub.meeting.people import Person, Role
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.session import Plan
 from hub.meeting.state.meeting import Item, Session, Sitting
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 CLERK, TECHNICIAN, ADMINISTRATOR = "C1", "K1", "A0"
 LONG = 300  # seconds: the chair closes every vote by hand

@@ -5,19 +5,16 @@ import random
 import secrets
 import time
 from collections.abc import Callable, Coroutine
-from typing import TYPE_CHECKING, Any, NamedTuple
+from ssl import SSLContext
+from typing import Any, NamedTuple
 
 from websockets.exceptions import WebSocketException
 
 from db.faults import STORAGE_FAULTS
+from hub.meeting.base import Command
+from hub.meeting.merge import Json
 from hub.web.rehearsal import ID_PREFIX
 from nghitruong.demo.screen import Refusal, SocketScreen, Unanswered
-
-if TYPE_CHECKING:
-    from ssl import SSLContext
-
-    from hub.meeting.base import Command
-    from hub.meeting.merge import Json
 
 # Keeps a screen open in the background, under a name.
 Stay = Callable[[Coroutine[Any, Any, None], str], None]

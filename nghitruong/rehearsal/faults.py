@@ -7,14 +7,12 @@ from typing import TYPE_CHECKING
 
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import ContinueVote
-from nghitruong.rehearsal.crowd import tablets_on
+from nghitruong.rehearsal.crowd import Delegate, tablets_on
 from nghitruong.rehearsal.notes import Strike, Struck, TabletsReturned
-from nghitruong.rehearsal.sitting import TABLETS_PRESS_WITHIN
+from nghitruong.rehearsal.sitting import TABLETS_PRESS_WITHIN, Hall
 
 if TYPE_CHECKING:
-    from nghitruong.rehearsal.crowd import Delegate
     from nghitruong.rehearsal.process import HubProcess
-    from nghitruong.rehearsal.sitting import Hall
 
 PRESS_WITHIN = 4.0  # seconds: the strikes fall while some have pressed and some have not
 CUT_AFTER, KILL_AFTER = 0.8, 2.4

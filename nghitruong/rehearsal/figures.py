@@ -1,8 +1,9 @@
 """What the notes of a rehearsal amount to: latencies, capacity, weak tablets, and the verdict."""
 
+from collections.abc import Iterable, Iterator, Sequence
 from enum import StrEnum
 from itertools import pairwise
-from typing import TYPE_CHECKING, Literal
+from typing import Literal
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -11,6 +12,7 @@ from nghitruong.rehearsal.notes import (
     Began,
     Ended,
     Ending,
+    Note,
     Phase,
     Proven,
     StepBegan,
@@ -24,11 +26,6 @@ from nghitruong.rehearsal.notes import (
     Told,
     notes_of_kind,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-
-    from nghitruong.rehearsal.notes import Note
 
 LIMIT_MS = 1000.0  # what happens is on the last screen within a second
 SLOW_TRIP_MS = 300.0

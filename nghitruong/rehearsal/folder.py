@@ -2,7 +2,9 @@
 
 import os
 import shutil
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator
+from pathlib import Path
+from typing import NamedTuple
 
 from sqlalchemy.exc import DBAPIError
 
@@ -12,16 +14,11 @@ from hub import journal_tail
 from hub.meeting.kinds import Mark
 from hub.meeting.sitting.attendance import total_delegates
 from hub.meeting.sitting.session import SessionPlanned
+from hub.meeting.state.meeting import Meeting
 from hub.record.replay import VerificationError, replay
 from hub.record.sketch import council_journals
 from hub.settings import FILE as SETTINGS_FILE
 from nghitruong.app.storage import LOCK_FILE, lock
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from hub.meeting.state.meeting import Meeting
 
 SIGN = "rehearsal.sign"  # lies in every folder that a rehearsal has made its own
 ALLOWED = frozenset({SETTINGS_FILE, LOCK_FILE})

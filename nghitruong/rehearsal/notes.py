@@ -1,14 +1,11 @@
 """What a rehearsal writes down while it goes on; its report is computed from nothing else."""
 
+from collections.abc import Iterable
 from enum import StrEnum
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import msgspec
 from msgspec import Struct
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-    from pathlib import Path
 
 
 class Phase(StrEnum):

@@ -2,7 +2,8 @@
 
 import ssl
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
 from msgspec import Struct
 
@@ -18,16 +19,12 @@ from hub.auth.service import ClientInfo, Door
 from hub.catalogue import text
 from hub.meeting.base import HALL, HUB_ACTOR, CommandContext
 from hub.meeting.sitting.session import PlanSession
+from hub.settings import Settings
 from hub.web.users import cookie_name
 from nghitruong.app.application import Application
 from nghitruong.rehearsal.council import CHAIR, CLERK, TECHNICIAN, delegate_id, rehearsal_plan
 from nghitruong.rehearsal.crowd import Address
 from nghitruong.rehearsal.server import Orders
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from hub.settings import Settings
 
 OUR_OWN = ActingUser(HUB_ACTOR, "")
 EVERYWHERE = ("0.0.0.0", "::", "")

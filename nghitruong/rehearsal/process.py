@@ -3,14 +3,10 @@
 import asyncio
 import contextlib
 import sys
-from typing import TYPE_CHECKING
 
 import msgspec
 
-from nghitruong.rehearsal.server import READY
-
-if TYPE_CHECKING:
-    from nghitruong.rehearsal.server import Orders
+from nghitruong.rehearsal.server import READY, Orders
 
 START_SECONDS = 30.0
 STOP_SECONDS = 8.0

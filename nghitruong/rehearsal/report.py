@@ -1,19 +1,13 @@
 """The page the technician takes along: what was found, put into words."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from msgspec import Struct
 
 from hub.catalogue import text
 from hub.clock import localtime
-from nghitruong.rehearsal.figures import Verdict
-from nghitruong.rehearsal.notes import Ending
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from nghitruong.rehearsal.figures import Figures, Step, Tablet, Waits
-    from nghitruong.rehearsal.notes import Struck
+from nghitruong.rehearsal.figures import Figures, Step, Tablet, Verdict, Waits
+from nghitruong.rehearsal.notes import Ending, Struck
 
 MOST_TABLETS = 8  # as many rows as the page has room for; the others are counted
 

@@ -3,23 +3,18 @@
 import asyncio
 import signal
 import time
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Callable, Coroutine
+from typing import Any, NamedTuple
 
 from nghitruong.demo.screen import Refusal
 from nghitruong.rehearsal.council import CHAIR, CLERK, delegate_id
 from nghitruong.rehearsal.crowd import Crowd, Delegate, Lag, tablets_on
 from nghitruong.rehearsal.faults import broken_vote
 from nghitruong.rehearsal.figures import LIMIT_MS, worst_of
-from nghitruong.rehearsal.notes import Ending, StepBegan, StepEnded, TabletSeen
+from nghitruong.rehearsal.notes import Ending, Notebook, StepBegan, StepEnded, TabletSeen
+from nghitruong.rehearsal.prepare import Prepared
 from nghitruong.rehearsal.process import HubProcess, NotServing
 from nghitruong.rehearsal.sitting import Hall
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Coroutine
-    from typing import Any
-
-    from nghitruong.rehearsal.notes import Notebook
-    from nghitruong.rehearsal.prepare import Prepared
 
 FACTORS = (1, 2, 4)
 ENOUGH = 2.5  # a sitting twice as large may take so many times as long

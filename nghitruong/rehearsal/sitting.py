@@ -4,10 +4,10 @@ import asyncio
 import random
 import time
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.meeting.agenda.agenda import FinishItem, StartItem
+from hub.meeting.base import Command
 from hub.meeting.kinds import Choice
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.membership import AddPerson
@@ -22,13 +22,8 @@ from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from nghitruong.rehearsal.council import LONG, delegate, items_of, sitting_id
-from nghitruong.rehearsal.crowd import tablets_on
-from nghitruong.rehearsal.notes import Ballot, Phase, Told
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Command
-    from nghitruong.rehearsal.crowd import Crowd, Delegate, Recorded, Stay
-    from nghitruong.rehearsal.notes import Notebook
+from nghitruong.rehearsal.crowd import Crowd, Delegate, Recorded, Stay, tablets_on
+from nghitruong.rehearsal.notes import Ballot, Notebook, Phase, Told
 
 ENTER_SECONDS = 60.0
 SEE_SECONDS = 10.0

@@ -4,10 +4,12 @@ import asyncio
 import json
 import os
 import sys
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Iterator
+from pathlib import Path
 
 from db import journal
 from db.engine import read_only_engine
+from hub.meeting.base import Event
 from hub.meeting.registry import decode_event
 from hub.meeting.sitting.membership import PersonAdded
 from hub.meeting.sitting.notices import MessageSent
@@ -15,15 +17,8 @@ from hub.meeting.sitting.rehearsal import NoticeShown
 from hub.meeting.votes.ballots import BallotCast
 from hub.settings import PREFIX
 from hub.web.rehearsal import ID_PREFIX
-from nghitruong.rehearsal.notes import Proven, TabletSeated, TabletShowed
+from nghitruong.rehearsal.notes import Ballot, Note, Proven, TabletSeated, TabletShowed
 from nghitruong.rehearsal.server import APART
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-    from pathlib import Path
-
-    from hub.meeting.base import Event
-    from nghitruong.rehearsal.notes import Ballot, Note
 
 SESSION = 1
 VERIFY_SECONDS = 120.0

@@ -4,25 +4,19 @@ A subject is the key of the business that an item stands for, such as `draft:12`
 item in each meeting. `wording` is a fingerprint of the title that the item was given.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterable
+from typing import NamedTuple
 
-from sqlalchemy import or_, select
+from sqlalchemy import ColumnElement, Connection, ScalarSelect, or_, select
 
 from hub.meeting.agenda.programme import DropItem
 from hub.meeting.kinds import ItemStage
-from hub.meeting.sitting.schedule import Timing
+from hub.meeting.sitting.schedule import Schedule, Timing
+from hub.meeting.state.meeting import Item, Meeting
+from hub.web.requests import PageRequest
+from hub.web.users import Site
 from office.agenda.tables import AgendaLink, links
 from office.kit.database.records import fetch_all
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import ColumnElement, Connection, ScalarSelect
-
-    from hub.meeting.sitting.schedule import Schedule
-    from hub.meeting.state.meeting import Item, Meeting
-    from hub.web.requests import PageRequest
-    from hub.web.users import Site
 
 
 class Placement(NamedTuple):

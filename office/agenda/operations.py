@@ -6,38 +6,32 @@ database. A `change` is a transaction of that database. The notice is the one th
 session.
 """
 
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from hashlib import sha256
 from itertools import count
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.agenda.programme import ChangeItem, DropItem
+from hub.meeting.base import Command, CommandContext
 from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import ItemKind, ItemStage
+from hub.meeting.state.meeting import Item, Meeting
+from hub.web.requests import PageRequest
+from hub.web.users import Site
 from office.agenda.links import is_coming, item_column, linked_item, placements, save_link
 from office.convening.queries import issue_of, on_paper
 from office.documents.tables import documents
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.fingerprints import fingerprint_of, new_form_id
 from office.session.access import FORM_TIMEOUT, command_context
 from office.session.agenda import agenda_items, renumber
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.meeting.base import Command, CommandContext
-    from hub.meeting.state.meeting import Item, Meeting
-    from hub.web.requests import PageRequest
-    from hub.web.users import Site
-    from office.kit.changes import Change
 
 WHY_MOVED = text("vi", "agenda.why_moved")
 

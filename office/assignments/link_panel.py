@@ -5,11 +5,12 @@ what it opens, such as a task.
 """
 
 from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlencode
 
 from msgspec import Struct
 from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.errors import NotFound, UserError
@@ -26,9 +27,6 @@ from office.kit.forms import EmailField, Form
 from office.kit.link_keys import VALID_DAYS
 from office.kit.notices.outbox import Outbox
 from office.units.addresses import address_of, earlier_address, remember_address
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
 
 EVENTS_PER_PAGE = 30
 

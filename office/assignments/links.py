@@ -4,37 +4,30 @@ A link is a row that lets one body open one subject, such as a task, without sig
 is given by its id. A key is the secret in the link's URL; a link may have several, and they expire.
 """
 
+from collections.abc import Iterable
 from contextlib import suppress
 from enum import StrEnum, auto
 from functools import partial
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import Any, Protocol
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import Column, ColumnElement, select, true
-from starlette.responses import HTMLResponse
+from sqlalchemy import Column, ColumnElement, Connection, Row, Table, select, true
+from starlette.responses import HTMLResponse, Response
 
 from db.engine import write
 from hub.auth.audit import ActingUser
 from hub.auth.service import MINUTE
 from hub.errors import UserError
 from hub.web.access import ANYBODY
+from hub.web.requests import PageRequest
 from office.assignments.tables import events
+from office.kit.changes import Change
 from office.kit.database.records import Record
 from office.kit.link_keys import LinkKeys
-from office.kit.slice import Page
+from office.kit.slice import Handler, Page
 from office.kit.zalo.views import link_consent
 from office.units.addresses import address_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection, Row, Table
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.slice import Handler
 
 MAX_LINKS = 20  # for one subject and body
 

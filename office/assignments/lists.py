@@ -4,13 +4,16 @@ An item is one piece of owed work. Each kind of item, such as tasks or petitions
 `Worklist`. A view is a named filter of a list, such as "owed".
 """
 
+from collections.abc import Iterator, Mapping
 from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
-from sqlalchemy import func, literal, select, union_all
+from sqlalchemy import ColumnElement, Connection, Select, func, literal, select, union_all
+from starlette.responses import Response
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.assignments.kinds import Worklist, assignment_kinds
 from office.kit.database.records import Record, fetch_all
 from office.kit.paging import Paginator
@@ -19,14 +22,6 @@ from office.kit.rights import actor_of
 from office.kit.search.sources import joined
 from office.kit.text import gist
 from office.kit.today import Todo
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from sqlalchemy import ColumnElement, Connection, Select
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 PATH = "/office/assignments"
 PAGE_SIZE = 25

@@ -5,35 +5,30 @@ the id of what it opens. A kind is a kind of work, such as tasks or petitions. A
 mail.
 """
 
+from collections.abc import Iterator
 from contextlib import ExitStack
+from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Row, select
 
 from db.engine import write
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
 from hub.meeting.base import SECOND
+from hub.settings import Settings
 from office.assignments.kinds import Reminders, assignment_kinds, load_owed
 from office.assignments.links import BodyLink, LinkFields
 from office.kit.database.records import Record, fetch_all, fetch_one
+from office.kit.jobs import Job
 from office.kit.notices.outbox import LANGUAGE, Outbox, fresh_key, next_mail
 from office.kit.notices.rules import mail_time
 from office.kit.notices.sender import deliver_mail
 from office.kit.tables.cells import format_value
 from office.kit.zalo.outbox import announce_mail
 from office.outgoing.tables import outgoing
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import date
-
-    from sqlalchemy import Connection, Row
-
-    from hub.settings import Settings
-    from office.kit.jobs import Job
 
 JOB_NAME = "assignments.reminding"
 MAX_LINES = 100  # in one mail

@@ -9,12 +9,13 @@ negative before it. A mark is the stored record of a sent reminder. To escalate 
 body's heads and whoever assigned the work.
 """
 
+from collections.abc import Sequence
 from datetime import date, timedelta
 from functools import cache
 from itertools import batched
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, Select, select
 
 from db.engine import write
 from hub.clock import localtime
@@ -33,11 +34,6 @@ from office.kit.notices.rules import late_reminder_day
 from office.kit.pieces import pieces
 from office.kit.tables.cells import format_value
 from office.kit.text import gist
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import ColumnElement, Connection, Select
 
 BATCH_SIZE = 5  # subjects that share their queries
 LONGEST_HOLIDAYS = timedelta(days=31)  # by which days off can bring a reminder forward

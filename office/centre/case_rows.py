@@ -5,7 +5,9 @@ a list. The wall is the command centre's large screen.
 """
 
 from datetime import date
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
+
+from sqlalchemy import ColumnElement
 
 from hub.catalogue import text
 from office.centre.rules import Work
@@ -15,18 +17,13 @@ from office.feedback import store as feedback
 from office.feedback.rules import format_code
 from office.feedback.tables import cases
 from office.kit.database.records import Record
-from office.kit.rights import may
+from office.kit.rights import Actor, may
 from office.kit.tables.cells import format_value
 from office.letters import store as letters
 from office.petitions import store as petitions
 from office.registers.books import IN
 from office.registers.permissions import OVERSEE
 from office.tasks import store as tasks
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement
-
-    from office.kit.rights import Actor
 
 LONGEST_TITLE = 200
 # The columns of `FeedbackLine` and `DocumentLine` beyond those of every `CaseLine`.

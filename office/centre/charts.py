@@ -3,16 +3,13 @@
 The command centre's page, its large screen and the periodic report all draw this chart.
 """
 
+from collections.abc import Iterator, Sequence
 from itertools import count, takewhile
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from hub.catalogue import text
+from office.centre.rules import Month
 from office.kit.formats import format_number
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from office.centre.rules import Month
 
 WIDTH, HEIGHT = 530, 300
 LEFT, RIGHT, TOP, BOTTOM = 56, 420, 14, 250

@@ -5,18 +5,16 @@ council may choose to send to the province.
 """
 
 from datetime import date
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from sqlalchemy import select
 
+from hub.web.requests import PageRequest
 from office.exchange.level_messages import TOTALS
 from office.exchange.levels import Relation, communes_of, is_listed_as, territory_of
 from office.exchange.tables import totals
 from office.kit.database.records import Record, fetch_all
 from office.kit.text import capfirst
-
-if TYPE_CHECKING:
-    from hub.web.requests import PageRequest
 
 
 class ReceivedTotals(Record, frozen=True):

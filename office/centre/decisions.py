@@ -5,11 +5,12 @@ action that it waits for next. The wall is the command centre's large screen, wh
 all work.
 """
 
+from collections.abc import Iterator
 from datetime import date, timedelta
 from textwrap import shorten
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import func
+from sqlalchemy import Connection, func
 
 from hub.catalogue import text
 from office.centre.case_rows import CaseLine, summarize_publicly
@@ -20,11 +21,6 @@ from office.centre.rules import Category, Work
 from office.centre.steps import step_of
 from office.centre.work_kinds import shape_of
 from office.kit.formats import format_number
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
 
 # The next steps that are decisions, the most pressing first, each with the post that takes it.
 DECIDED_BY = {

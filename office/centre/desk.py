@@ -5,12 +5,15 @@ Every figure links to the list of the cases that it counts. An unproven case was
 evidence. "Older" cases have been overdue since before the period.
 """
 
+from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from sqlalchemy import func
+from starlette.responses import Response
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.centre import links
 from office.centre.charts import lay_out_trend
 from office.centre.communes import has_communes, shared_totals
@@ -32,13 +35,6 @@ from office.kit.rights.groups import LEADERS
 from office.kit.text import capfirst
 from office.kit.today import Todo
 from office.ledger.verdicts import verdict_counts
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 COLUMNS = tuple(Category(field) for field in Count._fields)
 

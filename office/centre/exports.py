@@ -4,31 +4,27 @@ A case is one item of any kind of work, such as a petition, a letter or a task. 
 authority that is responsible for a case.
 """
 
+from collections.abc import Iterator, Mapping
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.centre.case_rows import CaseLine, reads_titles, summarize_work
 from office.centre.desk import COLUMNS, PeriodTable
 from office.centre.filters import PageScope
 from office.centre.lists import about, title_of
 from office.centre.periods import parse_period
-from office.centre.rules import Work
+from office.centre.rules import Count, Work
 from office.centre.selection import Selection
 from office.kit.download import download, make_file
 from office.kit.formats import format_number
 from office.kit.rendering import paper_mark
 from office.kit.rights import actor_of
 from office.petitions.report.workbook import as_workbook
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.centre.rules import Count
 
 MOST = 60_000  # more than a province has in a year
 # A CSV file is read by programs: its headings are these, in every language.

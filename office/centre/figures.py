@@ -7,10 +7,11 @@ SQL columns that describes one kind of work.
 """
 
 from collections import defaultdict
+from datetime import date
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import false, func, literal_column, select
+from sqlalchemy import ColumnElement, Connection, Select, false, func, literal_column, select
 
 from office.centre.holders import body_on, counts_on
 from office.centre.periods import PROVINCE, Period, Scope
@@ -20,11 +21,6 @@ from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import (
     for_delegation,
 )
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection, Select
 
 
 def category_conditions(shape: Shape, today: date) -> dict[Category, ColumnElement[bool]]:

@@ -4,23 +4,17 @@ A scope is the part of the work that the command centre counts: that of one comm
 responsible authority), or of the whole province.
 """
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.centre.figures import Figures
 from office.centre.periods import MONTH, QUARTER, YEAR, Period, Scope, parse_scope
 from office.kit.derived_columns import text_key
 from office.kit.rights.tables import unit
 from office.kit.text import capfirst, format_timestamp
 from office.places.queries import gazetteer
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
 
 OFFERED = {MONTH: 24, QUARTER: 8, YEAR: 6}
 Options = dict[str, list[tuple[str, str]]]  # values with their labels, under each heading

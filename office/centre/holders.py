@@ -4,15 +4,32 @@ A case is one item of any kind of work, such as a petition, a letter or a task. 
 while it is the authority responsible for it. A hand-over is a change of that body.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Sequence
+from datetime import date
+from typing import Any
 
-from sqlalchemy import Integer, Text, case, cast, func, literal_column, select, true
+from sqlalchemy import (
+    ColumnElement,
+    Connection,
+    Integer,
+    Select,
+    Table,
+    Text,
+    case,
+    cast,
+    func,
+    literal_column,
+    select,
+    true,
+)
 from sqlalchemy.ext.compiler import compiles
+from sqlalchemy.sql.compiler import SQLCompiler
 from sqlalchemy.sql.functions import FunctionElement
 
 from hub.catalogue import text
 from office.centre.rules import Handover, Work
 from office.centre.sql_days import DayOf
+from office.centre.work_kinds import Shape
 from office.feedback.tables import cases
 from office.kit.database.tables import changed_rows, changes
 from office.letters.rules import Act
@@ -21,15 +38,6 @@ from office.petitions.tables import petitions
 from office.tasks import store as task_records
 from office.tasks.rules import Status
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection, Select, Table
-    from sqlalchemy.sql.compiler import SQLCompiler
-
-    from office.centre.work_kinds import Shape
 
 # A document's body is its author, and an incoming paper has none: neither is handed over.
 TABLES = {Work.FEEDBACK: cases, Work.PETITIONS: petitions, Work.LETTERS: letters, Work.TASKS: tasks}

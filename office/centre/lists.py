@@ -5,11 +5,15 @@ authority that is responsible for a case. The filter `step` is the action that a
 `word` is its reporter's verdict: a rating, or reopening it.
 """
 
+from collections.abc import Iterator
 from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from starlette.responses import Response
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.centre import links
 from office.centre.case_rows import reads_titles, summarize_work
 from office.centre.filters import PageScope
@@ -24,13 +28,6 @@ from office.kit.paging import Paginator
 from office.kit.rendering import render
 from office.kit.rights import actor_of
 from office.kit.tables.cells import format_value
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 A_PAGE, PRINTED = 50, 1000
 SURVEYED = 3000  # cases, up to which a filter offers only what occurs among them

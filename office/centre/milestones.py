@@ -7,15 +7,17 @@ where `subject` is a table's name or a kind of session document, and `item` is a
 or a session's number.
 """
 
-from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from datetime import date, timedelta
+from typing import Any
 
-from sqlalchemy import bindparam, func, select
+from sqlalchemy import Connection, Engine, Table, bindparam, func, select
 
 from db.engine import read_only_engine, write
 from db.summaries import read_outline_rows, read_summaries
 from hub.clock import localtime
 from hub.meeting.kinds import Mark
+from hub.meeting.state.meeting import Meeting
 from hub.record.sketch import sketch_in
 from office.centre.rules import StoredDeadline
 from office.centre.tables import days
@@ -31,14 +33,6 @@ from office.kit.database.tables import changed_rows, changes
 from office.kit.jobs import Job, JobKind
 from office.letters.rules import State as LetterState
 from office.letters.tables import letters
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import date
-
-    from sqlalchemy import Connection, Engine, Table
-
-    from hub.meeting.state.meeting import Meeting
 
 
 def remember(office: Engine, live: Engine) -> None:

@@ -7,17 +7,15 @@ while it is overdue.
 
 from collections import Counter
 from itertools import dropwhile
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from sqlalchemy import func, literal_column
 
+from office.centre.figures import Figures
 from office.centre.periods import YEAR, Period
 from office.centre.rows import days_late
 from office.centre.rules import Category, Debt, Month, Work, rank_debts
 from office.centre.work_kinds import shape_of
-
-if TYPE_CHECKING:
-    from office.centre.figures import Figures
 
 
 class Overview(NamedTuple):

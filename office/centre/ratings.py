@@ -4,10 +4,11 @@ A reporter is a citizen who sent feedback, and who may rate its handling with on
 reopen it. A body is the authority that handled it.
 """
 
-from typing import TYPE_CHECKING
+from sqlalchemy import ColumnElement, func, literal_column
+from starlette.responses import Response
 
-from sqlalchemy import func, literal_column
-
+from hub.web.requests import PageRequest
+from office.centre.figures import Figures
 from office.centre.links import DESK, link
 from office.centre.periods import YEAR, Period
 from office.centre.rules import Category, Stars, Work
@@ -15,13 +16,6 @@ from office.feedback.tables import cases
 from office.kit.council.workspace import COUNCIL_WORK
 from office.kit.derived_columns import text_key
 from office.kit.shortcuts import redirect_to
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.centre.figures import Figures
 
 # The reporter's word, as a list filters by it.
 WORDS: dict[str, ColumnElement[bool]] = {

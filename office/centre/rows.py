@@ -5,27 +5,21 @@ authority that is responsible for a case. A shape is the set of SQL columns that
 of work.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator, Sequence
+from datetime import date
+from typing import Any
 
-from sqlalchemy import case, func, literal, select
+from sqlalchemy import ColumnElement, Select, case, func, literal, select
 
 from db.engine import chunked
 from office.centre.case_rows import LINES, MORE, CaseLine
-from office.centre.figures import category_conditions
+from office.centre.figures import Figures, category_conditions
+from office.centre.periods import Period
 from office.centre.rules import CLASSES, Category, Work
 from office.centre.sql_days import DayNumber
 from office.centre.steps import step_of
 from office.centre.work_kinds import Shape, shape_of
 from office.kit.database.records import fetch_all
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Select
-
-    from office.centre.figures import Figures
-    from office.centre.periods import Period
 
 
 def days_late(shape: Shape, today: date) -> ColumnElement[int]:

@@ -5,12 +5,15 @@ authority that is responsible for a case. `held` is the period at whose end each
 taken. The filter `step` is the action that a case waits for, and `word` is its reporter's verdict.
 """
 
+from collections.abc import Mapping, Sequence
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import func, literal, select, union_all
+from sqlalchemy import ColumnElement, Select, func, literal, select, union_all
 
 from hub.errors import UserError
+from office.centre.case_rows import CaseLine
+from office.centre.filters import PageScope
 from office.centre.links import ALL_WORK, EVER, NONE, link
 from office.centre.periods import YEAR, Period, parse_period
 from office.centre.ratings import WORDS
@@ -19,14 +22,6 @@ from office.centre.rules import Category, Work
 from office.centre.steps import STEPS, step_of
 from office.centre.work_kinds import shape_of
 from office.kit.formats import parse_id, to_iso_date
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from sqlalchemy import ColumnElement, Select
-
-    from office.centre.case_rows import CaseLine
-    from office.centre.filters import PageScope
 
 FILTERS = ("body", "commune", "step", "word", "before")
 SORTS = ("late", "due", "newest", "body")

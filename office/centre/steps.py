@@ -8,9 +8,8 @@ that describes one kind of work.
 
 from datetime import date, timedelta
 from functools import lru_cache
-from typing import TYPE_CHECKING
 
-from sqlalchemy import case, func, select
+from sqlalchemy import ColumnElement, case, func, select
 
 from office.centre.rules import Work
 from office.centre.tables import days
@@ -24,10 +23,7 @@ from office.tasks.rules import ExtensionState
 from office.tasks.store import TO_EXTEND, TO_JUDGE
 from office.tasks.tables import extensions, tasks
 
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement
-
-    Steps = dict[str, ColumnElement[bool]]
+type Steps = dict[str, ColumnElement[bool]]
 
 STEPS = (
     *("route_urgent", "route", "handle", "assign", "issue", "refer", "extend", "review"),

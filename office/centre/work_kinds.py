@@ -6,12 +6,17 @@ if it was given more time. `stopped_on` is the day on which its deadline's clock
 `counted` says whether it enters the figures at all.
 """
 
+from collections.abc import Callable
+from datetime import date
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from sqlalchemy import (
+    ColumnElement,
     Date,
+    FromClause,
     Integer,
+    Table,
     Text,
     case,
     cast,
@@ -48,13 +53,7 @@ from office.tasks.links import EXTENDED
 from office.tasks.rules import Source, Status
 from office.tasks.tables import tasks
 
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, FromClause, Table
-
-    Value = ColumnElement[Any]
+type Value = ColumnElement[Any]
 
 # The subjects of `days` that hold a session's deadlines.
 PAPERS, VERIFICATIONS = "session_papers", "session_verifications"

@@ -7,17 +7,19 @@ says where it went. A writer is the encrypted identity of a person in the regist
 the staff who screen reports.
 """
 
+from collections.abc import Sequence
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
-from sqlalchemy import Text, cast, or_, select
+from sqlalchemy import Connection, Text, cast, or_, select
 
 from hub.auth.audit import ActingUser
 from hub.errors import UserError
 from hub.meeting.base import HUB_ACTOR
 from hub.meeting.sitting.names import fold
+from hub.settings import Settings
 from office.citizen_inbox.matters import (
+    Matter,
     matter_around,
     matter_of,
     sender_of,
@@ -27,11 +29,12 @@ from office.citizen_inbox.mentions import Mask, mask_matter, texts_of
 from office.citizen_inbox.trail import Trail, follow_case, follow_submission
 from office.feedback.rules import Step
 from office.feedback.tables import Reporter, cases, steps
-from office.kit.changes import change, history
+from office.kit.changes import Change, change, history
 from office.kit.citizen_words import Fate, Part, Whose, declarations
 from office.kit.jobs import Job, JobKind
 from office.letters.identity import Identities
 from office.letters.personal_data import is_kept
+from office.letters.tables import Letter
 from office.privacy.detection import flagged_kinds
 from office.privacy.readers import Reader
 from office.privacy.redaction import Writer, names_of
@@ -39,16 +42,6 @@ from office.publishing.tables import editions
 from office.submissions import data_requests, subjects
 from office.submissions.subjects import REPORTER, SUBMISSION
 from office.submissions.tables import erasure_requests
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.citizen_inbox.matters import Matter
-    from office.kit.changes import Change
-    from office.letters.tables import Letter
 
 # Every outcome has one of these two. One that has neither was made by an earlier release.
 SEARCHED, UNKNOWN = "citizen_inbox.kept_unrecognised", "citizen_inbox.kept_unknown"

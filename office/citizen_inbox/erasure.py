@@ -6,11 +6,11 @@ it became: the sender's own, and those shared with other people. A track is a pr
 submissions.
 """
 
-from typing import TYPE_CHECKING
-
 from sqlalchemy import select
 
+from hub.settings import Settings
 from office.citizen_inbox import evidence, operations, queries
+from office.citizen_inbox.origins import Origins
 from office.citizen_inbox.rules import State
 from office.citizen_inbox.tables import items
 from office.citizen_inbox.trail import Trail, follow, follow_case
@@ -18,7 +18,7 @@ from office.delegate_messages import operations as messages
 from office.feedback import store as cases
 from office.feedback.personal_data import erase_reporter
 from office.feedback.tables import reporters
-from office.kit.changes import history
+from office.kit.changes import Change, history
 from office.letters.earlier_petitions import has_words
 from office.letters.personal_data import erase_files, erase_unfiled
 from office.letters.tables import letters
@@ -27,11 +27,6 @@ from office.submissions.retention import erase_content
 from office.submissions.tables import erasure_requests
 from office.voter_questions import operations as voter_questions
 from office.voter_questions.tables import questions
-
-if TYPE_CHECKING:
-    from hub.settings import Settings
-    from office.citizen_inbox.origins import Origins
-    from office.kit.changes import Change
 
 
 def erase_submission(tx: Change, settings: Settings, submission: int) -> list[str]:

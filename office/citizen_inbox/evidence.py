@@ -5,21 +5,17 @@ complaint or denunciation that it became. A writer is the letter's encrypted aut
 are texts kept encrypted with them.
 """
 
-from typing import TYPE_CHECKING
-
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
+from hub.settings import Settings
+from office.citizen_inbox.tables import ReceivedItem
+from office.kit.changes import Change
 from office.kit.files.tables import files
 from office.letters import scans
 from office.letters.identity import Identities
 from office.submissions import store
 from office.submissions.files import files_of, read_sealed
-
-if TYPE_CHECKING:
-    from hub.settings import Settings
-    from office.citizen_inbox.tables import ReceivedItem
-    from office.kit.changes import Change
 
 
 def file_prefix(submission: int) -> str:

@@ -5,10 +5,12 @@ action: to make it a petition, a letter (complaint or denunciation), a report of
 a message to a delegate, or to reply or decline.
 """
 
-from typing import TYPE_CHECKING
+from sqlalchemy import Connection
 
+from hub.web.requests import PageRequest
 from office.citizen_inbox.operations import without_sender
 from office.citizen_inbox.rules import Kind, Way
+from office.citizen_inbox.tables import ReceivedItem
 from office.delegate_messages.queries import recipients
 from office.feedback.intake import LONGEST_WORDS
 from office.feedback.screening.forms import KIND_WORDS, YES_NO
@@ -16,13 +18,7 @@ from office.kit.forms import ChoiceField, Form, LongTextField, NameField, TextFi
 from office.letters.forms import LONGEST_TEXT, NeutralSummaryField, placeholder
 from office.letters.labels import KIND
 from office.petitions.online import OnlinePetitionForm
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.citizen_inbox.tables import ReceivedItem
-    from office.submissions.store import Content
+from office.submissions.store import Content
 
 
 class LetterForm(Form):

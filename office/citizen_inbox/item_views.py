@@ -5,13 +5,17 @@ does with it: enter it in a register, deliver it to a delegate, reply or decline
 protected: only a clerk with the permit may see who they are, and each look is logged.
 """
 
+from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec.structs import replace
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.citizen_inbox import operations, queries
 from office.citizen_inbox.forms import ReplyForm, form_for
 from office.citizen_inbox.rules import (
@@ -24,14 +28,16 @@ from office.citizen_inbox.rules import (
     Way,
     ways_for,
 )
+from office.citizen_inbox.tables import ReceivedItem
 from office.citizen_inbox.trail import follow
 from office.delegate_messages import queries as messages
 from office.delegate_messages import rules as message_rules
 from office.kit.acts import run_idempotent
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.council.profile import module_on
 from office.kit.files.attachments import AttachmentPanel
 from office.kit.formats import parse_id
+from office.kit.forms import Form
 from office.kit.hooks import Slot
 from office.kit.registry import load_sections
 from office.kit.rendering import render
@@ -44,17 +50,6 @@ from office.submissions.files import files_of, send_sealed
 from office.submissions.mail import tell_sender
 from office.submissions.store import Content
 from office.voter_questions.rules import TRACK as QUESTION_TRACK
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.citizen_inbox.tables import ReceivedItem
-    from office.kit.changes import Change
-    from office.kit.forms import Form
 
 
 def page(request: PageRequest) -> Response:

@@ -6,11 +6,13 @@ contact (`own`), their words and the matter's other senders. `decides` marks the
 alone says whether the case is solved.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Collection, Iterable
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.errors import UserError
+from hub.settings import Settings
 from office.citizen_inbox.tables import InboxItem, items
 from office.consultations.tables import comments
 from office.delegate_messages.tables import messages
@@ -30,13 +32,6 @@ from office.privacy.reporters import extract_reporter_name
 from office.submissions import store
 from office.submissions.subjects import REPORTER, SUBMISSION
 from office.voter_questions.tables import questions
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
 
 
 class Matter(NamedTuple):

@@ -9,20 +9,25 @@ matter, `whose` says what that key refers to, and `fate` what an erasure does to
 """
 
 import re
+from collections.abc import Callable, Collection, Iterator, Mapping
 from functools import partial
 from itertools import pairwise
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from unicodedata import normalize
 
 from msgspec import json
 from msgspec.structs import replace
-from sqlalchemy import Text, cast, or_, select
+from sqlalchemy import Connection, Text, cast, or_, select
 
+from hub.auth.keys import Key
 from hub.meeting.sitting.names import fold
+from hub.settings import Settings
+from office.citizen_inbox.matters import Matter
 from office.consultations.tables import comments
 from office.feedback.rules import format_code
 from office.feedback.tables import cases
-from office.kit.citizen_words import Fate, Whose, declarations, erase_rows
+from office.kit.changes import Change
+from office.kit.citizen_words import Declaration, Fate, Whose, declarations, erase_rows
 from office.kit.database.rows import primary_key_of
 from office.kit.database.tables import changed_rows
 from office.kit.jobs import enqueue
@@ -34,26 +39,14 @@ from office.petitions.quotes import rewrite_quotes
 from office.petitions.tables import petitions
 from office.privacy.addresses import street_length
 from office.privacy.detection import flagged_kinds, segments
-from office.privacy.readers import without_person
+from office.privacy.readers import Reader, without_person
 from office.privacy.redaction import MASK, Writer
 from office.publishing.petitions.redaction import mask_published
 from office.submissions import store
 from office.submissions.subjects import REPORTER, SUBMISSION, name_of
 from office.tasks.tables import tasks
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterator, Mapping
-
-    from sqlalchemy import Connection
-
-    from hub.auth.keys import Key
-    from hub.settings import Settings
-    from office.citizen_inbox.matters import Matter
-    from office.kit.changes import Change
-    from office.kit.citizen_words import Declaration
-    from office.privacy.readers import Reader
-
-    _Scope = Mapping[Whose, Collection[Any]]
+type _Scope = Mapping[Whose, Collection[Any]]
 
 _QUOTED_FACTS = ("text", "title", "reason")
 _SHORTEST_COPY = 6  # words; a shorter text may be somebody else's by chance

@@ -7,19 +7,21 @@ seal is to encrypt.
 """
 
 import secrets
+from collections.abc import Collection, Mapping, Sequence
 from io import BytesIO
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
 
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.settings import Settings
 from office.citizen_inbox import evidence, queries
 from office.citizen_inbox.rules import CAN_REOPEN, MAX_WAITING, TRACK_OF, Kind, State, TrackName
 from office.citizen_inbox.tables import ReceivedItem, items, switches
 from office.delegate_messages import operations as messages
 from office.delegate_messages.tables import messages as message_table
 from office.feedback import identity, intake
+from office.kit.changes import Change
 from office.kit.files.content import save_file
 from office.kit.subjects import Subject
 from office.letters import store as letters
@@ -33,16 +35,8 @@ from office.privacy.reporters import extract_reporter_name, mask_personal_data
 from office.submissions import store
 from office.submissions.files import files_of, read_sealed
 from office.submissions.retention import erase_content
+from office.submissions.store import Content
 from office.submissions.tables import submissions
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping, Sequence
-
-    from sqlalchemy import Connection, Engine
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
-    from office.submissions.store import Content
 
 
 def set_switch(tx: Change, *, on: bool) -> None:

@@ -4,9 +4,10 @@ A submission is what a citizen sent through the portal. A report (case) is about
 such as a pothole. A letter is a complaint or denunciation.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Collection
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from office.citizen_inbox.tables import items
 from office.delegate_messages.tables import messages
@@ -14,11 +15,6 @@ from office.feedback.screening.tables import moved, moved_to_petitions
 from office.feedback.tables import cases
 from office.letters.earlier_petitions import petitions_behind, with_parents
 from office.letters.tables import from_petitions
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Connection
 
 
 class Origins(NamedTuple):

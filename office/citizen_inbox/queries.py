@@ -5,9 +5,9 @@ send. A writer is a person's encrypted identity in the register of letters. It i
 are a denouncer.
 """
 
-from typing import TYPE_CHECKING
+from datetime import date
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from hub.clock import localtime
 from office.citizen_inbox.rules import Kind, State
@@ -19,11 +19,6 @@ from office.delegate_messages.rules import State as MessageState
 from office.kit.database.records import fetch_first
 from office.letters.tables import writers
 from office.submissions.tables import submissions
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
 
 ITEMS = select(items, *submissions.c["content", "sender", "at", "language"]).join_from(
     items, submissions

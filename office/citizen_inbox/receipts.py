@@ -5,29 +5,22 @@ A sender follows their submission or report (case) on the portal with the code o
 published it, or has written it to this sender. The centre is the staff who screen reports.
 """
 
+from collections.abc import Iterable
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
-from sqlalchemy import result_tuple
+from sqlalchemy import Connection, result_tuple
 
+from hub.settings import Settings
 from office.citizen_inbox.matters import reader_of
+from office.feedback.public import PublicCase
+from office.feedback.public_history import PublicEvent
+from office.feedback.tables import Reporter
 from office.kit.shortcuts import or_404
 from office.privacy.readers import Reader
 from office.submissions.subjects import REPORTER, SUBMISSION
 from office.submissions.tables import Submission
-from office.submissions.tracks import tracks
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.feedback.public import PublicCase
-    from office.feedback.public_history import PublicEvent
-    from office.feedback.tables import Reporter
-    from office.submissions.tracks import Status, Step
+from office.submissions.tracks import Status, Step, tracks
 
 
 def status_of(

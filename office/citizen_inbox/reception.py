@@ -1,15 +1,14 @@
 """Where and when a citizen can come in person, from what the council has published."""
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
+
+from sqlalchemy import Connection
 
 from hub.catalogue import text
 from hub.clock import localtime
 from office.kit.formats import format_weekday
 from office.publishing.look.public import look_of
 from office.publishing.meetings.public import meetings_not_over
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
 
 MAX_DAYS = 3
 

@@ -6,11 +6,10 @@ problems (cases) from which it was made, directly or through a petition. A track
 that handles a submission.
 """
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
 
 from db.engine import write
+from hub.settings import Settings
 from office.citizen_inbox import evidence, matters, origins, queries
 from office.citizen_inbox.erasure import erase_again
 from office.citizen_inbox.mentions import Mask, mask_matter
@@ -21,6 +20,7 @@ from office.citizen_inbox.trail import follow_case, follow_submission
 from office.delegate_messages.tables import messages
 from office.feedback.screening.erasure import seal_report, sender_of_report, share_report
 from office.feedback.tables import reporters
+from office.kit.changes import Change
 from office.kit.database.records import fetch_first
 from office.kit.pieces import pieces
 from office.kit.shortcuts import or_404
@@ -29,16 +29,10 @@ from office.letters.earlier_petitions import petitions_behind
 from office.letters.identity import Identities, Writer
 from office.letters.rules import Eligibility, first_eligibility
 from office.letters.rules import State as LetterState
+from office.letters.tables import Letter
 from office.submissions import store
 from office.submissions.mail import tell_sender
 from office.submissions.tables import submissions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Engine
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
-    from office.letters.tables import Letter
 
 
 def petition_writer(tx: Change, settings: Settings, petition: int) -> int | None:

@@ -6,21 +6,26 @@ says in which registers a matter is now. A status's `subject` is its short descr
 matter. A text is `cleared` if it is public or was written to this sender.
 """
 
-from typing import TYPE_CHECKING, Any
+from datetime import date
+from typing import Any
 
 from msgspec.structs import replace
+from sqlalchemy import Connection, Row, Table
 
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.settings import Settings
 from office.citizen_inbox import queries
 from office.citizen_inbox.operations import reply_of, reporter_key_of
 from office.citizen_inbox.reception import reception
 from office.citizen_inbox.rules import TRACK_OF, Kind, State, TrackName
+from office.citizen_inbox.tables import ReceivedItem
 from office.citizen_inbox.trail import Trail, follow, follow_case, petition_of_case
 from office.feedback import store as cases
 from office.feedback.public import ViewerKind, main_case, public_case
 from office.feedback.rules import State as CaseState
 from office.feedback.rules import format_code
+from office.feedback.tables import FeedbackCase
 from office.kit.changes import created_at
 from office.kit.council.profile import module_on
 from office.kit.shortcuts import or_404
@@ -32,15 +37,6 @@ from office.petitions import store as petitions
 from office.petitions.tables import petitions as petition_table
 from office.submissions.petition_status import PetitionStatus, combine
 from office.submissions.tracks import Status, Step
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection, Row, Table
-
-    from hub.settings import Settings
-    from office.citizen_inbox.tables import ReceivedItem
-    from office.feedback.tables import FeedbackCase
 
 
 def status(

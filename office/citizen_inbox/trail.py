@@ -5,10 +5,8 @@ a local problem, such as a pothole. A letter is a complaint or denunciation. A m
 citizen raised, in whichever register it is.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from office.citizen_inbox.rules import State
 from office.citizen_inbox.tables import InboxItem, items
@@ -26,9 +24,6 @@ from office.petitions import store as petitions
 from office.petitions.rules import State as PetitionState
 from office.petitions.tables import Petition
 from office.petitions.tables import petitions as petition_table
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
 
 
 class Trail(Struct):

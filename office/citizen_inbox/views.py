@@ -6,12 +6,14 @@ now.
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.citizen_inbox import operations, origins, queries
 from office.citizen_inbox.rules import PATH, Kind, State
 from office.citizen_inbox.tables import ReceivedItem, items
@@ -31,14 +33,6 @@ from office.petitions import store as petitions
 from office.publishing.look.public import look_of
 from office.submissions import store
 from office.submissions.codes import submission_in
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 
 def index(request: PageRequest, error: UserError | None = None) -> Response:

@@ -5,33 +5,29 @@ whole. The drafter is the unit that wrote it and answers. A view is one of the l
 a submission is what a citizen sent through the portal.
 """
 
+from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.consultations import comments, queries, tables
 from office.consultations.access import PATH, get_consultation, is_organizer
 from office.consultations.comments import Wording
 from office.consultations.forms import AnswerForm, CommentForm
+from office.consultations.queries import CommentWithAnswer
 from office.consultations.rules import GENERAL, State, Verdict
 from office.consultations.views import page
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.confirm import read_remark
 from office.kit.formats import parse_id
 from office.kit.paging import Paginator
 from office.kit.shortcuts import or_404
 from office.privacy.detection import require_confirmation
 from office.submissions.mail import tell_sender
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.consultations.queries import CommentWithAnswer
-    from office.kit.changes import Change
 
 PAGE_SIZE = 50
 ANSWERED_MEANWHILE = "consultations.answered_meanwhile"

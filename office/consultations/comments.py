@@ -5,27 +5,22 @@ whole. A submission is what a citizen sent through the portal, which is stored e
 that came on paper has none.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Collection
+from typing import NamedTuple
 
-from sqlalchemy import exists, select
+from sqlalchemy import Connection, exists, select
 
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.settings import Settings
 from office.consultations import queries
 from office.consultations.rules import State, Verdict
 from office.consultations.tables import StoredComment, answers, comments
+from office.kit.changes import Change
 from office.privacy.detection import flagged_kinds, mask_flagged
 from office.privacy.redaction import Writer, mask_writer
 from office.submissions import store
 from office.submissions.tables import submissions
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
 
 NAMED = "named"  # the detail of a submission that says that its sender wants to be named
 

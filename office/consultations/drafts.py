@@ -4,16 +4,18 @@ A consultation invites public comments on a draft. A version is one revision of 
 document. A piece is a paragraph or table of its text, and a part is an article or annex.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
 
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.meeting.kinds import Mark
-from hub.web.users import OPEN_SECONDS
+from hub.settings import Settings
+from hub.web.users import OPEN_SECONDS, Site
 from office.consultations.queries import MAY_BE_PUBLIC
+from office.consultations.rules import Part
 from office.documents.access import select_versions
 from office.documents.redaction.remarks import warnings
 from office.documents.rules import Kind
@@ -28,16 +30,7 @@ from office.official.inline_styles import display_block
 from office.record.resolutions.decided import title_in
 from office.record.resolutions.sources import is_in_work
 from office.record.resolutions.text.extraction import extract_draft, read_pages
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection, Engine
-
-    from hub.settings import Settings
-    from hub.web.users import Site
-    from office.consultations.rules import Part
-    from office.record.resolutions.text.pieces import Piece
+from office.record.resolutions.text.pieces import Piece
 
 MAX_SESSIONS = 4
 # Text can be hidden in more ways than our reader knows, so only the pages are sure to lack it.

@@ -4,33 +4,29 @@ A consultation invites public comments on a draft resolution. The drafter is the
 and answers. A piece is a paragraph or table of the text, and a part is an article or annex.
 """
 
+from collections.abc import Sequence
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct, to_builtins
+from sqlalchemy import Row
 
 from hub.clock import localtime
 from hub.errors import UserError
 from office.consultations import queries
 from office.consultations.access import PATH
+from office.consultations.outcomes import Outcome
+from office.consultations.queries import Consultation
 from office.consultations.rules import State
 from office.consultations.tables import comments, consultations, texts
 from office.documents.tables import documents
+from office.kit.changes import Change
 from office.kit.notices import notify
 from office.kit.rights.actors import people_in_units
 from office.kit.rights.tables import Unit, unit
 from office.kit.unit_merge import reassign_rows
 from office.record.resolutions.text.pieces import Piece, parse_blocks
 from office.submissions import store
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Row
-
-    from office.consultations.outcomes import Outcome
-    from office.consultations.queries import Consultation
-    from office.kit.changes import Change
 
 
 class Details(Struct, frozen=True, kw_only=True):

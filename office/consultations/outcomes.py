@@ -5,15 +5,15 @@ pairs say which adopted part each part of the draft became, and a fate says whet
 changed or dropped. An edition is the session as it was published.
 """
 
+from collections.abc import Sequence
 from difflib import SequenceMatcher
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
-from office.consultations.queries import name_of
+from office.consultations.queries import Consultation, name_of
 from office.consultations.rules import Fate, Part, adopted_parts, fates
 from office.documents.tables import versions
 from office.kit.database.records import Record, fetch_all
@@ -24,13 +24,6 @@ from office.publishing.resolutions.shapes import PublishedResolution
 from office.publishing.sessions import public as public_sessions
 from office.record.resolutions.decided import title_in
 from office.record.resolutions.tables import resolutions, texts
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-
-    from office.consultations.queries import Consultation
 
 SAME_TITLE = 0.8  # an item may hold several drafts, so its resolution need not be this one's
 

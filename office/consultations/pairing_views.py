@@ -4,22 +4,18 @@ The consulted text is the draft resolution on which the public commented. A part
 annex.
 """
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.consultations import operations, queries
 from office.consultations.access import PATH, get_consultation
 from office.consultations.outcomes import Outcomes
 from office.consultations.rules import propose_pairs
 from office.consultations.views import page
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.fingerprints import fingerprint_of
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 MAX_FIELDS = 1000  # one for each article
 

@@ -5,11 +5,10 @@ whole draft. An event is a step such as its opening or the draft's adoption.
 """
 
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from hub.clock import localtime
 from office.consultations import queries, tables
@@ -17,9 +16,6 @@ from office.consultations.outcomes import Outcomes
 from office.consultations.queries import SHOWN, Consultation, Event
 from office.consultations.rules import State
 from office.consultations.tables import comments
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
 
 _APPROVED = comments.c.state == State.APPROVED
 

@@ -5,11 +5,11 @@ is an article, an annex or the whole draft. The summary is the official paper of
 answers. `SHELF` joins documents with their versions and files.
 """
 
+from collections.abc import Sequence
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, convert
-from sqlalchemy import exists, func, select
+from sqlalchemy import ColumnElement, Connection, exists, func, select
 
 from hub.catalogue import text
 from office.consultations.rules import WHOLE_DRAFT, Part, State, split
@@ -21,11 +21,6 @@ from office.documents.tables import VersionDetails, documents, versions
 from office.kit.database.records import fetch_all, fetch_first
 from office.record.resolutions.sources import KEPT
 from office.record.resolutions.text.pieces import Piece
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import ColumnElement, Connection
 
 _ANY_VERSION = versions.alias("any_version")
 # The text is read from the original, so it would show what a public copy blacks out.

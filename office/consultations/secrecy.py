@@ -4,9 +4,9 @@ A consultation invites public comments on a draft resolution. Its summary is the
 the comments and their answers.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 
 from db.engine import chunked
 from hub.catalogue import text
@@ -16,18 +16,12 @@ from office.documents.access import SHELF
 from office.documents.operations import move
 from office.documents.rules import State
 from office.documents.tables import documents, renditions, versions
+from office.kit.changes import Change
 from office.kit.jobs import enqueue
 from office.kit.jobs.args import FilesArgs
 from office.paperwork.secrecy import ERASE
 from office.record.resolutions.sources import KEPT
 from office.submissions.retention import erase_content
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import ColumnElement
-
-    from office.kit.changes import Change
 
 
 def on_made_secret(tx: Change, session: int, items: Collection[str]) -> None:

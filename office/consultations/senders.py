@@ -1,18 +1,15 @@
 """Takes the names of those who commented out of comments and answers."""
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from sqlalchemy import Connection
 
 from hub.meeting.sitting.names import fold
+from hub.settings import Settings
 from office.consultations.comments import original_of
+from office.consultations.queries import CommentWithAnswer
 from office.privacy.redaction import Writer, mask_writer
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.consultations.queries import CommentWithAnswer
 
 
 class _SenderName(NamedTuple):

@@ -5,13 +5,15 @@ whole. A verdict says whether the drafter accepted a comment.
 """
 
 from collections import Counter
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Sequence
+from datetime import date
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.settings import Settings
 from office.consultations import queries
 from office.consultations.queries import CommentWithAnswer, Consultation
 from office.consultations.rules import State, Verdict
@@ -31,15 +33,6 @@ from office.kit.tables.cells import format_value
 from office.official.document import Block, Paragraph, Printout, Table
 from office.official.texts import dated, place_of
 from office.paperwork.drafts import say
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-
 
 FILE_NAME = "ban-tong-hop-y-kien"
 

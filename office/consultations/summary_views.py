@@ -4,26 +4,23 @@ The summary is the official paper of the public's comments on a draft, and of th
 """
 
 from io import BytesIO
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from hub.web.users import OPEN_SECONDS
 from office.consultations import queries
 from office.consultations.access import PATH, get_consultation, is_organizer
 from office.consultations.summary import FILE_NAME, Summary, is_published, publish, summarise
 from office.consultations.views import page
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.download import download, make_file
 from office.kit.files.content import save_file
 from office.kit.rendering import paper_mark
 from office.official.files import MAKERS
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 def show(request: PageRequest, refusal: UserError | None = None) -> Response:

@@ -5,13 +5,15 @@ if it has none. The summary is the official paper of comments and answers. Pairi
 adopted article each article of the draft became.
 """
 
+from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import func, or_, select
+from sqlalchemy import ColumnElement, Connection, Select, func, or_, select
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.consultations import queries
 from office.consultations.access import ANSWER, PATH, is_organizer, visible
 from office.consultations.outcomes import Outcomes
@@ -23,13 +25,6 @@ from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import Record, fetch_all
 from office.kit.rights import actor_of
 from office.kit.today import Todo
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from sqlalchemy import ColumnElement, Connection, Select
-
-    from hub.web.requests import PageRequest
 
 # Confirmed pairs are checked against a corrected resolution for this long, to keep the page fast.
 _RECHECKED = timedelta(days=180)

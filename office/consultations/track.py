@@ -5,32 +5,28 @@ portal. A part is the article or annex that the comment is on, and the summary i
 of all comments and answers.
 """
 
+from collections.abc import Iterator
+from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from sqlalchemy import Connection, Row
 
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.settings import Settings
 from office.consultations import queries
 from office.consultations.comments import drop_unused_answers
 from office.consultations.outcomes import Outcomes, describe_fate
-from office.consultations.queries import SHOWN, CommentWithAnswer
+from office.consultations.queries import SHOWN, CommentWithAnswer, Consultation
 from office.consultations.rules import State
 from office.consultations.senders import Senders
 from office.consultations.summary import is_published, summarise
 from office.consultations.tables import answers, comments
+from office.kit.changes import Change
 from office.kit.citizen_words import Whose, erase_rows
 from office.submissions.tables import Submission
 from office.submissions.tracks import Status, Step, Track
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import date
-
-    from sqlalchemy import Connection, Row
-
-    from hub.settings import Settings
-    from office.consultations.queries import Consultation
-    from office.kit.changes import Change
 
 
 def _status(

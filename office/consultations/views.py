@@ -6,20 +6,22 @@ is a picture, equation or the like that could not be carried over from the draft
 
 from datetime import timedelta
 from functools import partial
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
 from hub.meeting.sitting.terms import distinct_names
+from hub.web.requests import PageRequest
 from office.consultations import drafts, operations, queries
 from office.consultations.access import PATH, get_consultation, is_organizer, visible
 from office.consultations.forms import DetailsForm, NewForm
+from office.consultations.queries import Consultation
 from office.consultations.rules import USUAL_DAYS
 from office.consultations.today import open_work
 from office.kit.acts import run_idempotent
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
 from office.kit.rendering import render
@@ -28,14 +30,6 @@ from office.kit.rights.tables import unit
 from office.kit.tables.cells import format_value
 from office.privacy.detection import require_confirmation
 from office.record.resolutions.sources import version_of
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.consultations.queries import Consultation
-    from office.kit.changes import Change
 
 
 def page(request: PageRequest, template: str, **values: object) -> Response:

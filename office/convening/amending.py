@@ -6,43 +6,35 @@ issued. An edition is the notice's entry in the register of outgoing papers, and
 is the key of what it is about, such as `convening:12`.
 """
 
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import date, timedelta
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec.structs import replace
+from sqlalchemy import Connection, Engine, Row
 
 from hub.catalogue import text
 from hub.errors import UserError
-from hub.meeting.base import HUB_ACTOR, CommandContext
+from hub.meeting.base import HUB_ACTOR, Command, CommandContext
 from hub.meeting.sitting.session_changes import DAY, CorrectSession, CorrectSitting
+from hub.meeting.state.meeting import Meeting
+from hub.settings import Settings
 from office.convening import mail, registration
 from office.convening.queries import SUBJECT
-from office.convening.rules import events_of
+from office.convening.rules import Event, Summons, events_of
+from office.kit.changes import Change
 from office.official.marks import plain_text
 from office.official.texts import dated
 from office.outgoing.tables import OutgoingPaper
+from office.paperwork.answers import ChangeRequest
 from office.paperwork.corrections import first_subject
-from office.paperwork.drafts import RecordField, say
+from office.paperwork.drafts import PaperDraft, RecordField, say
 from office.paperwork.journal_queue import queue_update, queued_update
 from office.paperwork.journal_updates import JournalRecord, Step, check_requests
-from office.paperwork.store import get_edition
+from office.paperwork.paper import AssembledPaper
+from office.paperwork.store import Edition, get_edition
 from office.paperwork.tokens import find_run, keys_of
 from office.session.details.rules import update_title
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping, Sequence
-
-    from sqlalchemy import Connection, Engine, Row
-
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
-    from hub.settings import Settings
-    from office.convening.rules import Event, Summons
-    from office.kit.changes import Change
-    from office.paperwork.answers import ChangeRequest
-    from office.paperwork.drafts import PaperDraft
-    from office.paperwork.paper import AssembledPaper
-    from office.paperwork.store import Edition
 
 
 def amendable(

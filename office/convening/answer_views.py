@@ -4,30 +4,27 @@ An issue is a session's convening notice as it was last sent, and its `summons` 
 """
 
 from itertools import groupby
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from db.engine import write
 from hub.errors import NotFound, UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.sitting.attendance import quorum_needed, total_delegates
+from hub.web.requests import PageRequest
 from office.convening import mail, queries
 from office.convening.forms import reply_in
+from office.convening.queries import SentNotice
 from office.convening.tables import replies
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.meetings.excuses import record_excuses
 from office.members.mail import reminder_of
-from office.members.rules import roster_of
+from office.members.rules import Delegate, roster_of
 from office.roster.contacts import load_contacts
 from office.session.access import SessionContext, get_session
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.convening.queries import SentNotice
-    from office.members.rules import Delegate
 
 
 def index(request: PageRequest) -> Response:

@@ -3,15 +3,19 @@
 An issue is a session's convening notice as it was last sent, and its `summons` is the content.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec.structs import replace
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
 from hub.meeting.kinds import Stage
+from hub.web.requests import PageRequest
 from office.convening import mail, queries
 from office.convening.answer_views import save_reply
 from office.convening.paper import FILE_NAME, docx_arguments, notice_docx
+from office.convening.queries import SentNotice
 from office.convening.signed import SIGNED_NAME, signed_file
 from office.convening.tables import issues
 from office.convening.views import notice_context
@@ -21,13 +25,6 @@ from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.convening.queries import SentNotice
 
 
 def index(request: PageRequest) -> Response:

@@ -5,45 +5,37 @@ official paper addressed to all, while each delegate gets a copy with their name
 paper's entry in the outgoing register, where its subject is `convening:<session>`.
 """
 
+from collections.abc import Collection
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
+from sqlalchemy import Connection
 
 from hub.catalogue import LANGUAGES, text
 from hub.meeting.people import Role
+from hub.web.requests import PageRequest
 from office.convening import queries
 from office.convening.amending import amendable
 from office.convening.mail import store_details
 from office.convening.paper import agenda_rows, full_rows, usual_text
 from office.convening.placeholders import AGENDA, fill, format_placeholder, values_of
 from office.convening.registration import ADDRESSEES
-from office.convening.rules import COLUMN_WIDTHS, Wording, post_of
+from office.convening.rules import COLUMN_WIDTHS, Event, Summons, Wording, post_of
+from office.kit.changes import Change
 from office.kit.formats import format_weekday, parse_id
 from office.kit.rendering import hours
 from office.kit.roles import ORGANIZERS, ORGANIZERS_AND_CHAIR
 from office.official.addressees import SALUTATION, addressees_in
-from office.official.document import Cell, Paragraph, Table
+from office.official.document import Block, Cell, Paragraph, Table
 from office.official.prose import blocks_of, words_of
 from office.outgoing.series import COUNCIL, SUMMONS
 from office.outgoing.tables import outgoing
 from office.paperwork import store
 from office.paperwork.corrections import replacement_note
 from office.paperwork.drafts import FACTS_HERE, PaperDraft, say
-from office.paperwork.paper import paper_in_force
+from office.paperwork.paper import AssembledPaper, paper_in_force
 from office.paperwork.secrecy import withhold_paper
 from office.session.access import PAGE_TIMEOUT
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.convening.rules import Event, Summons
-    from office.kit.changes import Change
-    from office.official.document import Block
-    from office.paperwork.paper import AssembledPaper
 
 READERS = ORGANIZERS_AND_CHAIR | {Role.PRESIDIUM}
 

@@ -6,16 +6,17 @@ the signed file or a reminder. The worker is the process that runs queued jobs.
 """
 
 import secrets
+from collections.abc import Mapping, Sequence
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, to_builtins
 from msgspec.structs import asdict, replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.engine import write
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.settings import Settings
 from hub.web.download import MEDIA_TYPES
 from office.convening import queries, registration
 from office.convening.calendar_file import calendar_file, invitation
@@ -26,6 +27,7 @@ from office.convening.rules import Summons, cancelled_by
 from office.convening.signed import SIGNED_NAME, signed_file
 from office.convening.tables import issues, notices
 from office.deadlines.calculator import Deadlines
+from office.kit.changes import Change
 from office.kit.files.content import read_stored_file
 from office.kit.files.tables import files
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
@@ -34,17 +36,9 @@ from office.kit.notices.sender import Enclosure, mail_job, send_all
 from office.kit.subjects import Subject
 from office.members.mail import REMINDER, Letter, Mailing, letter_job, mail, reminder_of, way_in
 from office.members.rules import Delegate, reminder_due
+from office.members.tables import QueuedLetter
 from office.outgoing.series import SUMMONS
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
-    from office.members.tables import QueuedLetter
-    from office.outgoing.tables import OutgoingPaper
+from office.outgoing.tables import OutgoingPaper
 
 CALENDAR_NAME = "lich-ky-hop.ics"
 SIGNED = "signed"  # begins the occasion of a letter that brings only the signed notice

@@ -5,6 +5,7 @@
 the background worker or in a child process of `make_file`.
 """
 
+from collections.abc import Callable, Iterable, Sequence
 from functools import lru_cache, partial
 from typing import TYPE_CHECKING
 
@@ -13,23 +14,20 @@ import msgspec
 from hub.catalogue import text
 from hub.clock import machine_time
 from hub.errors import UserError
+from hub.settings import Settings
 from office.convening.placeholders import AGENDA, event_heading, format_placeholder, values_of
-from office.convening.rules import Wording
+from office.convening.queries import Papers
+from office.convening.rules import Event, Summons, Wording
+from office.documents.tables import VersionDetails
 from office.kit.download import make_file
 from office.kit.files.content import read_stored_file
+from office.members.rules import Delegate
 from office.official.document import Annex, Paragraph, Printout, Signer, Style
 from office.official.files import official_docx
 from office.official.prose import blocks_of
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Sequence
-
-    from hub.settings import Settings
-    from office.convening.queries import Papers
-    from office.convening.rules import Event, Summons
     from office.convening.word_file import Copy
-    from office.documents.tables import VersionDetails
-    from office.members.rules import Delegate
 
 FILE_NAME = "giay-trieu-tap.docx"
 BODY = ("to", "calls", "lasts", "reply")

@@ -6,15 +6,16 @@ it was last sent. A masked item shows only its number and sitting.
 
 from datetime import date, timedelta
 from itertools import chain
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct, convert
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, select
 
 from hub.meeting.base import HALL
 from hub.meeting.people import Role
 from hub.meeting.rules.time_limits import usual_days
+from hub.meeting.state.meeting import Meeting
 from office.convening.rules import (
     AgendaLine,
     Details,
@@ -46,11 +47,6 @@ from office.outgoing.tables import outgoing
 from office.paperwork.store import with_corrections
 from office.registers.notation import number_key
 from office.session.agenda import renumbered
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.meeting.state.meeting import Meeting
 
 SUBJECT = "convening:"  # with the session's number, in the outgoing register
 CARRIED_OVER = ("place", "signer_post", "signer")

@@ -5,16 +5,19 @@ entries in the register, where the subject `convening:<session>` identifies it. 
 paper's full number as written.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
+from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
 
 from db.summaries import read_outline_rows
 from hub.app.session_index import outline_from_rows
 from hub.catalogue import LANGUAGES, text
 from hub.errors import UserError
+from hub.settings import Settings
 from office.convening.queries import SUBJECT, load_details
-from office.convening.rules import blanks_in
+from office.convening.rules import Summons, blanks_in
+from office.kit.changes import Change
 from office.kit.database.live import read_live
 from office.kit.subjects import Subject
 from office.outgoing import operations
@@ -24,16 +27,6 @@ from office.outgoing.store import list_papers
 from office.outgoing.tables import OutgoingPaper, outgoing
 from office.paperwork.store import Edition, load_editions, with_corrections
 from office.registers.notation import number_key, tidy_notation
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import date
-
-    from sqlalchemy import Connection, Engine
-
-    from hub.settings import Settings
-    from office.convening.rules import Summons
-    from office.kit.changes import Change
 
 ADDRESSEES = text(LANGUAGES[0], "convening.addressees")
 

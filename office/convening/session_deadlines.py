@@ -1,9 +1,10 @@
 """The deadlines before and after a plenary session, for its page and the clerk's to-dos."""
 
 import re
+from collections.abc import Iterator
 from datetime import date, timedelta
-from typing import TYPE_CHECKING
 
+from sqlalchemy import Connection
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.catalogue import text
@@ -12,7 +13,10 @@ from hub.meeting.kinds import ItemKind, ItemStage, Mark
 from hub.meeting.personnel.sheets import SheetKind
 from hub.meeting.rules.day_count import day_of
 from hub.meeting.rules.time_limits import usual_days
+from hub.meeting.state.meeting import Meeting, Session
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.effective_results import results_of
+from hub.web.requests import PageRequest
 from office.convening.queries import load_notice_settings
 from office.convening.rules import events_of
 from office.deadlines.calculator import Deadlines
@@ -20,17 +24,7 @@ from office.deadlines.rules import Due, Rule, rule_on
 from office.kit.roles import ORGANIZERS
 from office.kit.tables.words import normalize_text
 from office.kit.today import Todo
-from office.session.access import get_session
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.meeting.state.meeting import Meeting, Session
-    from hub.meeting.state.vote_state import Vote
-    from hub.web.requests import PageRequest
-    from office.session.access import SessionContext
+from office.session.access import SessionContext, get_session
 
 # A session's kind is free text.
 _SPECIAL = re.compile(

@@ -4,14 +4,10 @@ An issue is a session's convening notice as it was last sent to the delegates. A
 signed paper's entry in the outgoing register.
 """
 
-from typing import TYPE_CHECKING
+from sqlalchemy import Connection
 
+from office.convening.queries import SentNotice
 from office.outgoing.operations import State
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.convening.queries import SentNotice
 
 SIGNED_NAME = "giay-trieu-tap-da-ky.pdf"
 

@@ -4,12 +4,18 @@ The notice convenes a session's delegates. `Summons` is its content, and an issu
 it was last sent. A folder holds the documents of one agenda item.
 """
 
+from collections.abc import Sequence
+from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
+
+from sqlalchemy import Connection, Row
+from starlette.responses import Response
 
 from db.engine import write
 from hub.errors import UserError
 from hub.meeting.conditions import has_begun
+from hub.web.requests import PageRequest
 from office.convening import mail, queries, registration
 from office.convening.amending import why_unsendable
 from office.convening.draft import as_edited, paper_of
@@ -35,15 +41,6 @@ from office.outgoing.tables import OutgoingPaper, outgoing
 from office.session.access import SessionContext, get_session, require_unchanged
 from office.session.agenda import renumber
 from office.signing.issuing import chosen_path, load_chosen
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import date
-
-    from sqlalchemy import Connection, Row
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 # The copy that is signed has room for a pen where the others have a name.
 BLANK_DELEGATE = Delegate(id="", name=DOTS, listed=DOTS, group=DOTS)

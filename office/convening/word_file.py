@@ -4,18 +4,21 @@ Slow to load: for the worker and for children of `make_file`.
 """
 
 import io
+from collections.abc import Iterator, Mapping, Sequence
 from copy import deepcopy
 from difflib import get_close_matches
 from itertools import accumulate
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from zipfile import BadZipFile, ZipFile
 
 import docx
+from docx.document import Document
 from docx.enum.section import WD_SECTION_START
 from docx.opc.part import XmlPart
 from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
 from docx.shared import Mm, Pt
+from docx.table import _Row
 
 from hub.errors import UserError
 from office.convening.placeholders import (
@@ -34,14 +37,8 @@ from office.kit.tables.words import normalize_text
 from office.official.document import DOTS
 from office.official.placeholders import BRACKETS
 
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-
-    from docx.document import Document
-    from docx.table import _Row
-
-    Element = Any  # of lxml
-    Copy = tuple[Mapping[str, str], Sequence[Sequence[str]]]  # the values and the agenda
+type Element = Any  # of lxml
+type Copy = tuple[Mapping[str, str], Sequence[Sequence[str]]]  # the values and the agenda
 
 UNPACKED_LIMIT = 20 << 20
 MAX_PROPERTY = 255  # characters

@@ -6,12 +6,13 @@ deadlines that were already running keep their dates. A swapped day is a weekday
 makes a day off, or the weekend day that is worked in its place.
 """
 
+from collections.abc import Callable
 from copy import copy
 from datetime import date
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
-from sqlalchemy import Select, select
+from sqlalchemy import Connection, Select, Table, select
 
 from hub.catalogue import text
 from hub.meeting.rules.time_limits import NEW_HOLIDAY, is_new_holiday
@@ -23,10 +24,7 @@ from office.kit.database.tables import changed_rows
 from office.kit.formats import format_weekday
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-
     from holidays import HolidayBase
-    from sqlalchemy import Connection, Table
 
 ANY_OTHER_YEAR = 0
 # The `holidays` package has this year's days as a summary of Notice 11483/TB-BNV gives them.

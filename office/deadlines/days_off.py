@@ -1,16 +1,13 @@
 """The note beside a deadline that falls on a day off."""
 
-from typing import TYPE_CHECKING
+from datetime import date
+
+from sqlalchemy import Engine
 
 from hub.catalogue import text
 from office.deadlines.calculator import Deadlines, has_announced_swaps, national
 from office.deadlines.rules import DAY, is_weekend, last_day, last_day_before, stretch
 from office.kit.tables.cells import format_value
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Engine
 
 
 def day_off_note(office: Engine, language: str, day: date) -> str:

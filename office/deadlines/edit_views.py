@@ -1,20 +1,16 @@
 """Saves and undoes the forms of limits and of days off."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Mapping
 
+from starlette.responses import Response
+
+from hub.web.requests import PageRequest
 from office.deadlines.tables import days, rules
 from office.kit.acts import run_idempotent, submission_key, undo_action
+from office.kit.changes import Change
 from office.kit.formats import parse_id
+from office.kit.forms import Form
 from office.kit.rendering import render
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.forms import Form
 
 LIMITS_PATH = "/office/deadlines"
 CALENDAR_PATH = "/office/deadlines/calendar"

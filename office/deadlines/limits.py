@@ -4,10 +4,14 @@ A limit is a legal time limit, such as that for answering a petition. A rule is 
 it, either a default or entered by the council.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from datetime import date
+from typing import NamedTuple
+
+from starlette.responses import Response
 
 from hub.clock import localtime
 from hub.meeting.rules.time_limits import BY_CODE
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines, describe_deadline
 from office.deadlines.edit_views import LIMITS_PATH, edit
 from office.deadlines.forms import RuleForm, limits_in_use
@@ -15,16 +19,9 @@ from office.deadlines.rules import Rule, rule_on
 from office.deadlines.tables import rules
 from office.deadlines.year import calendar_context
 from office.kit.acts import get_action_summary
+from office.kit.changes import Change
+from office.kit.forms import Form
 from office.kit.rendering import render
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.forms import Form
 
 
 class RuleRow(NamedTuple):

@@ -8,17 +8,15 @@ dates, which can drift from the office's calendar of working days.
 
 import logging
 from datetime import date
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.clock import localtime
 from hub.meeting.rules.day_count import is_day_off
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines
 from office.deadlines.rules import DAY, Works, is_weekend, stretch
-
-if TYPE_CHECKING:
-    from hub.web.requests import PageRequest
 
 AHEAD = 183 * DAY  # until the next regular session
 log = logging.getLogger(__name__)

@@ -4,13 +4,16 @@ A swapped day is a Saturday or Sunday that the government makes a working day.
 """
 
 from calendar import Calendar
+from collections.abc import Iterator
 from datetime import date
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.meeting.kinds import Stage
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines, has_announced_swaps, national
 from office.deadlines.edit_views import LIMITS_PATH, edit
 from office.deadlines.forms import DaysForm
@@ -18,18 +21,10 @@ from office.deadlines.room import compare
 from office.deadlines.rules import is_weekend, stretch
 from office.deadlines.tables import days
 from office.kit.acts import get_action_summary, run_idempotent, submission_key
+from office.kit.changes import Change
 from office.kit.formats import format_weekday, parse_id
+from office.kit.forms import Form
 from office.kit.forms.fields import YEARS
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.forms import Form
 
 
 class SpecialDay(NamedTuple):

@@ -4,11 +4,17 @@ A message is a submission that a voter sent to one delegate through the portal. 
 is set aside as a possible denunciation.
 """
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from datetime import date
+from typing import Any, NamedTuple
 
+from sqlalchemy import ColumnElement, Connection, Select
+from starlette.responses import Response
+
+from hub.auth.keys import Key
 from hub.clock import localtime
 from hub.errors import NotFound
 from hub.meeting.people import Role
+from hub.web.requests import PageRequest
 from office.delegate_messages import queries
 from office.delegate_messages.rules import WITH_DELEGATE, State
 from office.delegate_messages.tables import ReceivedMessage, messages
@@ -19,15 +25,6 @@ from office.kit.shortcuts import or_404
 from office.publishing.sessions.public import delegate_key
 from office.submissions import store
 from office.submissions.files import files_of, send_sealed
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection, Select
-    from starlette.responses import Response
-
-    from hub.auth.keys import Key
-    from hub.web.requests import PageRequest
 
 # A session's secretaries are left out: they are often delegates themselves.
 CLERKS = frozenset({Role.ADMINISTRATOR, Role.CLERK})

@@ -3,26 +3,21 @@
 A protected message is set aside as a possible denunciation.
 """
 
-from typing import TYPE_CHECKING
-
 from sqlalchemy import case
+from starlette.responses import Response
 
 from hub.errors import NotFound
+from hub.web.requests import PageRequest
 from office.delegate_messages import access, operations
 from office.delegate_messages.forms import AnswerForm, PetitionForm
 from office.delegate_messages.queries import MESSAGES
 from office.delegate_messages.rules import CAN_BE_TAKEN_UP, OWED, OWN_PATH
 from office.delegate_messages.tables import messages
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.council.profile import module_on
 from office.kit.rendering import render
 from office.privacy.forms import may_send
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 def list_page(request: PageRequest) -> Response:

@@ -1,14 +1,14 @@
 """Notifies delegates of new and overdue messages."""
 
 from collections import Counter
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from datetime import date, timedelta
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.accounts import account
 from db.engine import write
 from hub.clock import localtime
+from hub.settings import Settings
 from office.deadlines.calculator import Deadlines
 from office.delegate_messages.queries import MESSAGES
 from office.delegate_messages.rules import OWN_PATH, State, reminder_due
@@ -20,13 +20,6 @@ from office.kit.notices import notify
 from office.kit.notices.rules import late_reminder_day
 from office.kit.rights.ability import Action, list_obstacles
 from office.publishing.sessions.public import delegate_key
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
 
 WAITING = (
     MESSAGES.with_only_columns(messages, reminders.c.day)

@@ -6,13 +6,15 @@ message up is to make it a petition, or a question for a session. A delegate's k
 their public page. To seal is to encrypt.
 """
 
+from collections.abc import Collection
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 from msgspec import json
 
+from hub.auth.keys import Key
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.settings import Settings
 from office.delegate_messages import queries
 from office.delegate_messages.jobs import NOTIFY
 from office.delegate_messages.rules import (
@@ -24,6 +26,7 @@ from office.delegate_messages.rules import (
     StepKind,
 )
 from office.delegate_messages.tables import ReceivedMessage, messages, reminders, steps, switches
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.jobs import enqueue
 from office.letters.earlier_petitions import has_words
@@ -34,13 +37,6 @@ from office.privacy.reporters import mask_personal_data
 from office.submissions import store
 from office.submissions.mail import tell_sender
 from office.submissions.tables import submissions
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from hub.auth.keys import Key
-    from hub.settings import Settings
-    from office.kit.changes import Change
 
 MAX_WAITING = 500  # for one delegate
 CAN_BE_PROTECTED = (*WITH_DELEGATE, State.CLOSED)

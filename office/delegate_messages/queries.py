@@ -5,9 +5,10 @@ track is the procedure that handles it. A delegate's key is the id of their publ
 message is set aside as a possible denunciation. The switch says whether voters can write.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from datetime import date
+from typing import NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Connection, func, select
 
 from hub.clock import localtime
 from office.delegate_messages.rules import ANSWER_DAYS, OWED, TRACK, State
@@ -26,11 +27,6 @@ from office.petitions.tables import Petition, petitions
 from office.publishing.sessions import public
 from office.roster.tables import mandates
 from office.submissions.tables import submissions
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection
 
 # A submission that a clerk has moved to another track is no message any more.
 MESSAGES = (

@@ -4,28 +4,25 @@ The message is from a voter. A question form is a written question that is hande
 for a respondent (an office holder). Until then the question is a planned draft.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.meeting.questioning.questions import AskInWriting
 from hub.meeting.sitting.schedule import Timing
+from hub.meeting.state.meeting import Meeting
+from hub.web.requests import PageRequest
 from office.delegate_messages import access, operations, queries
 from office.delegate_messages.forms import PlanForm, QuestionForm
 from office.delegate_messages.rules import CAN_BE_TAKEN_UP, OWN_PATH, State, StepKind
+from office.delegate_messages.tables import ReceivedMessage
 from office.kit.acts import run_idempotent
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.rendering import render
 from office.session.access import SessionContext, get_session_by_number, run_commands
 from office.submissions.store import unseal
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.web.requests import PageRequest
-    from office.delegate_messages.tables import ReceivedMessage
-    from office.kit.changes import Change
 
 
 def receiving_session(request: PageRequest) -> SessionContext | None:

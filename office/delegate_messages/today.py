@@ -5,14 +5,16 @@ and no session has received yet. A protected message is set aside as a possible 
 """
 
 from collections import defaultdict
+from collections.abc import Iterator
 from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import func
+from sqlalchemy import Connection, func
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.delegate_messages import queries
 from office.delegate_messages.access import CLERKS, readable_by_delegate
 from office.delegate_messages.question_views import receiving_session
@@ -21,13 +23,6 @@ from office.delegate_messages.tables import messages
 from office.kit.database.records import Record, fetch_all
 from office.kit.roles import DELEGATES
 from office.kit.today import Todo
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
 
 
 class OpenMessage(Record, frozen=True):

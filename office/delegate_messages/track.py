@@ -5,27 +5,24 @@ procedure that handles a submission, and the code is the look-up number on the v
 """
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec.structs import replace
+from sqlalchemy import Connection, Row
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.kinds import Stage
+from hub.settings import Settings
 from office.delegate_messages import operations, queries, rules
 from office.delegate_messages.rules import OWED, State, StepKind
+from office.delegate_messages.tables import ReceivedMessage
 from office.kit.shortcuts import or_404
 from office.kit.tables.cells import format_value
 from office.publishing.sessions import public
 from office.submissions import store
 from office.submissions.petition_status import PetitionStatus, combine
 from office.submissions.tracks import Status, Step, Track
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
-
-    from hub.settings import Settings
-    from office.delegate_messages.tables import ReceivedMessage
 
 
 def status(

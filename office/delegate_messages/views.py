@@ -6,25 +6,22 @@ back to a delegate.
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.delegate_messages import access, operations, queries
 from office.delegate_messages.forms import AnswerForm, SwitchForm
 from office.delegate_messages.rules import OPEN, OWED, PATH, State
 from office.delegate_messages.tables import messages
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.forms.views import render_form, save_form
 from office.kit.rendering import render
 from office.letters.permissions import has_permit
 from office.privacy.forms import may_send
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 def list_page(request: PageRequest) -> Response:

@@ -7,17 +7,31 @@ council's session. A version is withheld if its agenda item is a state secret or
 behind closed doors.
 """
 
+from collections.abc import Iterator
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import and_, exists, false, func, or_, select, true
+from sqlalchemy import (
+    ColumnElement,
+    Connection,
+    Select,
+    and_,
+    exists,
+    false,
+    func,
+    or_,
+    select,
+    true,
+)
 
 from hub.errors import UserError
 from hub.meeting.people import Role
-from hub.meeting.state.host_state import BodyKind
+from hub.meeting.state.host_state import BodyKind, Host
 from hub.web.access import InAnySession
+from hub.web.requests import PageRequest
+from hub.web.users import Site
 from office.documents.rules import FILE_KINDS, MAIN_TEXTS, Kind, State, item_behind_closed_doors
 from office.documents.tables import (
     VersionDetails,
@@ -37,15 +51,6 @@ from office.kit.rights.tables import post, unit
 from office.kit.roles import ORGANIZERS
 from office.kit.sessions import next_session
 from office.kit.shortcuts import or_404
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import ColumnElement, Connection, Select
-
-    from hub.meeting.state.host_state import Host
-    from hub.web.requests import PageRequest
-    from hub.web.users import Site
 
 KEEPERS = ORGANIZERS  # they see drafts and withdrawn versions, but only in the office
 APPROVERS = frozenset({Role.SECRETARY, Role.PRESIDING})  # they see what is submitted to them

@@ -23,7 +23,6 @@ from office.kit.changes import Change
 from office.kit.download import make_file
 from office.kit.files.content import save_file
 from office.kit.jobs import JobKind, enqueue
-from office.kit.jobs.kinds import Args
 from office.kit.jobs.queue import queue_time
 from office.official.document import Official
 from office.official.files import MAKERS
@@ -86,7 +85,7 @@ def file_issued(
     return file_version(tx, facts, rendition, document, reason, "title", "number", "day")
 
 
-def issue_when_ready(
+def issue_when_ready[Args](
     tx: Change, version: VersionDetails | Row[Any] | None, job: JobKind[Args], args: Args
 ) -> bool:
     """Issue a draft version if its pages are ready, and return whether it was issued.

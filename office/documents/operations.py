@@ -5,25 +5,21 @@ release it to its readers. A paper item is an agenda item whose documents are st
 exist on paper only.
 """
 
+from collections.abc import Iterable
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, structs
 from sqlalchemy import func, select
 
 from hub.errors import UserError
 from hub.meeting.agenda.agenda_tree import with_parts
+from hub.meeting.state.meeting import Meeting
 from office.documents.compare.summary import COUNT_CHANGES, CountArgs
 from office.documents.rules import Kind, State, check_step
 from office.documents.tables import documents, paper_items, recipients, renditions, versions
+from office.kit.changes import Change
 from office.kit.jobs import enqueue
 from office.kit.registry import secrecy_slices
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
-    from office.kit.changes import Change
 
 
 class Facts(Struct, frozen=True, kw_only=True):

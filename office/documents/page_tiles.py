@@ -5,14 +5,10 @@ sharper picture of a page, and is stored under its digest.
 """
 
 from itertools import groupby
-from typing import TYPE_CHECKING
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from office.documents.tables import tiles
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
 
 
 def replace_tiles(

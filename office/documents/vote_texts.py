@@ -4,26 +4,19 @@ To issue a version is to release it to its readers. An item's dossier is the doc
 that agenda item.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.meeting.agenda.purposes import plain, same_draft
-from hub.meeting.state.vote_state import VoteText
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote, VoteText
 from hub.meeting.votes.texts import text_items, texts_are_fixed
 from office.documents.access import KEEPERS, SHELF, Reader, not_withheld
 from office.documents.rules import Kind, State, item_behind_closed_doors
 from office.documents.tables import documents, openings, recipients, versions
 from office.kit.database.records import Record, fetch_all
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 KINDS = Kind.DRAFT_RESOLUTION, Kind.ANNEX
 _EVER_ISSUED = (

@@ -1,17 +1,11 @@
 """Loads the original of a version that was handed in as a Word file."""
 
-from typing import TYPE_CHECKING
+from sqlalchemy import Connection, Engine, select
 
-from sqlalchemy import select
-
+from hub.settings import Settings
 from office.kit.files.content import read_stored_file
 from office.kit.files.tables import files
 from office.kit.tables.limits import FILE_LIMIT
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Engine
-
-    from hub.settings import Settings
 
 
 def is_docx(connection: Connection, digest: str) -> bool:

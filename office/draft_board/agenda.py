@@ -5,22 +5,24 @@ agenda item that is wanted. The imported programme is an agenda that was read fr
 name each item's drafting body and committee.
 """
 
+from collections.abc import Collection
 from contextlib import suppress
-from typing import TYPE_CHECKING
+from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.errors import UserError
 from hub.meeting.agenda.purposes import RESOLUTION, has_one_draft, plain, same_draft, says
 from hub.meeting.kinds import ItemKind
-from hub.meeting.state.meeting import Item
+from hub.meeting.state.meeting import Item, Meeting
+from hub.web.requests import PageRequest
 from office.agenda.operations import Agenda, Matter, move_documents
 from office.documents.tables import documents
 from office.draft_board import operations
 from office.draft_board.follow import follow_session
-from office.draft_board.queries import IS_WANTED, get_draft
+from office.draft_board.queries import IS_WANTED, BoardDraft, get_draft
 from office.draft_board.rules import Kind
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.database.records import Record, fetch_all
 from office.kit.tables.words import normalize_text
 from office.proceedings.papers import open_items
@@ -32,17 +34,6 @@ from office.session.access import get_session_by_number
 from office.session.agenda import agenda_items
 from office.session.importing.tables import appraisers
 from office.tasks.giving.bodies import Bodies
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.web.requests import PageRequest
-    from office.draft_board.queries import BoardDraft
-    from office.kit.changes import Change
 
 MINUTES = 10
 _DRAFT_KINDS = (ItemKind.VOTE, ItemKind.DRAFT_RESOLUTION, ItemKind.SUBMISSION, ItemKind.OTHER)

@@ -5,16 +5,17 @@ document of the kind VERIFICATION. A task's subject, which says what it is about
 draft's id and the duty: handing in the file, or appraising it.
 """
 
-from typing import TYPE_CHECKING
-
 from sqlalchemy import select
+from starlette.responses import Response
 
 from db.engine import chunked
+from hub.web.requests import PageRequest
 from office.documents.access import IN_FILE, Reader, not_withheld, select_versions
 from office.documents.rules import Kind, State, item_behind_closed_doors
 from office.documents.tables import VersionDetails, documents, versions
 from office.draft_board.queries import IS_OPEN, IS_WANTED, load_drafts
 from office.draft_board.rules import Duty
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
@@ -27,12 +28,6 @@ from office.tasks.doing.drafts import get_reports
 from office.tasks.notifications import notify_lead
 from office.tasks.requests import PREFIX
 from office.tasks.rules import Status
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 # One that is addressed to some people only is not for the drafting body.
 IS_FOR_DRAFTER = (

@@ -6,12 +6,14 @@ library of acts, which has no number yet.
 """
 
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from hub.web.users import OPEN_SECONDS
 from office.draft_board import agenda, operations
 from office.draft_board.follow import follow_session
@@ -22,8 +24,9 @@ from office.draft_board.forms import (
     PostponementForm,
     WithdrawalForm,
 )
-from office.draft_board.queries import coming_sessions, get_draft, list_committees
+from office.draft_board.queries import BoardDraft, coming_sessions, get_draft, list_committees
 from office.draft_board.rules import Kind
+from office.kit.changes import Change
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form, save_form
@@ -34,14 +37,6 @@ from office.record.life.rules import DRAFTS, DraftState, Stage, entered_key
 from office.record.life.tables import drafts, stages
 from office.record.resolutions.decided import seems_normative
 from office.tasks.giving.bodies import Bodies
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.draft_board.queries import BoardDraft
-    from office.kit.changes import Change
 
 MAX_SESSIONS = 3
 FORMS: dict[str, type[DatedForm]] = {

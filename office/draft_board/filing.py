@@ -6,7 +6,7 @@ body's answer to such a task, with the papers attached. It counts once the offic
 """
 
 import io
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from msgspec import Struct
 from sqlalchemy import select
@@ -19,8 +19,9 @@ from office.documents.operations import Facts, add_document, add_version, addres
 from office.documents.pipeline.queue import start_rendition
 from office.documents.rules import Kind as FileKind
 from office.documents.tables import VersionDetails, documents, recipients, renditions, versions
-from office.draft_board.queries import IS_FILED, StoredDraft
+from office.draft_board.queries import IS_FILED, BoardDraft, StoredDraft
 from office.draft_board.rules import LIMITS, Duty, file_kinds, main_kind
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.files.content import read_stored_file
 from office.kit.files.evidence import Evidence
@@ -30,12 +31,6 @@ from office.record.life.tables import drafts
 from office.tasks.requests import PREFIX
 from office.tasks.rules import ReportState
 from office.tasks.tables import TaskReport, reports, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from office.draft_board.queries import BoardDraft
-    from office.kit.changes import Change
 
 ARCHIVES = ("zip", "rar", "7z")
 

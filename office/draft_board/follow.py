@@ -6,21 +6,28 @@ documents filed under one agenda item. An outline is a session's dates and stage
 """
 
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.summaries import read_outline_rows
 from hub.clock import localtime
 from hub.meeting.kinds import Stage
-from hub.meeting.sitting.outline import outline_of
+from hub.meeting.sitting.outline import Outline, outline_of
 from hub.record.sketch import sketch_in
+from office.deadlines.rules import Due
 from office.documents.pipeline.erasure import HUB
 from office.draft_board import operations
 from office.draft_board.filing import copy_dossier, file_accepted
-from office.draft_board.queries import IS_OPEN, body_named, get_draft, load_drafts, load_dues
+from office.draft_board.queries import (
+    IS_OPEN,
+    BoardDraft,
+    body_named,
+    get_draft,
+    load_drafts,
+    load_dues,
+)
 from office.draft_board.rules import LIMITS, Duty
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.tables import State, jobs
@@ -32,14 +39,6 @@ from office.tasks import reports
 from office.tasks.operations import reopen
 from office.tasks.requests import withdraw_requests
 from office.tasks.rules import Status
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.meeting.sitting.outline import Outline
-    from office.deadlines.rules import Due
-    from office.draft_board.queries import BoardDraft
-    from office.kit.changes import Change
 
 
 def follow_session(tx: Change, session: int, outline: Outline) -> None:

@@ -6,14 +6,16 @@ Committee's paper that assigns a committee to each draft.
 """
 
 from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Row, select
 
 from hub.catalogue import text
 from hub.meeting.conditions import has_begun
 from hub.meeting.state.host_state import BodyKind
+from hub.web.requests import PageRequest
 from office.agenda.operations import Matter, waiting_matters
 from office.documents.tables import documents, versions
 from office.draft_board import appraisal, notice, operations
@@ -21,6 +23,7 @@ from office.draft_board.follow import follow_soon
 from office.draft_board.queries import IS_OPEN, IS_WANTED, load_drafts, load_waiting
 from office.draft_board.revisions import load_revisions
 from office.draft_board.rules import OFFICE_STEPS, Duty, Step
+from office.kit.changes import Change
 from office.kit.files.evidence import Evidence
 from office.kit.files.tables import attachments
 from office.kit.hooks import ChecklistItem, Phase
@@ -37,20 +40,12 @@ from office.record.life.rules import DraftState, entered_key
 from office.record.life.tables import drafts
 from office.record.resolutions.effect import Effects
 from office.record.resolutions.tables import resolutions
+from office.session.access import SessionContext
 from office.session.agenda import agenda_items
 from office.supervision.tables import supervisions
 from office.tasks.giving.secrecy import forget
 from office.tasks.requests import PREFIX, accepted_reports
 from office.tasks.tables import reports, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator, Sequence
-
-    from sqlalchemy import Row
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.session.access import SessionContext
 
 
 def changed(tx: Change) -> None:

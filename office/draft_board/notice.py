@@ -5,14 +5,16 @@ outgoing papers, such as `appraisers:12-3` for the third of session 12. An editi
 or issued text of it.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from hub.web.requests import PageRequest
 from office.draft_board import operations
 from office.draft_board.follow import follow_soon
-from office.draft_board.queries import IS_OPEN, load_drafts, load_dues, opening_of
+from office.draft_board.queries import IS_OPEN, BoardDraft, load_drafts, load_dues, opening_of
 from office.draft_board.rules import Step
+from office.kit.changes import Change
 from office.kit.formats import parse_id
 from office.kit.roles import ORGANIZERS
 from office.kit.slice import SESSION
@@ -30,15 +32,6 @@ from office.paperwork.store import Edition, last_editions, stored_text, with_cor
 from office.paperwork.tables import texts
 from office.record.life.rules import DraftState
 from office.record.life.tables import drafts
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.draft_board.queries import BoardDraft
-    from office.kit.changes import Change
 
 BOARD = f"{SESSION}/drafts"
 PAPER = "appraisers"

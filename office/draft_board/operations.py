@@ -6,18 +6,22 @@ body owes for a draft: advice on its registration, its file of papers, or the co
 A proposal is a planned resolution's entry in the library of acts, which has no number yet.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.clock import localtime
 from hub.errors import UserError
 from office.agenda.links import save_link
 from office.deadlines.calculator import Deadlines
 from office.documents.operations import refuse_paper_item
-from office.draft_board.queries import IS_WANTED, body_named, get_draft, list_committees
+from office.draft_board.queries import IS_WANTED, BoardDraft, body_named, get_draft, list_committees
 from office.draft_board.rules import LIMITS, Duty, Kind, bare_title
+from office.kit.changes import Change
 from office.kit.derived_columns import empty_text_values
+from office.kit.rights.bodies import Body
 from office.kit.tables.words import normalize_text
 from office.paperwork.drafts import say
 from office.record.life.draft_items import DRAFT_ITEM, KEY
@@ -26,16 +30,6 @@ from office.record.life.tables import drafts, entered
 from office.record.resolutions.store import find_resolution
 from office.tasks.operations import NewTask, reassign
 from office.tasks.requests import request_origin, request_work, withdraw_requests
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.draft_board.queries import BoardDraft
-    from office.kit.changes import Change
-    from office.kit.rights.bodies import Body
 
 UNASSIGNED = {"notice": None, "assigned_by": "", "to_ask": False}
 

@@ -6,14 +6,17 @@ is the task that asks for it. A dossier is the documents filed under one agenda 
 a planned resolution's entry in the library of acts, which has no number yet.
 """
 
+from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import date
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import Text, cast, func, literal, select
+from sqlalchemy import ColumnElement, Connection, Text, cast, func, literal, select
 
-from hub.meeting.sitting.schedule import Timing, first_day
+from hub.meeting.sitting.outline import Outline
+from hub.meeting.sitting.schedule import Schedule, Timing, first_day
 from office.deadlines.calculator import Deadlines
+from office.deadlines.rules import Due
 from office.documents.access import select_versions
 from office.documents.rules import State
 from office.documents.tables import VersionDetails, documents, renditions, versions
@@ -27,17 +30,7 @@ from office.paperwork.drafts import say
 from office.record.life.draft_items import DRAFT_ITEM, DRAFTS_WITH_ITEMS, KEY
 from office.record.life.rules import DRAFTS, DraftState
 from office.record.life.tables import drafts, entered
-from office.tasks.requests import PREFIX, load_requests
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.meeting.sitting.outline import Outline
-    from hub.meeting.sitting.schedule import Schedule
-    from office.deadlines.rules import Due
-    from office.tasks.requests import Request
+from office.tasks.requests import PREFIX, Request, load_requests
 
 IS_OPEN = drafts.c.state == DraftState.OPEN
 IS_WANTED = drafts.c.state.in_((DraftState.OPEN, DraftState.ENDED))

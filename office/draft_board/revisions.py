@@ -4,28 +4,23 @@ To appraise a draft is to examine it and report to the council. A rendition is t
 pictures made from one uploaded file.
 """
 
+from collections.abc import Iterable
 from datetime import date
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.clock import localtime
+from hub.meeting.sitting.outline import Outline
+from hub.web.users import Site
 from office.documents.access import SHELF
 from office.documents.rules import MAIN_TEXTS, Kind
 from office.documents.tables import documents, renditions, versions
+from office.draft_board.queries import BoardDraft
 from office.draft_board.rules import Duty
 from office.kit.database.records import Record, fetch_all
 from office.outgoing.tables import outgoing
 from office.proceedings.tables import editions
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection
-
-    from hub.meeting.sitting.outline import Outline
-    from hub.web.users import Site
-    from office.draft_board.queries import BoardDraft
 
 
 class TextVersion(Record, frozen=True):

@@ -5,13 +5,15 @@ needs next. To assign a draft is to name the committee that appraises it, which 
 Committee does in a notice.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from sqlalchemy import select
+from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import Stage
+from hub.web.requests import PageRequest
 from hub.web.users import OPEN_SECONDS
 from office.documents.dossiers.paths import item_path
 from office.draft_board import agenda, notice, operations
@@ -19,6 +21,7 @@ from office.draft_board.edit_views import possible_actions
 from office.draft_board.follow import follow_session
 from office.draft_board.queries import (
     IS_OPEN,
+    BoardDraft,
     coming_sessions,
     get_draft,
     load_drafts,
@@ -29,6 +32,7 @@ from office.draft_board.queries import (
 from office.draft_board.revisions import load_revisions
 from office.draft_board.rules import OFFICE_STEPS, OPEN_STEPS, STEPS, Step
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.confirm import read_remark
 from office.kit.files.attachments import Attachments
 from office.kit.formats import parse_id
@@ -42,13 +46,6 @@ from office.record.life.rules import DRAFTS
 from office.record.life.tables import drafts
 from office.session.access import get_session
 from office.session.agenda import agenda_items
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.draft_board.queries import BoardDraft
-    from office.kit.changes import Change
 
 READ = Policy(all=OFFICE | LEADERS | INSIDE)
 WRITE = Policy(all=ORGANIZERS)

@@ -5,17 +5,19 @@ connection to it, or a shared folder in its place. The directory is the council'
 of bodies. A body's code is its identifier on the axis.
 """
 
+from collections.abc import Collection, Mapping
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from db.engine import chunked, write
 from hub.errors import UserError
 from hub.meeting.base import SECOND
 from office.documents.pipeline.erasure import HUB
 from office.exchange.edxml.messages import ORGAN_ID
+from office.exchange.ends.port import Agency, End
 from office.exchange.levels import Relation, add_to_directory, relation_of, web_address
 from office.exchange.organs.directory import search_terms, search_text
 from office.exchange.organs.tables import organs
@@ -23,17 +25,11 @@ from office.exchange.outbox import fault_of, note_link
 from office.exchange.tables import LinkState, ListedBody, link, listed
 from office.kit.changes import change
 from office.kit.database.records import fetch_all, fetch_one
-from office.kit.jobs import JobKind, Outcome, enqueue
+from office.kit.jobs import Job, JobKind, Outcome, enqueue
 from office.kit.tables.cells import tidy
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping
-
-    from sqlalchemy import Connection
-
     from office.exchange.ends.folder import FolderEnd
-    from office.exchange.ends.port import Agency, End
-    from office.kit.jobs import Job
 
 HOUR = 3600 * SECOND
 LONGEST_NAME = 200

@@ -7,13 +7,16 @@ The axis is the government's service that carries documents between bodies. The 
 council's own address book of bodies. A line is one entry in a paper's list of recipients.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Sequence
+from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
+from starlette.responses import Response
 
 from hub.catalogue import LANGUAGES
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.exchange.axis_list import FETCH, LONGEST_NAME, NOT_IN_DIRECTORY, FetchArgs, search
 from office.exchange.levels import ALL_COMMUNES
 from office.exchange.operations import why_not_sendable
@@ -24,6 +27,7 @@ from office.exchange.organs.tables import DirectoryEntry, organs
 from office.exchange.overview import SHOWN, link_of
 from office.exchange.tables import ListedBody, listed
 from office.kit.acts import run_idempotent, submission_key
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.jobs import enqueue
@@ -35,16 +39,7 @@ from office.kit.tables.cells import tidy
 from office.outgoing.queries import hidden
 from office.outgoing.recipients import add_recipients, recipients_of
 from office.outgoing.store import find_paper
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.outgoing.tables import OutgoingPaper
+from office.outgoing.tables import OutgoingPaper
 
 
 class _UnlistedBody(DirectoryEntry, frozen=True):

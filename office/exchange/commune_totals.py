@@ -4,18 +4,14 @@ The totals count its sessions, resolutions and petitions. They arrive in a packa
 document exchange, and a higher `revision` is newer.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import asdict
 from sqlalchemy import select
 
+from office.exchange.level_messages import Totals
 from office.exchange.levels import Relation, is_listed_as
 from office.exchange.outbox import update_package
 from office.exchange.tables import InboxMessage, State, totals
-
-if TYPE_CHECKING:
-    from office.exchange.level_messages import Totals
-    from office.kit.changes import Change
+from office.kit.changes import Change
 
 
 def take_totals(tx: Change, package: InboxMessage, shared: Totals) -> State | None:

@@ -5,9 +5,9 @@ coded message; `told` is the last code sent. A recall is the sender's request to
 back.
 """
 
-from typing import TYPE_CHECKING
+from datetime import date
 
-from sqlalchemy import case, select
+from sqlalchemy import Connection, case, select
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -23,7 +23,9 @@ from office.incoming.forms import URGENCIES
 from office.incoming.signatures import store_report
 from office.incoming.tables import State as Handling
 from office.incoming.tables import incoming
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
+from office.kit.database.rows import Values
 from office.kit.files.attachments import attach
 from office.kit.hooks import Choice
 from office.kit.rights.bodies import Body
@@ -34,14 +36,6 @@ from office.tasks.operations import NewTask, cancel, give
 from office.tasks.review.operations import was_offered
 from office.tasks.store import IS_OPEN
 from office.tasks.tables import Task, tasks
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
-    from office.kit.database.rows import Values
 
 URGENCY = tuple(URGENCIES)  # by priority
 

@@ -9,8 +9,8 @@ A package is unconfirmed if it was posted and no answer came, so that it may or 
 arrived. Its `about` is the received document on which a status reports.
 """
 
+from collections.abc import Collection
 from tempfile import TemporaryFile
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 from sqlalchemy import select
@@ -21,25 +21,17 @@ from hub.meeting.base import SECOND
 from office.documents.pipeline.erasure import HUB
 from office.exchange.axis_list import HOUR, unlisted
 from office.exchange.edxml.faults import BadPackage
-from office.exchange.edxml.messages import Attachment, Document, Status
+from office.exchange.edxml.messages import Attachment, Document, Message, Status
 from office.exchange.edxml.statuses import RECALLS, StatusCode
-from office.exchange.ends.port import Away, Refused, Rejected, Unanswered
+from office.exchange.ends.port import Away, End, Refused, Rejected, Unanswered
 from office.exchange.outbox import QUEUED, UNCONFIRMED, fault_of, for_each_recipient, wake
 from office.exchange.packages import copy_kept
 from office.exchange.receipts import UNKNOWN, restore_revoked, update_register
 from office.exchange.scratch import scratch
 from office.exchange.tables import OutboxMessage, PaperCopy, copies, inbox, outbox
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.database.records import fetch_all, fetch_first
-from office.kit.jobs import Retry
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from office.exchange.edxml.messages import Message
-    from office.exchange.ends.port import End
-    from office.kit.changes import Change
-    from office.kit.jobs import Job
+from office.kit.jobs import Job, Retry
 
 FAILURES_IN_PLACE = 3  # attempts without an answer, after which later packages go first
 LONGEST_DELAY_MINUTES = 30

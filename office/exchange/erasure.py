@@ -4,7 +4,7 @@ A package is one message that was exchanged with another body. A subject is the 
 paper: `document:12` for an incoming one, `outgoing:12` for an outgoing one.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection
 
 from sqlalchemy import select
 
@@ -14,13 +14,9 @@ from office.exchange.outbox import QUEUED, fault_of
 from office.exchange.receipts import restore_revoked
 from office.exchange.store import list_incoming
 from office.exchange.tables import InboxMessage, State, copies, enclosures, inbox, outbox
+from office.kit.changes import Change
 from office.kit.jobs import enqueue
 from office.kit.subjects import Subject
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from office.kit.changes import Change
 
 SECRET = "exchange.secret_erased"
 BLANK_TEXTS = dict.fromkeys(("subject", "content", "reason", "recall_reason"), "")

@@ -3,24 +3,20 @@
 A package is the message in which it came. A ground is a standard reason to refuse it.
 """
 
+from collections.abc import Iterator, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec import convert
+from sqlalchemy import Connection
 
 from hub.catalogue import text
 from office.exchange import signature
 from office.exchange.decisions import entry_for
+from office.exchange.tables import Enclosure, InboxMessage
 from office.incoming.book import double_of
 from office.kit.text import format_timestamp
 from office.signing.report import Report, Since, Trust, Verdict
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from sqlalchemy import Connection
-
-    from office.exchange.tables import Enclosure, InboxMessage
 
 GROUNDS = ("changed", "misaddressed", "broken", "double", "other")
 _GROUND_BY_VERDICT = {

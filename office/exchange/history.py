@@ -5,9 +5,10 @@ sent over it, and its envelope is its XML without the files. A copy is the row t
 paper at one body.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Row, select
 
 from hub.meeting.base import HUB_ACTOR
 from office.exchange.edxml.messages import Document, Purpose
@@ -16,11 +17,6 @@ from office.exchange.tables import HELD_BACK, OutboxMessage, outbox
 from office.kit.database.records import fetch_all, fetch_one
 from office.kit.register.history import HistoryEvent
 from office.outgoing.tables import OutgoingPaper
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection, Row
 
 
 def exchange_events(connection: Connection, row: Row[Any]) -> list[HistoryEvent]:

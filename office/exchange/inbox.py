@@ -5,8 +5,8 @@ that reports on a document. A recall asks for a document back. A revoking docume
 but is a paper of its own.
 """
 
+from collections.abc import Sequence
 from hashlib import sha256
-from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
@@ -14,26 +14,20 @@ from hub.catalogue import text
 from hub.clock import localtime
 from office.exchange import decisions
 from office.exchange.commune_totals import take_totals
-from office.exchange.edxml.messages import DocumentReference, Purpose
+from office.exchange.edxml.messages import Document, DocumentReference, Organ, Purpose, Status
 from office.exchange.edxml.statuses import StatusCode
 from office.exchange.erasure import erase_package
-from office.exchange.level_messages import PassedPetition, Reply
+from office.exchange.level_messages import LevelMessage, PassedPetition, Reply
 from office.exchange.organs.directory import Directory
 from office.exchange.outbox import send_status, update_package
 from office.exchange.passing import commune, province
 from office.exchange.receipts import paper_cited, record_status
 from office.exchange.tables import InboxMessage, State, enclosures, inbox
+from office.kit.changes import Change
 from office.kit.confirm import MAX_REASON_LENGTH
 from office.kit.database.records import fetch_all
+from office.kit.database.rows import Values
 from office.kit.tables.cells import tidy
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from office.exchange.edxml.messages import Document, Organ, Status
-    from office.exchange.level_messages import LevelMessage
-    from office.kit.changes import Change
-    from office.kit.database.rows import Values
 
 DOCUMENTS = (State.WAITING, State.ACCEPTED, State.REFUSED, State.RECALLED, State.REPLACED)
 LONGEST_NAME, LONGEST_TEXT = 200, 2000  # the package keeps the rest

@@ -5,13 +5,15 @@ that reports on a document. An enclosure is one of those files. A recall is the 
 have a document back.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.exchange import decisions
 from office.exchange.edxml.statuses import StatusCode
 from office.exchange.erasure import erase_package
@@ -23,6 +25,7 @@ from office.exchange.tables import Enclosure, InboxMessage, State, enclosures, i
 from office.incoming import book
 from office.incoming.tables import incoming
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.confirm import confirm_action, read_remark
 from office.kit.database.records import fetch_first
 from office.kit.download import download, make_file
@@ -36,13 +39,6 @@ from office.kit.rights.tables import unit
 from office.kit.subjects import Subject
 from office.outgoing.store import find_paper
 from office.signing.preview import any_page
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 def page(

@@ -4,23 +4,27 @@ Each travels as an ordinary document with a readable text and a JSON file.
 """
 
 import secrets
+from collections.abc import Iterable
 from datetime import date
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import msgspec
 from msgspec import Meta, Struct
 
 from hub.catalogue import text
 from hub.clock import localtime
-from office.exchange.edxml.messages import Attachment, Document, Hop, document_id
+from office.exchange.edxml.messages import (
+    Attachment,
+    Document,
+    DocumentReference,
+    Hop,
+    Message,
+    Organ,
+    document_id,
+)
 from office.exchange.outbox import queue
+from office.kit.changes import Change
 from office.petitions.rules import Result
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from office.exchange.edxml.messages import DocumentReference, Message, Organ
-    from office.kit.changes import Change
 
 DATA_FILE, TEXT_FILE = "nghitruong.json", "noi-dung.txt"
 MAX_BYTES = 1 << 20

@@ -9,20 +9,18 @@ from enum import StrEnum, auto
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.clock import localtime
 from office.exchange.organs.directory import Directory, search_text
 from office.exchange.organs.tables import DirectoryEntry, organs
 from office.exchange.tables import ListedBody, listed
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.derived_columns import derived_values, empty_text_values, text_key
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
     from office.exchange.ends.port import Agency
-    from office.kit.changes import Change
 
 ALL_COMMUNES = "HĐND các xã, phường, đặc khu"  # a line of "Nơi nhận"
 LONGEST_ADDRESS = 300

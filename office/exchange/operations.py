@@ -6,16 +6,18 @@ message sent over it. A copy is the row that tracks a sent paper at one body. To
 to ask for it back; a later paper may also revoke it.
 """
 
+from collections.abc import Collection, Sequence
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, Row, select
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.settings import Settings
 from office.documents.pipeline.traces import NO_NAME
 from office.exchange.edxml import messages
 from office.exchange.edxml.messages import (
@@ -42,6 +44,7 @@ from office.exchange.receipts import (
 )
 from office.exchange.status import recipient_label
 from office.exchange.tables import HELD_BACK, copies, listed, outbox
+from office.kit.changes import Change
 from office.kit.council.profile import current_profile
 from office.kit.database.records import fetch_all
 from office.kit.files.tables import attachments
@@ -51,14 +54,6 @@ from office.outgoing.queries import NOT_ABOUT_LETTER, ON_SECRET_ITEM
 from office.outgoing.recipients import Delivery, recipients_of
 from office.outgoing.tables import OutgoingPaper, outgoing
 from office.registers.books import count_of
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
-
-    from sqlalchemy import Connection, Row
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
 
 MOST_QUEUED = 10_000
 

@@ -5,29 +5,21 @@ that reports on a document. A round is one run of the job that fetches and posts
 is the connection to the axis, the government's service that carries them.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.errors import UserError
 from office.exchange.edxml.faults import SECRET, BadPackage
-from office.exchange.edxml.messages import DocumentReference, Organ, Staff, Status
-from office.exchange.edxml.statuses import RECALLS
+from office.exchange.edxml.messages import DocumentReference, Message, Organ, Staff, Status
+from office.exchange.edxml.statuses import RECALLS, StatusCode
 from office.exchange.tables import Fault, InboxMessage, inbox, link, outbox
+from office.kit.changes import Change
 from office.kit.council.profile import current_profile
 from office.kit.database.records import fetch_one
 from office.kit.jobs.queue import resume
 from office.kit.jobs.tables import jobs
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.errors import UserError
-    from office.exchange.edxml.messages import Message
-    from office.exchange.edxml.statuses import StatusCode
-    from office.kit.changes import Change
 
 ROUND = "exchange.round"
 QUEUED = outbox.c.ended_at.is_(None)

@@ -5,14 +5,17 @@ sent over it. A copy is the row that tracks a sent paper at one body. A paper's 
 deadline, its urgency and the documents that it answers, replaces or revokes.
 """
 
+from collections.abc import Sequence
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import func, select
+from sqlalchemy import Connection, Row, func, select
+from starlette.responses import Response
 
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.exchange import operations
 from office.exchange.decisions import URGENCY
 from office.exchange.edxml.messages import Business, DocumentReference, Organ, Purpose, Replaced
@@ -42,6 +45,7 @@ from office.exchange.tables import (
     outbox,
 )
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.confirm import confirm_action, read_reason
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.files.content import send_file
@@ -51,15 +55,6 @@ from office.outgoing.queries import get_paper, heading_of, hidden
 from office.outgoing.recipients import deliveries_of
 from office.outgoing.store import find_paper
 from office.outgoing.tables import OutgoingPaper, outgoing
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection, Row
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 OFFERED = 200  # of the latest documents, as the one that is answered, replaced or revoked
 _DELAY = select(outbox.c.last_failure).where(DELAYED).order_by(outbox.c.id).limit(1)

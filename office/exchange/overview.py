@@ -6,14 +6,17 @@ document. A round is one run of the job that fetches and posts packages. A packa
 it was posted and no answer came.
 """
 
+from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
+from starlette.responses import Response
 
 from db.engine import write
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.web.requests import PageRequest
 from office.exchange.decisions import URGENCY
 from office.exchange.dispatch import resolve_unconfirmed
 from office.exchange.edxml.statuses import StatusCode
@@ -31,6 +34,7 @@ from office.exchange.tables import (
     outbox,
 )
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.formats import parse_id
 from office.kit.paging import paginate
@@ -42,15 +46,6 @@ from office.outgoing.recipients import Delivery, with_delivery
 from office.outgoing.tables import OutgoingPaper, outgoing
 from office.registers.books import count_of
 from office.registers.permissions import KEEP
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 SHOWN = 50
 TO_DECIDE = inbox.c.state.in_((State.WAITING, State.UNREADABLE)) | (

@@ -4,17 +4,18 @@ A package is one XML message exchanged with another body: a document with its fi
 that reports on a document.
 """
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from msgspec import to_builtins
 from sqlalchemy import select
 
 from db.engine import write
 from hub.errors import UserError
+from hub.settings import Settings
 from office.documents.pipeline.erasure import HUB
 from office.exchange import inbox as exchange_inbox
 from office.exchange.edxml.faults import SECRET, BadPackage
-from office.exchange.edxml.messages import Document
+from office.exchange.edxml.messages import Attachment, Document
 from office.exchange.erasure import erase_package
 from office.exchange.level_messages import read_data
 from office.exchange.outbox import fault_of, update_package
@@ -23,20 +24,13 @@ from office.exchange.signature import signature_of
 from office.exchange.tables import InboxMessage, State, inbox
 from office.incoming.signatures import report_on
 from office.kit.changes import change
+from office.kit.database.rows import Values
 from office.kit.files import viruses
 from office.kit.files.content import save_file, storage_key
 from office.kit.files.file_types import detect_type, with_extension
 from office.kit.files.store import open_store, store_errors
-from office.kit.jobs import Retry
+from office.kit.jobs import Job, Retry
 from office.registers.secrecy import is_stamped
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from hub.settings import Settings
-    from office.exchange.edxml.messages import Attachment
-    from office.kit.database.rows import Values
-    from office.kit.jobs import Job
 
 READINGS = 3  # so that a package which stops the worker does not hold up the others for ever
 

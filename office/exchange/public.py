@@ -1,16 +1,13 @@
 """What the portal may read of the exchange: the addresses of the communes' portals."""
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from office.exchange.levels import Relation, communes_of, territory_of
 from office.exchange.tables import listed
 from office.kit.council.profile import module_on
 from office.kit.text import capfirst
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
 
 _ANY_PORTAL = (
     select(listed.c.code).filter_by(relation=Relation.COMMUNE).where(listed.c.portal != "").limit(1)

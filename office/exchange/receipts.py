@@ -6,26 +6,20 @@ the register, and may mean several bodies. The axis is the government's service 
 documents between bodies.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection, Sequence
 
-from sqlalchemy import case, func, select
+from sqlalchemy import Connection, case, func, select
 
 from hub.catalogue import text
 from hub.clock import localtime
+from office.exchange.edxml.messages import DocumentReference, Status
 from office.exchange.edxml.statuses import RECALLS, StatusCode, moves_forward
 from office.exchange.tables import HELD_BACK, Fault, PaperCopy, copies, outbox
+from office.kit.changes import Change
 from office.kit.confirm import MAX_REASON_LENGTH
 from office.kit.database.records import fetch_all
 from office.outgoing.recipients import Delivery, note_delivery, recipients_of
 from office.outgoing.tables import outgoing
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
-
-    from sqlalchemy import Connection
-
-    from office.exchange.edxml.messages import DocumentReference, Status
-    from office.kit.changes import Change
 
 UNKNOWN = "exchange.unknown_body"
 _FAULT = func.coalesce(copies.c.hindrance, outbox.c.fault).label("fault")

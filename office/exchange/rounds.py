@@ -8,22 +8,25 @@ the axis that it can take it off our list.
 """
 
 import logging
+from collections.abc import Callable
 from datetime import timedelta
 from os import SEEK_END
 from tempfile import TemporaryFile
-from typing import IO, TYPE_CHECKING
+from typing import IO
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from db.engine import write
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.errors import UserError
 from hub.meeting.base import SECOND
+from hub.settings import Settings
 from office.documents.pipeline.erasure import HUB, discard
 from office.exchange.axis_list import follow_folder, schedule_refresh
 from office.exchange.decisions import send_progress
 from office.exchange.dispatch import post_all
-from office.exchange.ends.port import LISTED, Away, Refused, Rejected
+from office.exchange.ends.port import LISTED, Away, End, Refused, Rejected
 from office.exchange.organs.directory import Directory
 from office.exchange.outbox import QUEUED, UNCONFIRMED, fault_of, note_link, update_package, wake
 from office.exchange.outbox import ROUND as ROUND_NAME
@@ -36,18 +39,8 @@ from office.kit.connections import record_error, record_success
 from office.kit.database.records import fetch_first, fetch_one
 from office.kit.files.content import save_file
 from office.kit.files.quota import require_quota
-from office.kit.jobs import JobKind, Retry
+from office.kit.jobs import Job, JobKind, Retry
 from office.registers.books import count_of
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection
-
-    from hub.errors import UserError
-    from hub.settings import Settings
-    from office.exchange.ends.port import End
-    from office.kit.jobs import Job
 
 log = logging.getLogger(__name__)
 

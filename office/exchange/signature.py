@@ -6,19 +6,15 @@ A package is the XML message in which a document arrives from another body.
 """
 
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from msgspec import Struct
 
 from hub.errors import UserError
+from hub.settings import Settings
 from office.kit.jobs import Retry
 from office.kit.processes import apart
 from office.signing.report import Trust
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from hub.settings import Settings
 
 LARGEST = 20 << 20  # XML signatures are checked on a whole tree, of which several copies are made
 

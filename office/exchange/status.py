@@ -7,9 +7,10 @@ and "16" if it refused.
 """
 
 from collections import defaultdict
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Row, select
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -20,11 +21,6 @@ from office.kit.database.records import fetch_all
 from office.kit.hooks import DeliveryStatus, RecipientStatus
 from office.outgoing.recipients import Delivery
 from office.outgoing.tables import PaperRecipient, outgoing
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
-
-    from sqlalchemy import Connection, Row
 
 SHAPES = {"13": "wait", "15": "stop", "16": "late"}
 

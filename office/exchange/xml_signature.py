@@ -7,7 +7,8 @@ import asyncio
 import re
 from base64 import b64decode
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 from cryptography.x509 import load_der_x509_certificate
 from lxml import etree
@@ -17,6 +18,7 @@ from signxml.exceptions import InvalidSignature
 from signxml.verifier import SignatureConfiguration, XMLVerifier
 
 from hub.errors import UserError
+from hub.settings import Settings
 from office.exchange.edxml.charset import repair_package
 from office.exchange.edxml.faults import Leniency
 from office.exchange.edxml.fields import FRAMES
@@ -24,11 +26,6 @@ from office.exchange.edxml.parser import key_of
 from office.exchange.signature import LARGEST, Signature, Verdict
 from office.signing.pdf.certificates import is_test, load_chain, name_in, path_of, trust_of
 from office.signing.report import Trust
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from hub.settings import Settings
 
 DS = "{http://www.w3.org/2000/09/xmldsig#}"
 MOST_REFERENCES, MOST_CERTIFICATES = 4, 10

@@ -9,9 +9,7 @@ answer, or withholds it. `decides` marks the first reporter, who alone says whet
 solved.
 """
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import exists, func, select
+from sqlalchemy import Connection, exists, func, select
 
 from hub.errors import UserError
 from office.feedback import dispatch, store
@@ -19,11 +17,7 @@ from office.feedback.cues import is_emergency
 from office.feedback.intake import add_photos, clean_input
 from office.feedback.rules import OPEN, State, Step
 from office.feedback.tables import cases, photos, reporters, steps
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
+from office.kit.changes import Change
 
 MOST_ADDITIONS, LONGEST_REMARK = 5, 1000
 WITH_LEAD = State.HANDLING, State.ASKING, State.REVIEWING

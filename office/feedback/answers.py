@@ -5,9 +5,9 @@ that must answer. The centre is the staff who screen reports and check the answe
 the reporter's word on whether it is solved.
 """
 
-from typing import TYPE_CHECKING
+from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.errors import UserError
 from office.assignments.rules import check_extension
@@ -17,14 +17,8 @@ from office.feedback.intake import clean_input
 from office.feedback.reopening import why_cannot_answer
 from office.feedback.rules import AnswerState, State, Step, Verdict, check_state
 from office.feedback.tables import CaseAnswer, FeedbackCase, answers, photos, reporters
+from office.kit.changes import Change
 from office.kit.database.records import fetch_first
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 _ENDED = State.ANSWERED, State.DECLINED
 

@@ -5,20 +5,13 @@ answer, and its kind is a category such as "road". A limit is a number of workin
 staff have set for a body, a kind or both.
 """
 
-from typing import TYPE_CHECKING
+from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from office.deadlines.calculator import Deadlines
-from office.deadlines.rules import Rule
+from office.deadlines.rules import Due, Rule
 from office.feedback.tables import limits
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.deadlines.rules import Due
 
 
 class CaseDeadlines:

@@ -6,25 +6,21 @@ the reporter stops the clock: the wait is added to the deadlines. `first_due` is
 deadline, and `due` includes extensions.
 """
 
-from typing import TYPE_CHECKING
+from datetime import date
 
 from sqlalchemy import select
 
 from hub.clock import localtime
 from hub.errors import UserError
+from office.deadlines.calculator import Deadlines
 from office.deadlines.rules import Rule, stretch
 from office.feedback import notifications, store
 from office.feedback.deadlines import CaseDeadlines
 from office.feedback.intake import clean_input
 from office.feedback.rules import OPEN, Reason, State, Step, check_state, days_late
 from office.feedback.tables import FeedbackCase, reporters, steps
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from office.deadlines.calculator import Deadlines
-    from office.kit.changes import Change
-    from office.kit.rights.bodies import Body
+from office.kit.changes import Change
+from office.kit.rights.bodies import Body
 
 _NO_WAIT = {"stopped_on": None, "asked_due": None}
 

@@ -6,14 +6,15 @@ letters (complaints and denunciations). A reporter's `sender` refers to one. Zal
 app.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct, json, structs
-from sqlalchemy import Text, bindparam, cast, select
+from sqlalchemy import ColumnElement, Connection, Text, bindparam, cast, select
 
+from hub.auth.keys import Key
 from hub.errors import UserError
+from hub.settings import Settings
 from office.feedback import store
 from office.feedback.tables import Reporter, looks, reporters
+from office.kit.changes import Change
 from office.kit.citizen_words import Whose, erase_rows
 from office.kit.files.encryption import key_for
 from office.kit.fingerprints import digest_of
@@ -21,13 +22,6 @@ from office.kit.zalo.consent import stop
 from office.kit.zalo.tables import consents
 from office.letters.identity import Identities, Writer, release_writers
 from office.letters.tables import writers
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.auth.keys import Key
-    from hub.settings import Settings
-    from office.kit.changes import Change
 
 BLOCK = 256  # bytes; the length of a row must not tell the length of a name
 ZALO_PREFIX = "reporter:"

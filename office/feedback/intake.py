@@ -6,31 +6,25 @@ is solved.
 """
 
 import secrets
+from collections.abc import Sequence
 from functools import cache, partial
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import bindparam, select
+from sqlalchemy import Connection, Table, bindparam, select
 
 from hub.auth.audit import ActingUser
+from hub.auth.keys import Key
 from office.feedback import identity, store
 from office.feedback.cues import is_emergency
 from office.feedback.deadlines import CaseDeadlines
 from office.feedback.identity import Contact
 from office.feedback.rules import OPEN, Channel, State, Step, check_state, with_check_digit
 from office.feedback.tables import FeedbackCase, cases, photos, reporters, steps
+from office.kit.changes import Change
+from office.kit.database.rows import Values
 from office.kit.derived_columns import derived_values, empty_text_values
 from office.kit.fingerprints import digest_of
 from office.maps.shapes import Point
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection, Table
-
-    from hub.auth.keys import Key
-    from office.kit.changes import Change
-    from office.kit.database.rows import Values
 
 CITIZEN = ActingUser("citizen", "")  # the log keeps no reporter's address
 KINDS = ("road", "power", "waste", "water", "land", "other")

@@ -6,20 +6,15 @@ the link's key is a signature of it, made with the server's key `seal`.
 
 from base64 import b32encode
 from hmac import compare_digest
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from hub.auth.keys import Key
+from hub.settings import Settings
 from office.feedback import identity
 from office.feedback.tables import Reporter, reporters
 from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.auth.keys import Key
-    from hub.settings import Settings
 
 SIGNATURE_LENGTH = 20  # 100 bits, short enough for a text message
 

@@ -5,7 +5,6 @@ must answer it. A link is a secret URL that opens one case without an account.
 """
 
 from datetime import date
-from typing import TYPE_CHECKING
 
 from office.assignments.contacts import heads_of, people_of_lead
 from office.assignments.rules import is_pressing
@@ -13,14 +12,12 @@ from office.feedback.answer_links import LINKS
 from office.feedback.mail import OUTBOX
 from office.feedback.rules import format_code
 from office.feedback.store import WORK, today_of
+from office.feedback.tables import CaseAnswer, FeedbackCase
+from office.kit.changes import Change
 from office.kit.database.records import Record
 from office.kit.notices import notify
 from office.kit.tables.cells import format_value
 from office.kit.text import gist
-
-if TYPE_CHECKING:
-    from office.feedback.tables import CaseAnswer, FeedbackCase
-    from office.kit.changes import Change
 
 
 class DueCase(Record, frozen=True):

@@ -1,24 +1,18 @@
 """Erases what one reporter has sent, at their request."""
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import and_, select
+from sqlalchemy import ColumnElement, and_, select
 
 from office.feedback import identity, store
 from office.feedback.screening.erasure import FINISH
 from office.feedback.screening.tables import moved_to_petitions
 from office.feedback.tables import Reporter, photos, reporters
+from office.kit.changes import Change
 from office.kit.citizen_words import Whose, erase_rows
 from office.kit.files.tables import files
 from office.kit.jobs import enqueue
 from office.kit.jobs.args import FilesArgs
 from office.letters.earlier_petitions import has_words
 from office.letters.personal_data import erase_statement
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement
-
-    from office.kit.changes import Change
 
 
 def erase_reporter(tx: Change, reporter_id: int) -> list[str]:

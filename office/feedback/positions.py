@@ -4,22 +4,17 @@ A case is a citizen's report of a local problem, such as a pothole. The position
 reporter's home, so it is exact only if a clerk has confirmed that it is a public place.
 """
 
+from datetime import date
 from math import cos, radians
-from typing import TYPE_CHECKING
 
 import sqlalchemy as sa
+from sqlalchemy import ColumnElement, Connection
 
 from office.feedback.rules import METRES_A_DEGREE, metres
 from office.feedback.store import COUNTED, MOST_NEAR, NEAR_DAYS
 from office.feedback.tables import FeedbackCase, cases
 from office.kit.database.records import fetch_all
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from office.maps.shapes import Point
+from office.maps.shapes import Point
 
 # A fixed grid of about 550 m. Random offsets would average out over one person's reports.
 CELLS_A_DEGREE = 200

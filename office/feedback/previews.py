@@ -5,16 +5,13 @@ it.
 """
 
 from hmac import compare_digest
-from typing import TYPE_CHECKING
 
+from hub.auth.keys import Key
 from hub.auth.service import MINUTE
+from hub.settings import Settings
 from office.feedback import identity
 from office.feedback.public import ViewerKind
 from office.kit.formats import parse_id
-
-if TYPE_CHECKING:
-    from hub.auth.keys import Key
-    from hub.settings import Settings
 
 PASS_LIFETIME = 30 * MINUTE
 

@@ -5,13 +5,13 @@ screen reports and check the answers. A mark is the status that is shown for a c
 """
 
 from collections import defaultdict
+from collections.abc import Iterable
 from datetime import date
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from office.feedback import store
 from office.feedback.positions import public_position
@@ -19,11 +19,6 @@ from office.feedback.rules import UNCOUNTED, AnswerState, Mark, State, days_late
 from office.feedback.tables import CaseAnswer, FeedbackCase, answers, photos
 from office.kit.database.records import fetch_all
 from office.privacy.detection import mask_addresses
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection
 
 
 class ViewerKind(StrEnum):

@@ -7,20 +7,15 @@ history. The centre is the staff who screen reports and check the answers.
 """
 
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
+from sqlalchemy import Connection
 
 from hub.clock import localtime
 from office.feedback import store
 from office.feedback.public import ViewerKind, is_open_to
 from office.feedback.rules import Step
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.feedback.tables import FeedbackCase
-
+from office.feedback.tables import FeedbackCase
 
 PUBLIC_STEPS = (
     *(Step.ROUTED, Step.PASSED_ON, Step.HANDED_BACK, Step.REJECTED, Step.MERGED, Step.ASKED),

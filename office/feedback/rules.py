@@ -6,19 +6,14 @@ reporter's confirmation.
 """
 
 import re
-from datetime import timedelta
+from datetime import date, timedelta
 from enum import StrEnum, auto
 from math import cos, hypot, radians
-from typing import TYPE_CHECKING
 
 from hub.errors import UserError
 from hub.meeting.rules.time_limits import usual_days
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from office.feedback.tables import FeedbackCase
-    from office.maps.shapes import Point
+from office.feedback.tables import FeedbackCase
+from office.maps.shapes import Point
 
 VERDICT_PERIOD = timedelta(days=usual_days("case_confirmation"))
 GROUNDS = ("partly", "nothing", "again", "elsewhere")  # why a reporter says "not solved"

@@ -7,17 +7,14 @@ text that the staff approve.
 """
 
 import re
-from typing import TYPE_CHECKING
 
+from hub.settings import Settings
+from office.feedback.tables import FeedbackCase
 from office.kit.tables.words import normalize_text
 from office.petitions.likeness import meaning
 from office.petitions.likeness.rules import Match, likeness
 from office.petitions.likeness.terms import analyze_text
 from office.similarity.process import ModelUnavailable
-
-if TYPE_CHECKING:
-    from hub.settings import Settings
-    from office.feedback.tables import FeedbackCase
 
 
 def rank_reports(

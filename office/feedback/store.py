@@ -5,11 +5,11 @@ history. The centre is the staff who screen reports and check the answers. The l
 (agency) that must answer. A link is a secret URL that opens one case without an account.
 """
 
-from datetime import timedelta
+from datetime import date, timedelta
 from math import cos, radians
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Connection, Select, func, select
 
 from hub.clock import localtime
 from office.feedback.answer_links import LINKS
@@ -24,16 +24,10 @@ from office.feedback.tables import (
     reporters,
     steps,
 )
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all, fetch_first, get_or_404
 from office.kit.derived_columns import derived_values
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection, Select
-
-    from office.kit.changes import Change
-    from office.maps.shapes import Point
+from office.maps.shapes import Point
 
 PATH = "/office/feedback"  # for the centre
 WORK = "/office/cases"  # for the body that answers

@@ -3,17 +3,11 @@
 The portal accepts no report until `takes_reports` is switched on.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct, convert, structs
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from office.feedback.tables import switches
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
+from office.kit.changes import Change
 
 _ALL = select(switches)
 

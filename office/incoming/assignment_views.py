@@ -1,17 +1,20 @@
 """The page that assigns a paper with a deadline, and the to-dos of the incoming register."""
 
+from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING
 
-from sqlalchemy import Text, cast, false, func, literal, or_, select
+from sqlalchemy import ColumnElement, Connection, Text, cast, false, func, literal, or_, select
+from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.web.requests import PageRequest
 from office.incoming import book
 from office.incoming.book import assign
 from office.incoming.forms import USUAL, AssignmentForm
 from office.incoming.tables import READ, IncomingPaper, State, incoming
+from office.kit.changes import Change
 from office.kit.database.records import fetch_first
 from office.kit.derived_columns import name_key
 from office.kit.forms.views import render_form, save_form
@@ -24,15 +27,6 @@ from office.kit.rights.tables import INSIDE_KINDS, post, unit
 from office.kit.today import Todo
 from office.registers.books import IN
 from office.registers.permissions import KEEP, OVERSEE
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import ColumnElement, Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 # The delegation's posts give no right to the council's register.
 READING_KINDS = frozenset(INSIDE_KINDS) - {"delegation"}

@@ -4,38 +4,32 @@ A serial (số đến) is the number that a paper gets on arrival, counted anew 
 whoever deals with it, by name, and the assignee is their account.
 """
 
+from collections.abc import Mapping
+from datetime import date
 from itertools import chain, count
 from string import ascii_lowercase
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.incoming.forms import USUAL, BookForm
 from office.incoming.tables import READ, IncomingPaper, State, identity, incoming
 from office.kit.acts import Bulk
+from office.kit.changes import Change
 from office.kit.database.records import fetch_first, fetch_one
 from office.kit.formats import parse_id
 from office.kit.imports.importer import Importer
 from office.kit.lists import derived_values
 from office.kit.notices import notify
-from office.kit.rights import actor_of, permitted
+from office.kit.rights import Actor, actor_of, permitted
 from office.kit.shortcuts import or_404
 from office.registers.books import IN
 from office.registers.days import doubt_about
 from office.registers.forms import NOT_SECRET
 from office.registers.permissions import KEEP
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.rights import Actor
 
 TEXTS = ("notation", "note", "handler", "assignee", "instruction", "receipt", "outcome")
 BLANK = dict.fromkeys(TEXTS, "") | {"urgency": USUAL, "secrecy": NOT_SECRET, "dated": None}

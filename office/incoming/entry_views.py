@@ -1,22 +1,19 @@
 """Types a paper into the incoming register, or corrects its entry."""
 
 from functools import partial
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.web.requests import PageRequest
 from office.incoming import book
 from office.incoming.forms import PaperForm
+from office.kit.changes import Change
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form, save_form
 from office.registers.books import IN
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 def new(request: PageRequest) -> Response:

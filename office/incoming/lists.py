@@ -1,9 +1,12 @@
 """A year of the incoming register, on the screen and in print."""
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from typing import Any
 
-from sqlalchemy import Row, false
+from sqlalchemy import ColumnElement, Connection, Row, false
+from starlette.responses import Response
 
+from hub.web.requests import PageRequest
 from office.incoming.book import IMPORTER, UNDOING, clock_doubt, next_serial
 from office.incoming.tables import READ, IncomingPaper, State, incoming
 from office.kit.acts import get_action_summary, submission_key, undoable_changes
@@ -16,14 +19,6 @@ from office.kit.search.sources import Hit, joined
 from office.registers.books import IN, Book, count_of, page_of, path_of, year_of
 from office.registers.exports import Printer
 from office.registers.permissions import OVERSEE
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import ColumnElement, Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 STATE = ListColumn(
     "state", "registers.state", {state: f"incoming.state_{state}" for state in State}

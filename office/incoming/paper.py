@@ -1,17 +1,19 @@
 """An incoming paper's own page, and what its clerk and its assignee do there."""
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from db.engine import write
 from hub.auth import accounts
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.documents.pipeline.traces import NO_NAME
 from office.incoming import book, signatures
 from office.incoming.assignment_views import has_open_work
 from office.incoming.lists import STATE
 from office.incoming.tables import READ, IncomingPaper, State, checks, incoming
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.confirm import confirm_action, read_remark
 from office.kit.files.attachments import Attachments
 from office.kit.hooks import Slot
@@ -24,12 +26,6 @@ from office.kit.tables.cells import format_value
 from office.registers.books import IN, count_of
 from office.registers.permissions import KEEP
 from office.registers.secrecy import erase_entry
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 FILES = Attachments(incoming, IN, READ, KEEP, signatures.RECEIVE)
 _DETAILS = ("sender", "notation", "dated", "arrived", "handler", "instruction", "due", "receipt")

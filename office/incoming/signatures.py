@@ -1,33 +1,25 @@
 """Has the signatures of each attached PDF checked by a job, and reads what it found."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from msgspec import Struct, convert, to_builtins
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.engine import write
 from hub.errors import UserError
+from hub.settings import Settings
+from hub.web.requests import PageRequest
 from office.incoming.tables import checks
+from office.kit.changes import Change
 from office.kit.files.attachments import attach_upload
 from office.kit.files.content import read_stored_file
-from office.kit.files.upload_jobs import upload_job
-from office.kit.jobs import Job, JobKind, Retry, enqueue
+from office.kit.files.tables import AttachedFile
+from office.kit.files.upload_jobs import ReceivedFile, upload_job
+from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
 from office.kit.processes import apart
 from office.registers.secrecy import refuse_stamped
 from office.signing.report import Report, Verdict
 from office.signing.verification import check_pdf
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.files.tables import AttachedFile
-    from office.kit.files.upload_jobs import ReceivedFile
-    from office.kit.jobs import Outcome
 
 
 class CheckArgs(Struct, frozen=True):

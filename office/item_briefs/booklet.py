@@ -5,20 +5,16 @@ records. A line is one quotation or record. Its lead is the headings above it, a
 drafter's answer or the record's state.
 """
 
+from collections.abc import Iterator, Mapping
 from functools import partial
-from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.web.requests import PageRequest
+from office.item_briefs.shapes import Brief, Line
 from office.kit.search.sources import joined
 from office.official.document import Paragraph, Printout, Style
 from office.registers.books import paper_mark
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from hub.web.requests import PageRequest
-    from office.item_briefs.shapes import Brief, Line
 
 
 def printout(request: PageRequest, name: str, briefs: Mapping[str, Brief]) -> Printout:

@@ -6,30 +6,28 @@ the headings above its quotation.
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Collection
 
 from msgspec.structs import replace
-from sqlalchemy import or_, select
+from sqlalchemy import Connection, or_, select
 
 from hub.catalogue import text
-from office.documents.access import KEEPERS, MEMBERS, readable, readable_in_meeting, reader_of
+from hub.web.requests import PageRequest
+from office.documents.access import (
+    KEEPERS,
+    MEMBERS,
+    Reader,
+    readable,
+    readable_in_meeting,
+    reader_of,
+)
 from office.documents.appraised import appraised_items
 from office.documents.tables import documents, paper_items
 from office.item_briefs.extracts import load_versions, request_extracts
 from office.item_briefs.papers import ItemPapers
-from office.item_briefs.records import record_parts
-from office.item_briefs.shapes import Brief, PartName
+from office.item_briefs.records import Place, record_parts
+from office.item_briefs.shapes import Brief, Line, Part, PartName
 from office.item_briefs.tables import hidden_lines
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.documents.access import Reader
-    from office.item_briefs.records import Place
-    from office.item_briefs.shapes import Line, Part
 
 _NEGATES = re.compile(r"(?i)\b(?:không|chưa|trừ|miễn|cấm|bỏ|hết hiệu lực|dừng|chấm dứt)\b")
 

@@ -5,17 +5,12 @@ sentence that introduces a list.
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
-from office.documents.compare.rules import Fate, merged_words
+from office.documents.compare.clauses import Clause
+from office.documents.compare.rules import ClauseDiff, Fate, merged_words
+from office.item_briefs.paragraphs import Paragraph
 from office.item_briefs.quotations import LONGEST, LONGEST_HEADING, Extract, Quotation
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from office.documents.compare.clauses import Clause
-    from office.documents.compare.rules import ClauseDiff
-    from office.item_briefs.paragraphs import Paragraph
 
 MOST = 30
 OPENING = 40  # letters by which a clause is found on its page

@@ -7,18 +7,14 @@ what the draft is for. A lead-in is the sentence that introduces a list.
 
 import re
 from collections import Counter
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from office.item_briefs.paragraphs import UNNUMBERED
+from office.item_briefs.paragraphs import UNNUMBERED, Paragraph
 from office.item_briefs.quotations import Extract, Quotation, article_of, clause_at, quote
 from office.record.resolutions.text.pieces import ENACTED
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from office.item_briefs.paragraphs import Paragraph
 
 MOST = 7
 LETTERS = 2200  # of all the clauses and their lead-ins: about two minutes of reading

@@ -5,11 +5,12 @@ paper, or from its changes `against` an earlier version. A rendition is the PDF 
 pictures made from one uploaded file.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Collection, Iterable
+from typing import Any
 
 import msgspec
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, Engine, select
 
 from db.engine import chunked, write
 from office.documents.access import select_versions
@@ -18,22 +19,15 @@ from office.documents.rules import MAIN_TEXTS, Kind, State
 from office.documents.tables import documents, pages, renditions, versions
 from office.item_briefs.changes import select_changes
 from office.item_briefs.decisions import select_decisions
-from office.item_briefs.paragraphs import read_paragraphs
+from office.item_briefs.paragraphs import Paragraph, read_paragraphs
 from office.item_briefs.quotations import Extract
 from office.item_briefs.sections import select_appraisal, select_shortcomings
 from office.item_briefs.shapes import PartName
 from office.item_briefs.tables import extracts
+from office.kit.changes import Change
 from office.kit.fingerprints import fingerprint_of
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.queue import active_args
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable
-
-    from sqlalchemy import ColumnElement, Connection, Engine
-
-    from office.item_briefs.paragraphs import Paragraph
-    from office.kit.changes import Change
 
 EDITION = 1  # raise it when the selection changes, and stored extracts are made again
 PARTS = {

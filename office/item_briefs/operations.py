@@ -5,13 +5,15 @@ which a committee asks something of the drafter. A clerk may also link voters' p
 officials' promises. A rendition is the PDF and the page pictures made from one uploaded file.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 
 from hub.errors import UserError
 from office.documents.tables import documents, renditions, versions
+from office.item_briefs.shapes import Line
 from office.item_briefs.tables import answers, extracts, hidden_lines, links
+from office.kit.changes import Change
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
 from office.kit.redaction import redact_rows
@@ -19,14 +21,6 @@ from office.ledger.tables import promises
 from office.ledger.thread import HEAD
 from office.petitions.store import OWN
 from office.petitions.tables import petitions
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import ColumnElement
-
-    from office.item_briefs.shapes import Line
-    from office.kit.changes import Change
 
 LONGEST_ANSWER = 1000
 

@@ -6,33 +6,25 @@ is the stored choice of quotations from one version. An appraisal is a committee
 page pictures made from one uploaded file.
 """
 
+from collections.abc import Iterator, Sequence
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.documents.access import reader_of, select_versions, withdrawn_from
 from office.documents.compare.rules import Fate
 from office.documents.rules import MAIN_TEXTS, Kind, State
 from office.documents.tables import openings, versions
 from office.draft_board.revisions import text_read_for
-from office.item_briefs.extracts import PARTS, load_extract
-from office.item_briefs.quotations import Extract
+from office.item_briefs.extracts import PARTS, BriefVersion, load_extract
+from office.item_briefs.quotations import Extract, Quotation
 from office.item_briefs.shapes import Line, Part, PartName, Piece
 from office.item_briefs.tables import answers
 from office.kit.fingerprints import fingerprint_of
 from office.library.draft_check.versions import warnings_on
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.item_briefs.extracts import BriefVersion
-    from office.item_briefs.quotations import Quotation
 
 SHOWN = 3
 

@@ -5,21 +5,16 @@ break may have cut a real paragraph into several.
 """
 
 import re
+from collections.abc import Collection, Iterator, Sequence
 from itertools import pairwise
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
 from office.documents.compare.clauses import ARTICLE_MARK, POINT_MARK
 from office.documents.compare.quotations import quoted_positions
-from office.documents.compare.words import headers_of, read_page, text_of
+from office.documents.compare.reflow import Pages
+from office.documents.compare.words import Words, headers_of, read_page, text_of
 from office.record.resolutions.text.pieces import ENACTED
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator, Sequence
-
-    from office.documents.compare.reflow import Pages
-    from office.documents.compare.words import Words
 
 # The numbers that begin a paragraph, the highest first.
 NUMBERS = tuple(

@@ -5,19 +5,14 @@ lead-in introduces a list. A quotation's `lead` is the headings and lead-ins abo
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from msgspec import Struct
 
 from office.documents.content import GRID
-from office.item_briefs.paragraphs import ARTICLE, BULLET, CLAUSE, NUMBERS, UNNUMBERED
+from office.item_briefs.paragraphs import ARTICLE, BULLET, CLAUSE, NUMBERS, UNNUMBERED, Paragraph
 from office.item_briefs.shapes import Piece
 from office.record.resolutions.text.pieces import ENACTED
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from office.item_briefs.paragraphs import Paragraph
 
 LONGEST = 1400  # letters; a longer clause is left out, never shortened
 LONGEST_HEADING = 120

@@ -4,13 +4,14 @@ A brief is a one-page digest of an agenda item. Petitions come from voters, and 
 bodies that answer to the council. The ledger is the record that follows up those promises.
 """
 
+from collections.abc import Collection, Iterator
 from functools import partial
-from typing import TYPE_CHECKING
 
-from sqlalchemy import or_, select
+from sqlalchemy import Connection, or_, select
 
 from hub.catalogue import text
 from hub.web.rendering import may_see
+from hub.web.requests import PageRequest
 from office.item_briefs.papers import SHOWN
 from office.item_briefs.shapes import Line, Part, PartName
 from office.item_briefs.tables import links
@@ -22,17 +23,9 @@ from office.ledger import tables as ledger
 from office.ledger.thread import HEAD, spoken_threads
 from office.ledger.verdicts import describe, judged_promises
 from office.my_work.briefing.content import describe_petitions
-from office.my_work.briefing.places import constituency
+from office.my_work.briefing.places import Places, constituency
 from office.petitions.meetings.store import OWN as VOTERS
 from office.petitions.tables import petitions
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.my_work.briefing.places import Places
 
 Place = tuple[int, str]  # a session and an item
 

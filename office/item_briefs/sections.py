@@ -5,17 +5,12 @@ and the number of all clauses found. A lead-in is the sentence that introduces a
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from office.item_briefs.paragraphs import BULLET, UNNUMBERED
+from office.item_briefs.paragraphs import BULLET, UNNUMBERED, Paragraph
 from office.item_briefs.quotations import LONGEST_HEADING, Extract, clause_at, quote
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Sequence
-
-    from office.item_briefs.paragraphs import Paragraph
 
 MOST = 30
 _CLOSING = re.compile(

@@ -4,23 +4,25 @@ A brief is a one-page digest of an agenda item, made of quotations from its pape
 records. A line is one entry in it. The booklet is a PDF of all of a meeting's briefs.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 from urllib.parse import urlencode
 
 from sqlalchemy import select
+from starlette.responses import Response
 
 from hub.catalogue import LANGUAGES, text
 from hub.errors import NotFound, UserError
 from hub.meeting.kinds import ItemStage
+from hub.web.requests import PageRequest
 from office.documents.access import KEEPERS, MEMBERS, reader_of
 from office.documents.dossiers.paths import item_path, list_path
 from office.documents.shelf.lists import shelf_of
 from office.item_briefs import operations
 from office.item_briefs.booklet import printout
 from office.item_briefs.briefs import load_brief, open_places
-from office.item_briefs.shapes import PartName
+from office.item_briefs.shapes import Brief, PartName
 from office.item_briefs.tables import links
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.council.profile import module_on
 from office.kit.download import download, make_file
 from office.kit.fingerprints import fingerprint_of
@@ -33,15 +35,7 @@ from office.ledger.tables import promises
 from office.my_work.briefing.content import describe_petitions
 from office.official.files import MAKERS
 from office.petitions.tables import petitions
-from office.session.access import get_session
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.item_briefs.shapes import Brief
-    from office.kit.changes import Change
-    from office.session.access import SessionContext
+from office.session.access import SessionContext, get_session
 
 MOST_PROMISES = 300  # that the clerk can choose from, the latest first
 

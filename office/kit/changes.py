@@ -11,16 +11,20 @@ A change is one such logged transaction, and a revision is what it did to one ro
 feature package of the office; its `changed` hook is called before each change commits.
 """
 
+from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import Text, func, select
+from sqlalchemy import ColumnElement, Connection, Engine, RowMapping, Table, Text, func, select
 from sqlalchemy.exc import IntegrityError
 
 from db.engine import write
+from hub.auth.audit import ActingUser
 from hub.errors import UserError
+from hub.settings import Settings
+from hub.web.requests import PageRequest
 from office.kit.database.migrate import load_metadata
 from office.kit.database.rows import Values, change_digest, decode, encode, primary_key_of
 from office.kit.database.tables import changed_rows, changes
@@ -28,15 +32,6 @@ from office.kit.doubles import check_new_row
 from office.kit.edit_conflicts import check_overwrite, choice_name, editing
 from office.kit.registry import secrecy_slices, slices
 from office.kit.search.index import index, index_new
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterator, Sequence
-
-    from sqlalchemy import ColumnElement, Connection, Engine, RowMapping, Table
-
-    from hub.auth.audit import ActingUser
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
 
 Id = int | str
 _LATEST_CHANGE = select(changes.c.id, changes.c.digest).order_by(changes.c.id.desc()).limit(1)

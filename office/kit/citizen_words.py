@@ -7,17 +7,13 @@ copied into the change log.
 """
 
 from collections import defaultdict
+from collections.abc import Collection
 from enum import Enum, StrEnum, auto
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
-from sqlalchemy import or_, true
+from sqlalchemy import Column, Connection, Select, Table, or_, true
 
 from office.kit.database.migrate import load_metadata
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Column, Connection, Select, Table
 
 _INFO = "citizen_words"
 

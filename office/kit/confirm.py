@@ -4,23 +4,19 @@ A subject is the key of a row, such as `petition:12`. Its dependents are the ope
 pages that a change to that row would affect.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Collection
 from urllib.parse import urlencode
+
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.hooks import ConfirmationNeeded
 from office.kit.rendering import render
 from office.kit.tables.cells import tidy
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 MAX_REASON_LENGTH = 500
 

@@ -1,12 +1,11 @@
 """What the demonstration adds to a running office, which does not import it."""
 
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-    from pathlib import Path
-
     from office.kit.jobs import JobKind
 
 

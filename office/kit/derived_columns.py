@@ -5,19 +5,15 @@ digits sorts the same everywhere, and keeps the work in the database instead of 
 """
 
 import re
+from collections.abc import Mapping
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import Column, Text
+from sqlalchemy import Column, Table, Text
 
 from hub.meeting.sitting.names import given, sort_key
 from office.kit.imports.draft import identity_of
 from office.kit.tables.words import normalize_text
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Table
 
 SORT_KEY_LENGTH = 80  # leading characters that count for sorting
 

@@ -1,20 +1,15 @@
 """Ask before a form adds a person or thing that its list already has."""
 
+from collections.abc import Callable, Iterable, Mapping
 from contextvars import ContextVar
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, RowMapping, Table, select
 
 from office.kit.same_person import same_name
 from office.kit.tables.words import canonical_words, normalize_text
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping
-
-    from sqlalchemy import ColumnElement, Connection, RowMapping, Table
-
-    Ended = Callable[[Table], ColumnElement[bool]]
+type Ended = Callable[[Table], ColumnElement[bool]]
 
 CONFIRMED = "_another"  # the field with which the user says that this is another one
 

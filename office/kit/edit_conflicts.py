@@ -1,22 +1,16 @@
 """Stop a form from overwriting what was saved elsewhere after the form was opened."""
 
 import re
+from collections.abc import Callable, Iterable, Mapping
 from contextvars import ContextVar
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import Select, select
+from sqlalchemy import Connection, Select, Table, select
 
 from hub.web.typed_text import one_line
+from office.kit.database.rows import Values
 from office.kit.fingerprints import fingerprint_of
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping
-
-    from sqlalchemy import Connection, Table
-
-    from office.kit.database.rows import Values
 
 
 class Editing(Struct, frozen=True):

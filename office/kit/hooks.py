@@ -4,19 +4,18 @@ A slice is a feature package of the office. A subject is the key of the row that
 about, such as `petition:12`. A paper is an official document in the incoming or outgoing register.
 """
 
+from collections.abc import Callable, Collection, Mapping, Sequence
 from datetime import date
 from enum import Enum, IntEnum, StrEnum, auto
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from msgspec import Struct
+from sqlalchemy import Connection, Row, Select
+
+from hub.settings import Settings
+from hub.web.requests import PageRequest
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Mapping, Sequence
-
-    from sqlalchemy import Connection, Row, Select
-
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
     from office.kit.changes import Change
     from office.kit.register.history import HistoryEvent
 

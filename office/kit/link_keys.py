@@ -4,19 +4,23 @@ A link is a row that grants somebody access. Its key is the secret at the end of
 """
 
 import secrets
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import BigInteger, Column, ForeignKey, Table, Text, select
+from sqlalchemy import (
+    BigInteger,
+    Column,
+    ColumnElement,
+    Connection,
+    ForeignKey,
+    Table,
+    Text,
+    select,
+)
 
 from db.tables import office
 from hub.auth.service import DAY
+from hub.settings import Settings
 from office.kit.fingerprints import digest_of
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.settings import Settings
 
 VALID_DAYS = 90
 

@@ -8,16 +8,18 @@ Assembly delegation.
 
 import logging
 import re
+from collections.abc import Callable, Collection
 from functools import cache
-from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from msgspec import Struct, structs
 
 from hub.auth.posts import OUTSIDE
 from hub.catalogue import text
+from hub.meeting.sitting.schedule import Schedule
 from hub.web.access import is_allowed, session_number
 from hub.web.rendering import may_see
+from hub.web.requests import PageRequest
 from office.kit.council.workspace import (
     call_in_workspace,
 )
@@ -30,12 +32,6 @@ from office.kit.workspaces import (
     preferred_workspace,
     serves_delegation,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection
-
-    from hub.meeting.sitting.schedule import Schedule
-    from hub.web.requests import PageRequest
 
 log = logging.getLogger(__name__)
 

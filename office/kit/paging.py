@@ -1,19 +1,14 @@
 """Split a list into pages. The macro `pager` of `office/parts.html` draws the links."""
 
+from collections.abc import Sequence
 from math import ceil
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlencode
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, Row, Select, func, select
 
+from hub.web.requests import PageRequest
 from office.kit.formats import parse_id
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection, Row, Select
-
-    from hub.web.requests import PageRequest
 
 PAGE_SIZE = 50
 # These announce the result of an action, which the next page must not repeat.

@@ -7,21 +7,16 @@ The live database is the hub's own, not the office's. A session here is a user's
 
 import secrets
 import zlib
-from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec import Struct
-from sqlalchemy import delete, insert, select, update
+from sqlalchemy import ColumnElement, Connection, delete, insert, select, update
 
 from db.engine import write
 from db.uploads import upload
 from hub.auth.service import MINUTE
 from hub.errors import UserError
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.web.requests import PageRequest
+from hub.web.requests import PageRequest
 
 RETENTION = 30 * MINUTE
 MAX_UPLOADS = 20

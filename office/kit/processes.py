@@ -15,6 +15,7 @@ import atexit
 import os
 import signal
 import sys
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import closing, contextmanager, suppress
 from queue import Empty, LifoQueue
 from subprocess import DEVNULL, PIPE, Popen
@@ -28,7 +29,6 @@ from office.kit.child_main import IDLE_SECONDS
 from office.kit.council.profile import call_with_profile, current_profile
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping, Sequence
     from multiprocessing.connection import Connection
 
 

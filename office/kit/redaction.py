@@ -7,23 +7,17 @@ A change is one logged transaction. A revision is what it did to one row, stored
 JSON: the row before and after.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Collection, Iterable
 
 import msgspec
-from sqlalchemy import select
+from sqlalchemy import Column, Connection, Table, select
 
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.database.rows import Values, change_digest, encode, primary_key_of
 from office.kit.database.tables import ChangedRow, changed_rows, changes, redactions
 from office.kit.derived_columns import derived_values
 from office.kit.search.index import index
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterable
-
-    from sqlalchemy import Column, Connection, Table
-
-    from office.kit.changes import Change
 
 
 def redact_rows(

@@ -1,21 +1,17 @@
 """Show a `UserError` that no handler has caught, with a link back to the user's work."""
 
 from pathlib import PurePosixPath
-from typing import TYPE_CHECKING
+
+from starlette.responses import Response
 
 from hub.auth.rights import grants_posts
 from hub.errors import UserError
 from hub.web.own_pages import find_own_page
 from hub.web.rendering import may_see
-from hub.web.requests import error_status
+from hub.web.requests import PageRequest, error_status
 from office.kit.notices.inbox import NOTICE_CLOSED, has_notice
 from office.kit.registry import pages
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.slice import Handler
+from office.kit.slice import Handler
 
 # The reasons for which an import's preview is gone, each with its parameter in the path.
 PREVIEW_GONE = {"office.upload_gone": "upload", "parts.draft_gone": "draft"}

@@ -5,25 +5,23 @@ off. A withdrawn slice is one that `SLICES` no longer lists. A subject is the ke
 `petition:12`.
 """
 
+from collections.abc import Collection, Iterator
 from functools import cache
 from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from sqlalchemy import Select
+
+from hub.web.requests import PageRequest
 from office.kit.council.profile import current_profile
 from office.kit.demo_hooks import demo_hooks
-from office.kit.hooks import Choice, FunctionT, Hook
+from office.kit.hooks import Choice, DeliveryChannel, Dependent, Hook, Section, Slot
+from office.kit.jobs import JobKind
 from office.slices import MODULES, SECRECY_SLICES, SHARED_SLICES, SLICES
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-
-    from sqlalchemy import Select
-
-    from hub.web.requests import PageRequest
     from office.kit.changes import Change
-    from office.kit.hooks import DeliveryChannel, Dependent, Section, Slot
-    from office.kit.jobs import JobKind
     from office.kit.slice import Page, Slice
 
 KIT = Path(__file__).parent
@@ -71,7 +69,7 @@ def _load(package: str) -> Slice:
     return office_slice
 
 
-def implementations_of(hook: Hook[FunctionT]) -> list[FunctionT]:
+def implementations_of[FunctionT](hook: Hook[FunctionT]) -> list[FunctionT]:
     """Return the functions with which slices implement a hook, in the order of the slices."""
     entries = (entry for office_slice in slices() for entry in office_slice.hooks)
     return [entry.function for entry in entries if entry.hook is hook]

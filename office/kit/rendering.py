@@ -3,15 +3,16 @@
 from datetime import date, datetime
 from functools import cache, partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from jinja2 import ChoiceLoader, Environment, FileSystemLoader, PackageLoader, PrefixLoader
-from starlette.responses import HTMLResponse
+from starlette.responses import HTMLResponse, Response
 
 from hub.catalogue import is_offered, text
 from hub.errors import UserError
+from hub.meeting.state.meeting import Meeting
 from hub.web.rendering import adds_row, create_environment, render_to_string, with_cookies
-from hub.web.requests import error_status
+from hub.web.requests import PageRequest, error_status
 from hub.web.static_files import content_hash
 from office.kit.council.profile import current_profile, module_on
 from office.kit.council.workspace import (
@@ -21,12 +22,6 @@ from office.kit.fingerprints import fingerprint_of, new_form_id
 from office.kit.formats import format_days_off, format_duration, format_number
 from office.kit.registry import folders, load_dependents, macro_context
 from office.kit.shell import build_shell
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.web.requests import PageRequest
 
 STATIC = Path(__file__).parents[1] / "static"
 

@@ -3,21 +3,17 @@
 import gzip
 from functools import wraps
 from hashlib import sha256
-from typing import TYPE_CHECKING
 
 import msgspec
 from starlette.responses import FileResponse, Response
 
 from hub.errors import UserError
 from hub.web.rendering import error_message
-from hub.web.requests import error_status
+from hub.web.requests import PageRequest, error_status
 from hub.web.static_files import accepts_encoding
 from office.kit.jobs import Retry
 from office.kit.rendering import STATIC
-
-if TYPE_CHECKING:
-    from hub.web.requests import PageRequest
-    from office.kit.slice import Handler
+from office.kit.slice import Handler
 
 
 def json_response(value: object, status: int = 200) -> Response:

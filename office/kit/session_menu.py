@@ -3,18 +3,14 @@
 A meeting is a session of the council or, if it is private, the meeting of a smaller body.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct
 
 from hub.catalogue import text
 from hub.meeting.sitting.terms import distinct_names
 from hub.web.rendering import may_see
+from hub.web.requests import PageRequest
 from office.kit.navigation import Link, active_entries, current_path, make_link, shown_session
 from office.kit.slice import MEETINGS, SESSION, Entry, Period
-
-if TYPE_CHECKING:
-    from hub.web.requests import PageRequest
 
 MAX_OTHER_SESSIONS = 12
 

@@ -1,6 +1,5 @@
 """Build the context of the layout around every office page."""
 
-from typing import TYPE_CHECKING
 from urllib.parse import quote, urlencode
 
 from msgspec import Struct
@@ -11,16 +10,14 @@ from hub.catalogue import text
 from hub.meeting.base import HALL
 from hub.meeting.kinds import Stage
 from hub.meeting.people import Role
+from hub.meeting.state.meeting import Meeting
 from hub.web.manual_contents import INDEX
 from hub.web.rendering import translate_name
+from hub.web.requests import PageRequest
 from office.kit.navigation import AreaLink, Link, build_navigation, is_outside
 from office.kit.notices import unread
 from office.kit.registry import manual_pages
 from office.kit.session_menu import SessionMenu, build_session_menu
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.web.requests import PageRequest
 
 
 class Shell(Struct, frozen=True, kw_only=True):

@@ -3,13 +3,13 @@
 from typing import TYPE_CHECKING
 from urllib.parse import parse_qsl, quote, urlencode, urlsplit
 
+from sqlalchemy import Connection, RowMapping, Table
+from starlette.responses import Response
+
 from hub.errors import NotFound
+from hub.web.requests import PageRequest
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, RowMapping, Table
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
     from office.kit.slice import Handler
 
 

@@ -4,17 +4,13 @@ A unit is a body such as a department or commune. Rows name it by its id in `uni
 name in `body`.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import or_, select
+from sqlalchemy import ColumnElement, Row, Table, or_, select
 
+from office.kit.changes import Change
 from office.kit.derived_columns import derived_values
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Row, Table
-
-    from office.kit.changes import Change
-    from office.kit.rights.tables import Unit
+from office.kit.rights.tables import Unit
 
 
 def belongs_to_body(table: Table, body: Unit | Row[Any]) -> ColumnElement[bool]:

@@ -4,14 +4,17 @@ A promise is one that a body (agency) made during questioning. A passage is a pi
 which a clerk can give tasks.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, Row, select
 
 from hub.meeting.agenda.purposes import plain
+from office.kit.changes import Change
 from office.kit.council.profile import module_on
 from office.kit.database.records import fetch_first
+from office.kit.hooks import Passage
+from office.kit.rights import Actor
 from office.kit.tables.cells import tidy
 from office.ledger.suggestions import Link
 from office.ledger.tables import Promise, links
@@ -21,13 +24,6 @@ from office.record.resolutions.articles import OPEN, SubmittedResolution, articl
 from office.record.resolutions.tables import resolutions
 from office.tasks.giving.sources import SOURCES
 from office.tasks.rules import Source
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
-
-    from office.kit.changes import Change
-    from office.kit.hooks import Passage
-    from office.kit.rights import Actor
 
 
 def repeats(paragraph: str, promise: Promise) -> bool:

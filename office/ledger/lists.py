@@ -6,10 +6,11 @@ Each of those is a step. A spoken thread has a question or a promise, and a lone
 whether a promise was kept.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import case, func, select, true
+from sqlalchemy import ColumnElement, Connection, case, func, select, true
 
+from hub.web.requests import PageRequest
 from office.kit.paging import Paginator
 from office.ledger import work
 from office.ledger.rules import Rank, Thread, Verdict, count_verdicts, rank
@@ -19,11 +20,6 @@ from office.petitions.rules import Confirmation, Result, State
 from office.petitions.store import COUNTED
 from office.petitions.tables import petitions
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.web.requests import PageRequest
 
 SIZE = 20
 HAVING = {"question": "question", "promise": "promises", "resolution": "articles", "task": "tasks"}

@@ -6,15 +6,15 @@ A link ties a question to a petition, or a promise to a resolution's article: "t
 """
 
 import re
-from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
-from office.kit.changes import revisions
+from office.kit.changes import Change, revisions
 from office.kit.formats import parse_id
 from office.kit.rights import actor_of, require
 from office.ledger import voter_feedback
@@ -31,10 +31,6 @@ from office.petitions.store import OWN
 from office.petitions.tables import petitions
 from office.tasks.permissions import DECIDE, decides
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 DONE = ("tied", "untied", "returned", "heard", "reopened", "undone")
 _OF_TASKS = {"heard": voter_feedback.save_feedback, "reopened": voter_feedback.reopen}

@@ -6,21 +6,18 @@ promise was kept.
 """
 
 from collections import Counter
+from collections.abc import Iterable, Sequence
 from datetime import date
 from enum import IntEnum, StrEnum, auto
-from typing import TYPE_CHECKING, NamedTuple, Protocol
+from typing import NamedTuple, Protocol
 
 from msgspec import Struct
 
 from office.kit.database.records import Record
 from office.ledger.tables import AskedQuestion, Promise, TaskFeedback
 from office.petitions.rules import Confirmation, Result, State
+from office.record.resolutions.articles import SubmittedResolution
 from office.tasks.rules import OPEN, Status, is_short
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from office.record.resolutions.articles import SubmittedResolution
 
 STEPS = ("petition", "question", "promise", "resolution", "task", "voters")
 

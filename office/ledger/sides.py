@@ -6,22 +6,17 @@ voice is a commune's reply on whether a petition is done.
 
 from collections import defaultdict
 from datetime import date
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from office.kit.database.records import Record, fetch_all
+from office.kit.files.tables import AttachedFile
+from office.ledger.rules import Thread
 from office.ledger.work import last_reports
 from office.petitions.evaluation.places import STILL_MERGED
 from office.petitions.evaluation.tables import voices
 from office.petitions.tables import PetitionAnswer, answers
 from office.tasks.doing.evidence import evidence_of
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.kit.files.tables import AttachedFile
-    from office.ledger.rules import Thread
 
 
 class PlaceReply(Record, frozen=True):

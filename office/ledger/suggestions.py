@@ -1,11 +1,13 @@
 """Proposes which petition a question takes up and which article records a promise."""
 
+from collections.abc import Iterator
 from datetime import timedelta
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import exists, func, select
+from sqlalchemy import ColumnElement, Connection, exists, func, select
 
 from hub.errors import UserError
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all, fetch_first
 from office.ledger.tables import AskedQuestion, Promise, links, promises, proposals, questions
 from office.ledger.thread import HEAD, list_promises
@@ -23,13 +25,6 @@ from office.record.resolutions.articles import (
     resolution_of,
 )
 from office.record.resolutions.tables import resolutions
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from office.kit.changes import Change
 
 READ = 30  # petitions weighed for one question
 REMEMBERED = timedelta(days=730)  # how old a petition may be when a delegate takes it up

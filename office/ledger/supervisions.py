@@ -5,24 +5,19 @@ from which tasks are given.
 """
 
 from collections import defaultdict
-from typing import TYPE_CHECKING, NamedTuple
+from datetime import date
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, select
 
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.database.records import fetch_all
+from office.ledger.rules import Work
 from office.ledger.work import work_for
+from office.record.life.queries import Life
 from office.supervision.rules import Kind, conclusion_subject
 from office.supervision.store import resolutions_by_key
 from office.supervision.tables import Supervision, papers, supervisions
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from office.ledger.rules import Work
-    from office.record.life.queries import Life
 
 CONCLUDED = (papers.c.kind == Kind.CONCLUSION) & papers.c.day.is_not(None)
 

@@ -5,10 +5,10 @@ far each was copied. A proposal is a suggested link from a question to a petitio
 to a resolution's article.
 """
 
+from collections.abc import Iterator
 from datetime import date, datetime, timedelta
-from typing import TYPE_CHECKING
 
-from sqlalchemy import func, or_, select
+from sqlalchemy import Connection, Engine, func, or_, select
 
 from db import journal
 from db.engine import write
@@ -16,10 +16,13 @@ from hub.clock import localtime, machine_time
 from hub.errors import UserError
 from hub.meeting.base import SECOND
 from hub.meeting.state.question_state import QuestionStage
+from hub.record.shapes import Export
 from hub.record.sketch import council_journals
+from hub.settings import Settings
 from office.documents.access import secret_items_marker
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.database.live import read_live
+from office.kit.database.rows import Values
 from office.kit.jobs import Job, JobKind
 from office.ledger.suggestions import propose_links
 from office.ledger.tables import FROM_HEARING, promises, proposals, questions, watched
@@ -28,16 +31,6 @@ from office.record.drafting.floor import respondent
 from office.record.loader import strictly_open_account
 from office.record.resolutions.articles import OPEN
 from office.record.resolutions.store import HUB
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection, Engine
-
-    from hub.record.shapes import Export
-    from hub.settings import Settings
-    from office.kit.changes import Change
-    from office.kit.database.rows import Values
 
 RECENT = 2  # sessions whose proposals follow new petitions and resolutions
 FILTER_VERSION = 2  # raise it when the public record changes, so that sessions are read again

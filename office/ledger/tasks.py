@@ -6,21 +6,25 @@ the key of what a task was given for, such as `petition:12`. A passage is a piec
 a clerk can give tasks.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Collection, Iterator
+from typing import NamedTuple
 from urllib.parse import urlencode
 
 from msgspec.structs import replace
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from hub.catalogue import text
-from office.kit.changes import change
+from hub.web.requests import PageRequest
+from office.kit.changes import Change, change
 from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.hooks import Origin, Passage
 from office.kit.jobs import Job, JobKind, Retry, enqueue
 from office.kit.jobs.args import SessionArgs
+from office.kit.rights import Actor
 from office.kit.subjects import Subject
 from office.kit.tables.cells import format_value
+from office.ledger.rules import Thread
 from office.ledger.sync import follow, forget_session
 from office.ledger.tables import Promise, promises, watched
 from office.ledger.thread import threads
@@ -31,16 +35,6 @@ from office.tasks.giving.queries import AssignedTasks, parts_of
 from office.tasks.giving.secrecy import forget, subjects_with_prefix
 from office.tasks.rules import Source
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.rights import Actor
-    from office.ledger.rules import Thread
 
 MAX_STEPS = 8  # an article may record many promises
 

@@ -9,9 +9,9 @@ given for, such as `petition:12`.
 """
 
 from collections import defaultdict
-from typing import TYPE_CHECKING
+from collections.abc import Collection
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from office.kit.database.records import fetch_all
 from office.ledger.rules import Article, Thread, ThreadPetition
@@ -21,11 +21,6 @@ from office.petitions.rules import State
 from office.petitions.store import OWN
 from office.petitions.tables import petitions
 from office.record.resolutions.articles import OPEN, SubmittedResolution
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Connection
 
 HEAD = func.coalesce(petitions.c.merged_into, petitions.c.id)
 _PETITIONS = (

@@ -4,29 +4,23 @@ A verdict says whether a promise made during questioning was kept, judged by its
 """
 
 from collections import defaultdict
-from typing import TYPE_CHECKING, NamedTuple
+from datetime import date
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
 from hub.meeting.sitting.terms import distinct_names
+from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_all
 from office.kit.formats import format_number
 from office.kit.hooks import PromiseResult, PromiseResults
 from office.kit.subjects import PartKey
 from office.kit.tables.cells import format_value
-from office.ledger.rules import Verdict, count_verdicts, judge_promise
+from office.ledger.rules import Judgement, Verdict, Work, count_verdicts, judge_promise
 from office.ledger.tables import FROM_HEARING, Promise, promises
 from office.ledger.work import work_for
 from office.tasks.rules import status_on
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.ledger.rules import Judgement, Work
 
 SHAPES = {
     Verdict.KEPT: "done",

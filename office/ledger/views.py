@@ -5,15 +5,17 @@ link ties a question to a petition, or a promise to a resolution's article. A pe
 disputed if it counts as done and voters deny that.
 """
 
+from collections.abc import Callable, Iterator
 from functools import partial
-from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
 from sqlalchemy import select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.rendering import render
@@ -35,13 +37,6 @@ from office.record.resolutions.articles import OPEN, SubmittedResolution
 from office.record.resolutions.tables import resolutions
 from office.tasks import store
 from office.tasks.permissions import decides
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 PATH = "/office/ledger"
 THREAD, LINKS = f"{PATH}/thread", f"{PATH}/links"

@@ -4,10 +4,10 @@ The body is the agency that has the task. A place is where the voters live, and 
 or not done. A task is disputed if it counts as done and voters deny that.
 """
 
-from typing import TYPE_CHECKING
-
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
 from office.kit.formats import parse_id
 from office.kit.rights import Policy, actor_of, require
 from office.kit.rights.groups import GROUPS, OFFICE
@@ -17,10 +17,6 @@ from office.petitions.rules import has_number
 from office.tasks import notifications, operations, store
 from office.tasks.permissions import decides
 from office.tasks.rules import Status
-
-if TYPE_CHECKING:
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 HEAR = Policy(all=OFFICE | GROUPS)
 LONGEST_PLACE = 120

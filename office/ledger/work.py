@@ -5,10 +5,12 @@ feedback, whose `word` is done or not done.
 """
 
 from collections import defaultdict
-from typing import TYPE_CHECKING
+from collections.abc import Collection
+from datetime import date
 
-from sqlalchemy import Integer, cast, func, select
+from sqlalchemy import Connection, Integer, cast, func, select
 
+from office.kit.changes import Change
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.database.records import fetch_all
 from office.kit.tables.words import normalize_text
@@ -18,14 +20,6 @@ from office.petitions.rules import Confirmation
 from office.tasks import store
 from office.tasks.rules import ReportState, Status
 from office.tasks.tables import TaskReport, reports, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 _PETITION = "petition:"
 PETITION = cast(func.substr(tasks.c.subject, len(_PETITION) + 1), Integer)

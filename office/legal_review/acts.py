@@ -5,11 +5,11 @@ automatic check of an act's text, for example that it cites a repealed act.
 """
 
 import logging
+from collections.abc import Iterable, Mapping
 from datetime import date, timedelta
 from time import monotonic
-from typing import TYPE_CHECKING
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Connection, func, select
 
 from db.engine import write
 from hub.catalogue import LANGUAGES
@@ -27,11 +27,6 @@ from office.places.tables import communes
 from office.record.life.issuers import MERGED_ON
 from office.record.life.rules import entered_key
 from office.record.life.tables import entered, links, stages
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from sqlalchemy import ColumnElement, Connection
 
 log = logging.getLogger(__name__)
 

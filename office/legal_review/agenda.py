@@ -6,22 +6,31 @@ and a placement is where it stands on an agenda. A subject is the key that links
 `legal-finding:12`. The submission is the paper that puts the finding before the council.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.errors import UserError
 from hub.meeting.kinds import ItemKind
 from hub.meeting.sitting.schedule import Timing
 from hub.meeting.state.host_state import BodyKind, MeetingPurpose
-from office.agenda.links import item_column, linked_sessions, placements, removable_placements
+from hub.web.requests import PageRequest
+from hub.web.users import Site
+from office.agenda.links import (
+    Placement,
+    item_column,
+    linked_sessions,
+    placements,
+    removable_placements,
+)
 from office.agenda.operations import WHY_MOVED, Agenda, Matter
 from office.documents import operations as dossier
 from office.documents import rules as document_rules
 from office.documents.filing import file_version
 from office.documents.pipeline.queue import start_rendition
 from office.documents.tables import documents, paper_items, renditions, versions
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.subjects import Subject
 from office.legal_review.queries import (
     FINDING,
@@ -35,18 +44,8 @@ from office.legal_review.queries import (
 from office.legal_review.rules import ESCALATED, FINISHED, State
 from office.legal_review.tables import findings
 from office.outgoing.series import title_of
+from office.outgoing.tables import OutgoingPaper
 from office.paperwork.store import withdraw_paper
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from hub.web.users import Site
-    from office.agenda.links import Placement
-    from office.kit.changes import Change
-    from office.outgoing.tables import OutgoingPaper
 
 MINUTES = 15
 

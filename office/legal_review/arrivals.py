@@ -5,17 +5,20 @@ a row, such as `document:12`. A finding is a reviewing body's verdict on whether
 is lawful.
 """
 
+from collections.abc import Collection
 from io import BytesIO
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Select, select
+from starlette.responses import Response
 
 from db.engine import write
+from hub.web.requests import PageRequest
 from office.documents.intake.archives import Piece
 from office.documents.pipeline.traces import NO_NAME
 from office.incoming.book import get_paper
 from office.incoming.tables import incoming
-from office.kit.changes import history
+from office.kit.changes import Change, history
 from office.kit.database.records import fetch_all
 from office.kit.files.tables import attachments
 from office.kit.formats import parse_id
@@ -36,15 +39,6 @@ from office.record.life.rules import LIBRARY, entered_key
 from office.record.life.tables import entered
 from office.registers.books import IN
 from office.tasks.requests import PREFIX
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Select
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 def _files_of(paper: int) -> Select[Any]:

@@ -1,21 +1,16 @@
 """The form for a finding, a reviewing body's verdict on whether another body's act is lawful."""
 
-from typing import TYPE_CHECKING
+from sqlalchemy import Connection
 
 from hub.catalogue import text
-from office.kit.forms import ChoiceField, Form, Invalid, LongTextField
+from hub.web.requests import PageRequest
+from office.kit.forms import ChoiceField, Field, Form, Invalid, LongTextField
 from office.kit.rights import actor_of, may
 from office.legal_review.queries import STANDING_COMMITTEE, WRITE
 from office.legal_review.rules import Verdict
+from office.legal_review.tables import StoredFinding
 from office.outgoing.series import issuing_units
 from office.units.forms import OfferedField
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.forms import Field
-    from office.legal_review.tables import StoredFinding
 
 _HINT = "legal_review.if_unlawful"
 

@@ -5,14 +5,17 @@ body that made the act, and must answer a finding of unlawfulness. A unit is a b
 list.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Row, select
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
 from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.rights.bodies import Body
 from office.kit.rights.tables import Unit, unit
@@ -34,21 +37,13 @@ from office.legal_review.rules import Verdict
 from office.legal_review.tables import findings
 from office.outgoing.operations import active_edition
 from office.outgoing.series import issuing_units
+from office.outgoing.tables import OutgoingPaper
 from office.paperwork.store import withdraw_paper
 from office.record.life.issuers import territory_key
 from office.record.life.names import issuer_key
 from office.record.life.tables import entered
 from office.tasks.operations import NewTask
 from office.tasks.requests import request_origin, request_work, withdraw_requests
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from datetime import date
-
-    from sqlalchemy import Connection, Row
-
-    from office.kit.changes import Change
-    from office.outgoing.tables import OutgoingPaper
 
 
 def save_finding(tx: Change, act: int, typed: Mapping[str, Any], id: int = 0) -> int:

@@ -5,10 +5,15 @@ the act's issuer. The submission asks the council to annul or suspend the act. A
 the key of what it is about, such as `legal-finding:12`.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Collection
+from typing import Any
 
+from sqlalchemy import Row
+
+from hub.web.requests import PageRequest
 from office.agenda.links import linked_subjects
 from office.deadlines.calculator import Deadlines
+from office.kit.changes import Change
 from office.kit.formats import parse_id
 from office.kit.rights import actor_of, may
 from office.kit.tables.cells import format_value
@@ -33,14 +38,6 @@ from office.outgoing.tables import OutgoingPaper
 from office.paperwork.drafts import PaperDraft
 from office.paperwork.secrecy import withhold_paper
 from office.tasks.requests import withdraw_requests
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Row
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 def finding_draft(request: PageRequest, key: str) -> PaperDraft | None:

@@ -7,9 +7,9 @@ submission puts the finding before the council.
 """
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
+from datetime import date
 
-from sqlalchemy import Text, cast, exists, literal, select
+from sqlalchemy import ColumnElement, Connection, Text, cast, exists, literal, select
 
 from hub.catalogue import LANGUAGES, text
 from office.agenda.links import linked_sessions
@@ -20,21 +20,15 @@ from office.kit.tables.cells import format_value
 from office.legal_review.acts import acts_by_id
 from office.legal_review.rules import PATH, State, Verdict, state_of_request
 from office.legal_review.tables import StoredFinding, findings
+from office.library.acts import Act
 from office.outgoing import operations as outgoing_papers
 from office.outgoing.tables import OutgoingPaper, outgoing
 from office.paperwork.store import Edition, last_editions
 from office.record.life.rules import BASED_ON, ENDED
+from office.record.resolutions.effect import Relation
 from office.tasks import requests
 from office.tasks.rules import Status
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from office.library.acts import Act
-    from office.record.resolutions.effect import Relation
 
 WRITE = Policy(all=OFFICE, unit=COMMITTEES)
 STANDING_COMMITTEE = "standing"

@@ -4,12 +4,15 @@ A finding is a reviewing body's verdict on whether another body's act is lawful.
 from the automatic check of an act's text. A view is a tab of the list.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
+from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.confirm import confirm_action, read_remark
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form, save_form
@@ -39,22 +42,13 @@ from office.legal_review.queries import (
 )
 from office.legal_review.rules import ESCALATED, FINISHED, PATH
 from office.legal_review.tables import checks, findings
+from office.library.acts import Act
 from office.library.draft_check.issued import check_act
 from office.outgoing.issuers import issuer_name
 from office.paperwork.store import last_editions
 from office.record.life.tables import entered
 from office.session.access import get_session
 from office.tasks import reports
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.library.acts import Act
 
 
 def index(request: PageRequest) -> Response:

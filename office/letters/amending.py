@@ -6,30 +6,24 @@ when the paper is issued. `course` is all the steps of the letter, and `first` i
 behind any corrections of its paper.
 """
 
+from collections.abc import Mapping, Sequence
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import structs
-from sqlalchemy import select
+from sqlalchemy import Connection, Row, select
 
 from hub.errors import UserError
+from office.kit.changes import Change
 from office.kit.database.records import fetch_first
 from office.kit.tables.cells import format_value
 from office.letters import papers, store
+from office.letters.papers import StepWithPaper
 from office.letters.rules import Act
 from office.letters.tables import LetterStep, steps
 from office.paperwork.answers import take_requests
 from office.paperwork.drafts import RecordField
 from office.petitions.directory import Directory
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-    from typing import Any
-
-    from sqlalchemy import Connection, Row
-
-    from office.kit.changes import Change
-    from office.letters.papers import StepWithPaper
 
 
 def fields_of(course: Sequence[StepWithPaper], first: StepWithPaper) -> tuple[RecordField, ...]:

@@ -6,17 +6,19 @@ withdrawn before it got a number. The letter then goes back to the state that it
 step.
 """
 
+from collections.abc import Collection, Iterator
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import structs
-from sqlalchemy import select
+from sqlalchemy import Row, select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
 from hub.meeting.base import HUB_ACTOR
-from office.kit.changes import change
+from hub.web.requests import PageRequest
+from office.kit.changes import Change, change
 from office.kit.hooks import Dependent
 from office.kit.jobs import Job, JobKind
 from office.kit.subjects import Subject
@@ -28,14 +30,6 @@ from office.letters.tables import letters, steps
 from office.outgoing.operations import CORRECTION, give_back
 from office.outgoing.operations import State as PaperState
 from office.outgoing.tables import outgoing
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-
-    from sqlalchemy import Row
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 def paper_voided(tx: Change, paper: Row[Any]) -> None:

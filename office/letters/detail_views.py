@@ -5,14 +5,17 @@ usually because they denounce somebody. A step is one recorded action on a citiz
 a transfer or a reminder. Some steps have a paper, an outgoing document that the clerk must number.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, Row, func, select
+from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.clock import localtime
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import describe_deadline
 from office.kit.acts import get_action_summary
+from office.kit.changes import Revision
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.database.records import fetch_all
 from office.kit.hooks import Slot
@@ -23,7 +26,7 @@ from office.kit.rights import actor_of, may
 from office.kit.tables.words import normalize_text
 from office.letters import labels, papers, store
 from office.letters.forms import placeholder
-from office.letters.identity import Identities
+from office.letters.identity import Identities, Writer
 from office.letters.permissions import KEEP, READ, has_permit
 from office.letters.rules import (
     TO_WRITER,
@@ -39,14 +42,6 @@ from office.letters.tables import Letter, letters, looks, steps
 from office.outgoing.operations import State as PaperState
 from office.outgoing.tables import outgoing
 from office.signing.issuing import chosen_path, load_chosen
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Revision
-    from office.letters.identity import Writer
 
 NAMESAKES = 200  # the latest letters under the same name, among which the same person is sought
 OFFERED = 5

@@ -5,12 +5,14 @@ words of a denunciation must be erased from them. A petition may have been split
 merged into another person's petition on the same matter.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import json
-from sqlalchemy import select
+from sqlalchemy import Connection, Select, select
 
 from hub.catalogue import LANGUAGES, text
+from hub.settings import Settings
+from office.kit.changes import Change
 from office.kit.database.tables import changed_rows
 from office.kit.files.tables import attachments
 from office.kit.notices.inbox import delete_notices
@@ -27,12 +29,6 @@ from office.petitions.rules import State
 from office.petitions.tables import answers, petitions
 from office.petitions.triage.tables import questions
 from office.registers.secrecy import erase_entry
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Select
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
 
 # The values that reset a petition to how it was before it was sent to an authority.
 RECALLED = (

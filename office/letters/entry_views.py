@@ -7,11 +7,15 @@ denunciation or mixed letter is `PROTECTED`: the writer's details and own words 
 
 from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.clock import localtime
-from office.kit.changes import change
+from hub.web.requests import PageRequest
+from office.kit.changes import Change, change
 from office.kit.forms.views import save_form
 from office.letters import sealing, store
 from office.letters.form_privacy import (
@@ -25,14 +29,7 @@ from office.letters.identity import FIELDS, Identities, Writer
 from office.letters.permissions import KEEP
 from office.letters.rules import PROTECTED, Eligibility, State, awaits_signature
 from office.letters.store import PATH, NewLetter
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.letters.tables import Letter
+from office.letters.tables import Letter
 
 
 def new(request: PageRequest) -> Response:

@@ -7,10 +7,11 @@ outcome is what the Office first did with it, such as transferring it.
 from collections import Counter
 from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, func, select
 
+from hub.web.requests import PageRequest
 from office.kit.formats import parse_id
 from office.kit.lists.listing import Selection
 from office.kit.rights import actor_of, permitted
@@ -19,11 +20,6 @@ from office.letters.permissions import READ
 from office.letters.rules import OUTCOMES, Kind
 from office.letters.store import PATH
 from office.letters.tables import letters
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement
-
-    from hub.web.requests import PageRequest
 
 
 def count_letters(request: PageRequest, flags: dict[str, ColumnElement[bool]]) -> dict[str, Any]:

@@ -5,24 +5,19 @@ When a form is refused, the page must not show the writer's name and details. Th
 to replace a person's name and details in a text with a placeholder.
 """
 
+from collections.abc import Callable, Iterable
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from msgspec import json
+from starlette.responses import Response
 
 from hub.auth.keys import Key
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.changes import change
+from office.kit.forms import Form
 from office.kit.rendering import render
 from office.letters.identity import FIELDS, Identities, Writer, key_of, mask_writer
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.forms import Form
 
 HELD = "held"
 

@@ -6,9 +6,10 @@ as a transfer or a reminder. A letter's `kind` is protected if it may be a denun
 
 import re
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from wtforms.form import BaseForm
 from wtforms.validators import StopValidation
 
 from hub.catalogue import LANGUAGES, text
@@ -23,18 +24,12 @@ from office.kit.forms import (
     PhoneField,
     TextField,
 )
-from office.kit.forms.fields import check_not_before
+from office.kit.forms.fields import Field, check_not_before
+from office.kit.lists import ListColumn
 from office.kit.tables.cells import format_value
 from office.letters import labels
 from office.letters.rules import CROWD, PROTECTED, Eligibility, Originals, Source
 from office.letters.tables import letters
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from wtforms.form import BaseForm
-
-    from office.kit.forms.fields import Field
-    from office.kit.lists import ListColumn
 
 MOST_PEOPLE = 100_000
 LONGEST_TEXT = 30_000  # a moved letter starts with the whole text of every merged petition

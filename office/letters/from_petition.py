@@ -5,12 +5,16 @@ among the letters instead, where its writer's details are encrypted ("sealed").
 """
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import structs
 from sqlalchemy import select
+from starlette.responses import Response
 
+from hub.settings import Settings
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.forms import ChoiceField, Form, LongTextField, PhoneField, TextField
 from office.kit.registry import secrecy_slices
 from office.kit.rendering import render
@@ -24,17 +28,8 @@ from office.petitions import store
 from office.petitions.answering.tables import declined
 from office.petitions.likeness.lineage import family
 from office.petitions.rules import Source as PetitionSource
+from office.petitions.tables import Petition
 from office.petitions.triage import queue
-
-if TYPE_CHECKING:
-    from typing import Any
-
-    from starlette.responses import Response
-
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.petitions.tables import Petition
 
 
 class MoveForm(Form):

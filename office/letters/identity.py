@@ -10,15 +10,19 @@ and they can be searched by marks, which are keyed digests of their name and num
 replace a person's name and details in a text with a placeholder.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable, Iterable
+from typing import Any
 
 from msgspec import Struct, json, structs
-from sqlalchemy import ColumnElement, exists, or_, select
+from sqlalchemy import ColumnElement, Connection, Select, exists, or_, select
 
 from hub.auth.keys import Key, is_lost, load_key
 from hub.errors import UserError
+from hub.settings import Settings
+from office.kit.changes import Change
 from office.kit.database.migrate import load_metadata
-from office.kit.database.records import RecordT, fetch_all, get_or_404
+from office.kit.database.records import Record, fetch_all, get_or_404
+from office.kit.database.rows import Values
 from office.kit.tables.cells import tidy
 from office.kit.tables.words import normalize_text
 from office.letters.permissions import has_permit
@@ -32,15 +36,6 @@ from office.letters.tables import (
     writers,
 )
 from office.privacy.redaction import FIELDS, Writer, mask_writer, names_of
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-
-    from sqlalchemy import Connection, Select
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
-    from office.kit.database.rows import Values
 
 __all__ = ["FIELDS", "Identities", "Writer", "WriterView", "mask_writer"]
 
@@ -186,7 +181,7 @@ class Identities:
             self._write(id, {"doubts_listed": False})
         return masked
 
-    def masked(self, records: Iterable[RecordT]) -> list[RecordT]:
+    def masked[RecordT: Record](self, records: Iterable[RecordT]) -> list[RecordT]:
         """Return records that have a field `writer`, with protected writers masked in the texts.
 
         This covers the time until the job `MASK_NAMES` has rewritten the stored texts.

@@ -5,14 +5,16 @@ usually because they denounce somebody. A look is a logged viewing of a protecte
 It needs a personal permit and a reason.
 """
 
+from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec import structs
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.errors import UserError
-from office.kit.changes import change
+from hub.web.requests import PageRequest
+from office.kit.changes import Change, change
 from office.kit.formats import parse_id
 from office.kit.forms.views import save_form
 from office.kit.rendering import render
@@ -29,15 +31,6 @@ from office.letters.permissions import KEEP, has_permit
 from office.letters.store import PATH
 from office.letters.tables import letters
 from office.letters.traces import is_denouncer, strike_writer
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 def after_look(

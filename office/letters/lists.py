@@ -5,20 +5,24 @@ exported. A flag is a yes-or-no filter, such as "late". The backlog is the lette
 overdue when imported, and have had no step since.
 """
 
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import structs
-from sqlalchemy import and_, select, true
+from sqlalchemy import ColumnElement, Connection, and_, select, true
+from starlette.responses import Response
 
 from hub.clock import localtime
+from hub.web.requests import PageRequest
 from office.kit.acts import get_action_summary
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.database.records import fetch_first
+from office.kit.jobs import Job
 from office.kit.jobs.display import recent_jobs
 from office.kit.lists import Exporter, ListColumn, Listing, ListPage, update_saved_views
-from office.kit.lists.listing import all_of
+from office.kit.lists.listing import Selection, all_of
 from office.kit.rendering import render
 from office.kit.rights import actor_of, permitted
 from office.letters import labels
@@ -29,16 +33,6 @@ from office.letters.permissions import READ
 from office.letters.rules import WITH_OFFICE, Eligibility, Originals, Relation
 from office.letters.store import PATH
 from office.letters.tables import Letter, letters
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-
-    from sqlalchemy import ColumnElement, Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.jobs import Job
-    from office.kit.lists.listing import Selection
 
 COUNTED_FLAGS = ("late", "crowd", "ineligible", "duplicate", "repeat", "originals")
 FLAGS = (*COUNTED_FLAGS, "backlog", "not_backlog")

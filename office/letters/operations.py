@@ -6,17 +6,18 @@ letter. A limit is a legal time limit, stored in the letter's `due` columns.
 """
 
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, structs
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
 from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
 from office.deadlines.rules import Rule, stretch
+from office.kit.changes import Change
 from office.kit.database.records import fetch_one
+from office.kit.database.rows import Values
 from office.letters import store
 from office.letters.papers import SERIES, recipients_of, subject_of, title_of
 from office.letters.progress import VOID
@@ -25,12 +26,6 @@ from office.letters.tables import Letter, LetterStep, steps
 from office.outgoing import operations as outgoing
 from office.outgoing.series import own_series
 from office.paperwork import store as texts
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
-    from office.kit.database.rows import Values
 
 
 class NewStep(Struct, frozen=True, kw_only=True):

@@ -6,14 +6,17 @@ one.
 """
 
 from collections import defaultdict
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterable, Mapping
+from typing import Any
 
-from sqlalchemy import false, select
+from sqlalchemy import Select, false, select
+from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.web.rendering import format_timestamp
+from hub.web.requests import PageRequest
 from office.kit.changes import change
 from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
@@ -28,14 +31,6 @@ from office.kit.tables.cells import tidy
 from office.letters.permissions import has_permit, is_granted
 from office.letters.store import PATH, list_letters
 from office.letters.tables import Look, Permit, letters, looks, permits
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from sqlalchemy import Select
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 LOOKS = f"{PATH}/looks"
 FILTERS = ("person", "letter", "from", "to", "writer")

@@ -8,22 +8,23 @@ protected writer is one whose identity is secret, usually because they denounce 
 
 import re
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec import json
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.errors import UserError
+from hub.settings import Settings
+from office.kit.changes import Change
 from office.kit.council.workspace import call_in_workspace
 from office.kit.database.records import fetch_one
 from office.kit.jobs import enqueue
 from office.letters import amending, papers, store
-from office.letters.identity import Identities, mask_again
+from office.letters.identity import Identities, Writer, mask_again
 from office.letters.rules import TO_WRITER
 from office.letters.sealing import OVERWRITE
 from office.letters.tables import Letter, letters, steps, writers
 from office.letters.traces import mask_stored_texts, proposed_lines
-from office.official.document import Paragraph, Picture, ReturnedBody
+from office.official.document import Block, Paragraph, Picture, ReturnedBody
 from office.official.prose import blocks_of, words_of
 from office.outgoing.operations import amend
 from office.outgoing.tables import OutgoingPaper, deliveries, outgoing
@@ -31,14 +32,6 @@ from office.paperwork.answers import decode_answers
 from office.paperwork.store import rewritten, store_text, stored_text
 from office.petitions.directory import Directory
 from office.privacy.redaction import MASK
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
-    from office.letters.identity import Writer
-    from office.official.document import Block
 
 
 def printed_name(code: str, writer: Writer | None) -> str:

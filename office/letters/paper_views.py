@@ -6,15 +6,18 @@ the citizen's name is filled in on printing. A protected writer is one whose ide
 usually because they denounce somebody. They are named only in the copy that is addressed to them.
 """
 
+from collections.abc import Mapping
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec import structs
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
+from starlette.responses import Response
 
 from hub.catalogue import LANGUAGES, text
 from hub.errors import NotFound
+from hub.settings import Settings
+from hub.web.requests import PageRequest
 from office.kit.changes import history
 from office.kit.council.workspace import call_in_workspace
 from office.kit.database.records import fetch_first
@@ -23,35 +26,24 @@ from office.kit.formats import parse_id
 from office.kit.rendering import paper_mark
 from office.kit.rights import actor_of, may
 from office.letters import amending, operations, papers, store
-from office.letters.identity import Identities
+from office.letters.identity import Identities, Writer
 from office.letters.identity_views import after_look
 from office.letters.paper_privacy import printed_name, save_edits
+from office.letters.papers import StepWithPaper
 from office.letters.permissions import KEEP, READ
 from office.letters.progress import VOID
 from office.letters.rules import TO_WRITER
 from office.letters.tables import Letter, letters, steps
-from office.official.document import Paragraph, Signer
+from office.official.document import Official, Paragraph, Signer
 from office.official.files import MAKERS
 from office.official.finishing import finish
 from office.outgoing.operations import CORRECTION
 from office.outgoing.tables import outgoing
 from office.paperwork.drafts import Entered, PaperDraft, own_issuer, say
 from office.paperwork.paper import build_paper
+from office.paperwork.review import Review
 from office.paperwork.store import rewritten_blocks, stored_text
 from office.privacy.redaction import restore_name
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection, Engine
-    from starlette.responses import Response
-
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
-    from office.letters.identity import Writer
-    from office.letters.papers import StepWithPaper
-    from office.official.document import Official
-    from office.paperwork.review import Review
 
 
 class _LetterWithStep(Letter, frozen=True):

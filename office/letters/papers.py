@@ -6,27 +6,21 @@ The body is the authority that must settle the letter. A paper's facts are the l
 the record; its text is the proposed wording below them.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Sequence
+from datetime import date
 
 from msgspec import structs
-from sqlalchemy import literal, select
+from sqlalchemy import Connection, literal, select
 
 from office.kit.database.records import fetch_all
 from office.kit.tables.cells import format_value
+from office.letters.identity import Identities
 from office.letters.rules import TO_BODY, TO_WRITER, Act, Originals
 from office.letters.tables import Letter, LetterStep, steps
 from office.outgoing.operations import CORRECTION
 from office.outgoing.series import LETTER, NOTICE
 from office.outgoing.tables import outgoing
 from office.paperwork.drafts import say
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.letters.identity import Identities
 
 SUBJECT = "letter-step"  # with the step's id, the subject of its edits in `paperwork`
 WRITER = "[Người viết đơn]"

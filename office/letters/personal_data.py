@@ -5,12 +5,14 @@ if it did not come online. A filed letter is an official record, which the law k
 is feedback from the portal that became a letter; several people may have reported it.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import LANGUAGES, text
+from hub.settings import Settings
 from office.documents.pipeline.erasure import FINISH_ERASING, ErasedFiles
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.jobs import enqueue
 from office.kit.redaction import redact_rows
@@ -20,14 +22,6 @@ from office.letters.rules import PROTECTED, Eligibility, awaits_signature
 from office.letters.scans import LETTER, StoredScan, find_by_prefix
 from office.letters.tables import Letter, letters, scans, statements
 from office.letters.traces import erase_edits
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
 
 
 def erase_unfiled(tx: Change, settings: Settings, letter_id: int) -> str:

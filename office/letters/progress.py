@@ -5,21 +5,17 @@ the official document that the Office sends for it. A paper is void once it is a
 withdrawn before it got a number. A body is an authority to which the letter is sent.
 """
 
+from collections.abc import Sequence
 from datetime import date
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Select, select
 
 from office.kit.database.records import Record, fetch_all
 from office.letters.rules import TO_BODY, Act, State
 from office.letters.tables import steps
 from office.outgoing.operations import State as PaperState
 from office.outgoing.tables import outgoing
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection, Select
 
 VOID = (PaperState.ANNULLED, PaperState.RETURNED)
 # Where a letter stands without the paper of such a step.

@@ -4,16 +4,23 @@ To seal is to encrypt. A protected scan belongs to a writer whose identity is se
 needs a permit and a reason, and is logged as a "look".
 """
 
+from collections.abc import Callable
 from io import BytesIO
 from itertools import chain
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Select, Table, select
+from starlette.responses import Response
 
+from hub.auth.audit import ActingUser
+from hub.auth.keys import Key
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
+from hub.settings import Settings
 from hub.web.download import safe_name
-from office.kit.changes import change
+from hub.web.requests import PageRequest
+from hub.web.users import Site
+from office.kit.changes import Change, change
 from office.kit.database.records import Record, fetch_all, fetch_first
 from office.kit.download import download
 from office.kit.files import content as kept
@@ -25,28 +32,14 @@ from office.kit.files.quota import require_quota
 from office.kit.files.store import open_store, store_errors
 from office.kit.files.tables import files
 from office.kit.formats import parse_id
-from office.kit.rights import actor_of, require
+from office.kit.rights import Policy, actor_of, require
 from office.letters import store
 from office.letters.identity import Identities, key_of
 from office.letters.identity_views import after_look
 from office.letters.permissions import KEEP, READ
+from office.letters.reception.tables import Visit
 from office.letters.store import PATH
 from office.letters.tables import Letter, scans
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection, Select, Table
-    from starlette.responses import Response
-
-    from hub.auth.audit import ActingUser
-    from hub.auth.keys import Key
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
-    from hub.web.users import Site
-    from office.kit.changes import Change
-    from office.kit.rights import Policy
-    from office.letters.reception.tables import Visit
 
 NAME_BYTES = 256  # every sealed name is as long as the longest
 

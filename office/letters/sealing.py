@@ -7,12 +7,11 @@ or by an upgrade of the software; `seal` then does the work. A protected writer 
 identity is secret, usually because they denounce somebody.
 """
 
-from typing import TYPE_CHECKING
-
 from sqlalchemy import select
 
+from hub.settings import Settings
 from office.documents.pipeline.traces import overwrite_deleted
-from office.kit.changes import history
+from office.kit.changes import Change, history
 from office.kit.database.records import fetch_first
 from office.kit.jobs import JobKind, enqueue
 from office.kit.registry import secrecy_slices
@@ -24,10 +23,6 @@ from office.letters.reception.sealing import seal_visits
 from office.letters.rules import PROTECTED
 from office.letters.tables import Letter, letters, to_seal
 from office.letters.traces import erase_edits, replace_notes, replace_summaries
-
-if TYPE_CHECKING:
-    from hub.settings import Settings
-    from office.kit.changes import Change
 
 OVERWRITE = JobKind(
     "triage.overwriting", lambda job: overwrite_deleted(job.office), attempts=30, quiet=True

@@ -4,9 +4,11 @@ The slip may be lost, so it names nobody.
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
+
+from starlette.responses import Response
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.confirm import confirm_action
 from office.kit.download import download, make_file
 from office.kit.tables.cells import format_value
@@ -17,11 +19,6 @@ from office.official.document import Official, Paragraph, Style
 from office.official.files import official_pdf
 from office.privacy.reissues import IdentityCheck, record_reissue
 from office.registers.books import paper_mark
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 
 def code_lines(request: PageRequest, letter: int) -> tuple[Paragraph, ...]:

@@ -6,15 +6,17 @@ must settle the letter.
 """
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
-from office.kit.changes import revisions
+from office.kit.changes import Change, revisions
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.database.records import fetch_first
 from office.kit.forms.views import save_form
@@ -29,13 +31,6 @@ from office.letters.store import PATH
 from office.letters.tables import Letter, LetterStep, letters, steps
 from office.paperwork.store import erase_texts
 from office.petitions.directory import Directory
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 TYPED = ("body", "notation", "text")
 FIELDS_OF_ACT = {

@@ -7,30 +7,26 @@ stored in a letter's `due` columns.
 
 from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct, structs
-from sqlalchemy import ColumnElement, func, select
+from sqlalchemy import ColumnElement, Connection, func, select
 
 from hub.catalogue import LANGUAGES, text
+from hub.settings import Settings
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines
 from office.deadlines.rules import Due, Rule
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all, fetch_first, get_or_404
+from office.kit.database.rows import Values
 from office.kit.derived_columns import derived_values
 from office.kit.formats import parse_id
 from office.kit.rights import Policy, actor_of, require
 from office.letters.identity import Identities, Writer, mask_writer
+from office.letters.reception.tables import Visit
 from office.letters.rules import CROWD, PROTECTED, Eligibility, Originals, Source, State, limit_of
 from office.letters.tables import Letter, letters, steps
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.database.rows import Values
-    from office.letters.reception.tables import Visit
 
 PATH = "/office/letters"
 

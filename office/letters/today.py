@@ -5,17 +5,20 @@ overdue when imported, and have had no step since. A neutral summary is one that
 it does not reveal a denouncer.
 """
 
+from collections.abc import Iterator
+from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec import structs
-from sqlalchemy import Select, case, func, select
+from sqlalchemy import ColumnElement, Select, case, func, select
 
 from hub.catalogue import LANGUAGES, text
+from hub.web.requests import PageRequest
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.database.records import fetch_all
 from office.kit.rights import actor_of, may, permitted
+from office.kit.search.rules import Query
 from office.kit.search.sources import Hit, joined
 from office.kit.today import Todo
 from office.letters.forms import placeholder
@@ -26,15 +29,6 @@ from office.letters.permissions import KEEP, READ
 from office.letters.rules import WITH_OFFICE, State
 from office.letters.store import PATH
 from office.letters.tables import Letter, letters
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import date
-
-    from sqlalchemy import ColumnElement
-
-    from hub.web.requests import PageRequest
-    from office.kit.search.rules import Query
 
 MOST_FOUND = 50
 BACKLOG = "backlog"

@@ -6,13 +6,14 @@ paper is an outgoing document about a letter: the program proposes its lines, an
 others.
 """
 
+from collections.abc import Callable, Collection, Iterator, Sequence
 from functools import cache, partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, RowMapping, Table, select
 
 from hub.catalogue import LANGUAGES, text
-from office.kit.changes import history
+from office.kit.changes import Change, history
 from office.kit.council.workspace import call_in_workspace
 from office.kit.database.migrate import load_metadata
 from office.kit.database.records import fetch_all
@@ -20,22 +21,13 @@ from office.kit.derived_columns import derived_values
 from office.kit.redaction import redact_rows, redact_texts
 from office.letters import papers
 from office.letters.identity import TEXTS
+from office.letters.papers import StepWithPaper
 from office.letters.rules import PROTECTED
 from office.letters.store import family, list_letters
 from office.letters.tables import Letter, Look, letters, looks, steps, writers
 from office.outgoing.tables import deliveries, outgoing
 from office.paperwork.store import erase_texts, rewrite_text
-from office.privacy.redaction import mask_writer
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterator, Sequence
-    from typing import Any
-
-    from sqlalchemy import ColumnElement, Connection, RowMapping, Table
-
-    from office.kit.changes import Change
-    from office.letters.papers import StepWithPaper
-    from office.privacy.redaction import Writer
+from office.privacy.redaction import Writer, mask_writer
 
 
 def is_denouncer(connection: Connection, writer: int) -> bool:

@@ -5,28 +5,22 @@ until a clerk confirms it. A place is an article, a clause or a point of an act.
 `12` for a resolution of a session here, and `n12` for an entered act, which was typed or imported.
 """
 
+from collections.abc import Collection, Iterable
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
+from sqlalchemy import Connection
 
+from office.documents.compare.clauses import Place
 from office.kit.council.store import read_profile
+from office.library.reading.citations import Citation
 from office.record.life.force import Force, History, force_of
 from office.record.life.issuers import former_territory
 from office.record.life.matching import Reference, best_matches
 from office.record.life.relation import WHOLE
 from office.record.life.rules import IN_FORCE
-from office.record.resolutions.effect import Effects, Relation
+from office.record.resolutions.effect import Effects, IssuedResolution, Relation
 from office.record.resolutions.register import UNDATED, ActIndex
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable
-
-    from sqlalchemy import Connection
-
-    from office.documents.compare.clauses import Place
-    from office.library.reading.citations import Citation
-    from office.record.resolutions.effect import IssuedResolution
 
 
 class Act(Struct, frozen=True, kw_only=True):

@@ -5,13 +5,15 @@ different text that was imported under the number of a known act. It waits for a
 between the two. A `kept` act is a resolution that was adopted at a session here.
 """
 
+from collections.abc import Sequence
 from datetime import date, timedelta
 from enum import StrEnum, auto
 from hashlib import sha256
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import false, select
+from sqlalchemy import ColumnElement, Connection, Table, false, select
 
+from office.kit.changes import Change
 from office.kit.council.profile import COUNCIL
 from office.kit.council.store import read_profile
 from office.kit.tables.words import normalize_text
@@ -20,6 +22,7 @@ from office.library.doubts import compare_titles_citing, store_questions
 from office.library.indexing import index_resolution
 from office.library.own_dates import store_part_dates
 from office.library.proposals import propose_relations
+from office.library.reading.acts import ParsedAct
 from office.library.reading.citations import year_of_number
 from office.library.sameness import is_same_text, repeats_record
 from office.library.sections import split_sections
@@ -30,17 +33,8 @@ from office.record.life.names import issuer_key
 from office.record.life.operations import mark, stored_issuer
 from office.record.life.rules import Stage, entered_key
 from office.record.life.tables import entered
+from office.record.resolutions.effect import IssuedResolution
 from office.record.resolutions.register import ActIndex
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import ColumnElement, Connection, Table
-
-    from office.kit.changes import Change
-    from office.library.reading.acts import ParsedAct
-    from office.record.resolutions.effect import IssuedResolution
-
 
 MAX_NAMESAKES = 20  # acts without a number that are searched for the same text
 

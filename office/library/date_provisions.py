@@ -7,11 +7,13 @@ amendment to another act, which may change those days.
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Sequence
 
 from msgspec import to_builtins
 from msgspec.structs import replace
+from sqlalchemy import Connection
 
+from office.documents.compare.clauses import Place
 from office.library.draft_check.amendments import Amendment, read_amendments
 from office.library.reading.dates import THIS_ACT
 from office.library.reading.force import read_force
@@ -26,13 +28,6 @@ from office.record.life.rules import ENDS, STARTS
 from office.record.life.tables import date_provisions
 from office.record.resolutions.text.orders import Verb
 from office.record.resolutions.text.pieces import mark_in
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from sqlalchemy import Connection
-
-    from office.documents.compare.clauses import Place
 
 _MAY_DATE = re.compile(
     r"hiệu lực|(?:áp dụng|thực hiện|thi hành|bãi bỏ)[^.\n]{0,120}\b(?:từ|đến|trong|sau)\b[^.\n]*\d",

@@ -6,27 +6,21 @@ understand it. Its leftover words are those that the parser could not explain. A
 one act does to another, such as amending or repealing it.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Sequence
 
 from msgspec import convert, to_builtins
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from office.kit.changes import Change
 from office.library.acts import cited_reference, entered_id, find_acts
 from office.library.proposals import reopen_relations
+from office.library.reading.citations import Citation
 from office.library.reading.questions import Question
 from office.library.tables import unclear_sentences
 from office.record.life.rules import AFTER_CHECK
 from office.record.life.tables import entered, links
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
-    from office.library.reading.citations import Citation
-    from office.record.resolutions.effect import Relation
+from office.record.resolutions.effect import Relation
 
 MOST_SENTENCES, LONGEST_SENTENCE = 50, 1500  # that a page quotes
 UNCLEAR = "force_unclear"

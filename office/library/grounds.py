@@ -5,17 +5,18 @@ article, a clause or a point of an act. A relation is what one act does to anoth
 or repealing it. A lapse is a related act's loss of force.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Iterator
+from datetime import date
 from functools import cache, partial
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
+from sqlalchemy import Connection
 
 from hub.catalogue import text
 from office.documents.compare.clauses import Place
 from office.kit.changes import history
 from office.kit.search.sources import joined
-from office.library.acts import status_key
+from office.library.acts import Act, status_key
 from office.library.date_provisions import find_date_provisions, sections_with_dates
 from office.library.doubts import load_unclear
 from office.library.draft_check.amendments import place_name
@@ -24,22 +25,12 @@ from office.library.reading.force import read_force
 from office.library.review import load_passages
 from office.library.sections import section_anchor
 from office.library.texts import load_text
-from office.record.life.force import effect_of
+from office.record.life.force import Force, effect_of
 from office.record.life.issuers import DISTRICT_ACTS_END, is_district
+from office.record.life.relation import Relation
 from office.record.life.rules import ENDS, OWN_DATES, STARTS
 from office.record.life.tables import links
-from office.record.resolutions.register import UNDATED
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.library.acts import Act
-    from office.record.life.force import Force
-    from office.record.life.relation import Relation
-    from office.record.resolutions.register import IssuedResolution
+from office.record.resolutions.register import UNDATED, IssuedResolution
 
 _CORRECTABLE = ("kind", "part", "day", "until", "area", "redates", "new_day")
 

@@ -5,16 +5,18 @@ passages a vector for search by meaning. An entered act was typed or imported in
 adopted at a session here.
 """
 
+from collections.abc import Iterable
 from contextlib import suppress
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import convert
 from msgspec.structs import replace
-from sqlalchemy import Text, cast, exists, literal, select
+from sqlalchemy import Connection, Engine, Row, Text, cast, exists, literal, select
 
 from db.engine import write
 from hub.vote_signal import should_wait_for_vote
+from office.kit.changes import Change
 from office.kit.jobs import Job, JobKind
 from office.library.date_provisions import store_date_provisions
 from office.library.own_dates import store_part_dates
@@ -33,13 +35,6 @@ from office.record.resolutions.store import KEPT
 from office.record.resolutions.tables import resolutions, texts
 from office.record.resolutions.text.pieces import Piece
 from office.similarity.process import ModelUnavailable
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection, Engine, Row
-
-    from office.kit.changes import Change
 
 BATCHES_A_RUN = 20  # so that other jobs get their turn
 _ISSUED = select(texts.c.id).select_from(KEPT).where(NUMBERED)

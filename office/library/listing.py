@@ -5,12 +5,13 @@ does to another, such as amending or repealing it.
 """
 
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Engine, select
 
 from hub.catalogue import terminal_language, text
 from hub.clock import localtime, machine_time
+from hub.settings import Settings
 from office.library.acts import Act, load_acts, status_key
 from office.library.indexing import LISTED, index_missing
 from office.library.search.labels import provision_label
@@ -18,13 +19,8 @@ from office.library.search.passages import search_passages
 from office.library.search.provisions import rank_provisions
 from office.library.tables import passages
 from office.record.life.rules import BASED_ON
+from office.record.resolutions.effect import Relation
 from office.similarity.questions import read_question
-
-if TYPE_CHECKING:
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
-    from office.record.resolutions.effect import Relation
 
 _NAMES = {"unchecked": "not checked", "annulled": "repealed", "annuls": "repeals"}
 

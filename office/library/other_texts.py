@@ -4,15 +4,17 @@ The clerk keeps the current text, takes the other one, or keeps both as separate
 dated step in an act's life, such as taking effect or expiring.
 """
 
+from collections.abc import Callable
 from datetime import date, timedelta
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct, convert, to_builtins
 from msgspec.structs import asdict, replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.errors import UserError
+from office.kit.changes import Change
 from office.kit.shortcuts import or_404
 from office.library.acts import entered_id
 from office.library.adding import ActFacts, TextSource, find_same_number, insert_act, store_reading
@@ -24,13 +26,6 @@ from office.record.life.operations import mark
 from office.record.life.rules import Stage, entered_key
 from office.record.life.tables import entered, link_passages, links, stages
 from office.record.resolutions.effect import Effects
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 
 class RegisterFacts(Struct, frozen=True):

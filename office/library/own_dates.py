@@ -4,18 +4,14 @@ An example is "Article 3 applies from 1 July". Each such day is a row of `links`
 relations between acts. Its passage is the sentence from which it was read.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from sqlalchemy import select
 
+from office.kit.changes import Change
+from office.library.reading.part_dates import PartDate
 from office.record.life.rules import ENDS, OWN_DATES, STARTS, encode_places
 from office.record.life.tables import link_passages, links
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from office.kit.changes import Change
-    from office.library.reading.part_dates import PartDate
 
 
 def store_part_dates(tx: Change, key: str, dates: Sequence[PartDate]) -> None:

@@ -5,23 +5,19 @@ A relation is what one act does to another, such as amending or repealing it. It
 earlier reader is that of an older release.
 """
 
+from collections.abc import Collection, Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
-from sqlalchemy import case, select
+from sqlalchemy import Connection, case, select
 
-from office.kit.changes import history
+from office.kit.changes import Change, history
 from office.library.acts import cited_reference
+from office.library.reading.relations import ProposedRelation
 from office.record.life.rules import OWN_DATES, SUSPENDS, LinkState, encode_origins, encode_places
 from office.record.life.tables import link_passages, links
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
     from office.library.reading.acts import ParsedAct
-    from office.library.reading.relations import ProposedRelation
 
 _WAS_READ = links.c.id.in_(select(link_passages.c.id))
 

@@ -4,23 +4,20 @@ A relation is what one act does to another, such as amending or repealing it. A 
 a clause or a point of an act. A wording is the new text that an amendment quotes.
 """
 
+from collections.abc import Callable, Iterator, Sequence
 from itertools import takewhile
 from textwrap import shorten
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from office.documents.compare.clauses import Place
 from office.documents.compare.quotations import quoted_positions
 from office.library.reading.citations import find_citations
+from office.library.sections import Section
 from office.official.document import Paragraph
 from office.record.life.redating import ABOUT_TIME
+from office.record.life.relation import Relation
 from office.record.life.rules import AMENDS
 from office.record.resolutions.text.pieces import Piece, mark_in, units_of
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Sequence
-
-    from office.library.sections import Section
-    from office.record.life.relation import Relation
 
 MAX_EXCERPTS = 5
 MAX_LENGTH = 1500  # characters

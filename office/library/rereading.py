@@ -6,16 +6,18 @@ check. A stage is a dated step in an act's life, such as taking effect.
 """
 
 import logging
+from collections.abc import Mapping, Sequence
 from datetime import date
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Row, select
 
 from hub.auth.audit import ActingUser
 from hub.meeting.base import HUB_ACTOR
 from hub.vote_signal import should_wait_for_vote
 from office.documents.compare.clauses import Place
-from office.kit.changes import change, history
+from office.kit.changes import Change, change, history
+from office.kit.jobs import Job
 from office.library.acts import entered_id
 from office.library.doubts import UNCLEAR, add_doubts, store_questions
 from office.library.own_dates import store_part_dates
@@ -28,14 +30,6 @@ from office.library.tables import to_reread
 from office.library.texts import load_paragraphs, load_text, store_text
 from office.record.life.rules import OWN_DATES, Stage, encode_origins
 from office.record.life.tables import entered, links, stages
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from sqlalchemy import Connection, Row
-
-    from office.kit.changes import Change
-    from office.kit.jobs import Job
 
 log = logging.getLogger(__name__)
 ACTS_A_RUN = 200  # so that other jobs get their turn

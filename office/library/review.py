@@ -6,12 +6,14 @@ are the acts that fit the citation. An entered act was typed or imported into th
 adopted at a session here.
 """
 
+from collections.abc import Collection
 from textwrap import shorten
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.errors import UserError
+from office.kit.changes import Change
 from office.kit.shortcuts import or_404
 from office.library.doubts import load_questioned
 from office.library.tables import WAITING, other_texts
@@ -21,13 +23,6 @@ from office.record.life.rules import AFTER_CHECK, LinkState, Stage, entered_key
 from office.record.life.tables import entered, link_passages, links, stages
 from office.record.resolutions.effect import Effects, IssuedResolution, Relation
 from office.record.resolutions.register import DOUBTED, ActIndex
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 NAME_LENGTH = 120
 UNCHECKED = ~entered.c.checked

@@ -5,12 +5,13 @@ under which it is indexed. `act` is an act's key: `12` for a resolution of a ses
 a typed or imported act.
 """
 
+from collections.abc import Iterator, Sequence
 from itertools import groupby
 from textwrap import wrap
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
 
 from db.engine import write
 from office.kit.jobs import Job, JobKind, enqueue
@@ -20,11 +21,6 @@ from office.library.sections import Section
 from office.library.tables import other_texts, passage_terms, passages, unclear_sentences, vectors
 from office.record.life.tables import date_provisions, entered, link_passages, links
 from office.record.resolutions.tables import texts
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from sqlalchemy import Connection, Engine
 
 PASSAGE_LENGTH = 1200  # characters; one article often holds a whole resolution
 MAX_PARAGRAPH_LENGTH = 6000  # a file without line breaks is cut, so that scoring stays quick

@@ -6,10 +6,12 @@ a logged viewing of their identity.
 """
 
 import secrets
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Connection
 
 from hub.catalogue import LANGUAGES, text
 from hub.errors import UserError
+from hub.settings import Settings
 from office.citizen_inbox import operations as inbox
 from office.citizen_inbox import queries
 from office.feedback import identity
@@ -17,20 +19,15 @@ from office.feedback import store as cases
 from office.feedback.links import link_url
 from office.feedback.messages.jobs import post_message
 from office.feedback.tables import reporters
+from office.kit.changes import Change
 from office.kit.fingerprints import digest_of
 from office.letters.identity import Identities
+from office.lost_codes.search import Match
 from office.privacy.reissues import IdentityCheck, record_reissue
 from office.submissions import store, subjects
 from office.submissions.codes import current_code
 from office.submissions.mail import REISSUED, tell_sender
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
-    from office.lost_codes.search import Match
-    from office.submissions.subjects import RequestSubject
+from office.submissions.subjects import RequestSubject
 
 # The contact field that must have matched for each way of checking an identity.
 PROVES = {

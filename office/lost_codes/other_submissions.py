@@ -4,8 +4,9 @@ A subject is what a request about personal data concerns: a submission or a repo
 `submission:12`. A protected one belongs to a denouncer. A letter is a complaint or denunciation.
 """
 
-from typing import TYPE_CHECKING
+from sqlalchemy import Connection
 
+from hub.web.requests import PageRequest
 from office.citizen_inbox import queries
 from office.citizen_inbox.matters import sender_of
 from office.citizen_inbox.tables import ReceivedItem, items
@@ -14,14 +15,9 @@ from office.feedback import store as cases
 from office.feedback.identity import Contact
 from office.kit.database.records import fetch_all
 from office.lost_codes import search
+from office.lost_codes.search import Match
 from office.submissions import subjects
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.lost_codes.search import Match
-    from office.submissions.subjects import RequestSubject
+from office.submissions.subjects import RequestSubject
 
 
 def others_of(request: PageRequest, name: str) -> list[Match] | None:

@@ -6,10 +6,12 @@ denouncer, and each look at them is logged. `decides` marks the first reporter, 
 whether the case is solved.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from hub.settings import Settings
 from office.citizen_inbox import queries
 from office.citizen_inbox.tables import items
 from office.citizen_inbox.trail import follow_case
@@ -22,15 +24,8 @@ from office.kit.forms.fields import normalize_phone
 from office.kit.tables.words import normalize_text
 from office.letters.identity import Identities, Writer
 from office.submissions import store, subjects
+from office.submissions.subjects import RequestSubject
 from office.submissions.tables import Submission, submissions
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.submissions.subjects import RequestSubject
 
 
 class Match(NamedTuple):

@@ -4,29 +4,23 @@ A code is the number with which a citizen looks up what they sent. Only a clerk 
 finds denouncers. A look is a logged viewing of a sender's identity.
 """
 
-from typing import TYPE_CHECKING
-
 from sqlalchemy import select
+from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.errors import UserError
 from hub.web.links import qr_data_uri
+from hub.web.requests import PageRequest
 from office.feedback.identity import Contact
 from office.kit.acts import run_idempotent
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.rendering import render
 from office.letters.permissions import has_permit
 from office.lost_codes import operations, search
+from office.lost_codes.search import Match
 from office.privacy.reissues import IdentityCheck, count_reissues
 from office.privacy.tables import reissues
 from office.submissions.subjects import REPORTER
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.lost_codes.search import Match
 
 FIELDS = ("name", "phone", "email")
 LOG_ROWS = 50

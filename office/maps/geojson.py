@@ -5,16 +5,13 @@ that is left out, with the reason.
 """
 
 import json
-from typing import TYPE_CHECKING, Any, NamedTuple
+from datetime import date
+from typing import Any, NamedTuple
 
 from hub.errors import UserError
 from office.maps.islands import archipelago_at
 from office.maps.shapes import Box, Position, box_of
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from office.places.rules import Gazetteer
+from office.places.rules import Gazetteer
 
 Rings = list[list[Position]]
 VIETNAM = Box(102, 6, 118, 24)

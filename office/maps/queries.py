@@ -1,18 +1,11 @@
 """Looks up villages, outlines and the vector map for other modules."""
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from office.kit.database.records import fetch_first
-from office.maps.shapes import contains
+from office.maps.shapes import Point, contains
 from office.maps.tables import MapSource, outlines, sources, villages
 from office.places.tables import communes
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.maps.shapes import Point
 
 TILES, OUTLINES = "tiles", "outlines"
 

@@ -1,22 +1,17 @@
 """The communes as SVG: projected once when they arrive, drawn by `outline_map` of `parts.html`."""
 
+from collections.abc import Iterable
 from itertools import groupby, pairwise
 from math import cos, radians
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import select
+from markupsafe import Markup
+from sqlalchemy import Connection, select
 
 from office.maps.islands import INSET_HEIGHT, INSET_WIDTH, inset
+from office.maps.shapes import Box, Ring
 from office.maps.tables import outlines
 from office.places.tables import communes
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from markupsafe import Markup
-    from sqlalchemy import Connection
-
-    from office.maps.shapes import Box, Ring
 
 WIDTH, HEIGHT, MARGIN = 420, 330, 6
 

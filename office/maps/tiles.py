@@ -2,6 +2,7 @@
 
 import re
 import zlib
+from collections.abc import Iterator
 from contextlib import suppress
 from functools import lru_cache, partial
 from html import unescape
@@ -15,8 +16,6 @@ from office.maps.islands import ARCHIPELAGOS
 from office.maps.shapes import Box
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-
     from pmtiles.reader import Reader
 
 PIECE = 16 << 20  # bytes of one tile or directory, packed or not

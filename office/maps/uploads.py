@@ -4,12 +4,14 @@ The map is a PMTiles archive of streets. The outlines are the borders of the com
 """
 
 from itertools import chain
-from typing import IO, TYPE_CHECKING, Any
+from typing import IO, Any
 
 from hub.clock import localtime
 from hub.errors import UserError
 from hub.web.download import safe_name
+from office.kit.changes import Change
 from office.kit.files.upload_jobs import ReceivedFile, upload_job
+from office.kit.files.uploads import UploadRow
 from office.kit.jobs import Job, JobKind, Outcome
 from office.kit.jobs.args import UploadArgs
 from office.maps.geojson import Rings, read_outlines
@@ -20,10 +22,6 @@ from office.maps.svg import Frame
 from office.maps.tables import outlines, sources
 from office.maps.tiles import facts_of
 from office.places.queries import gazetteer
-
-if TYPE_CHECKING:
-    from office.kit.changes import Change
-    from office.kit.files.uploads import UploadRow
 
 PATH = "/office/maps"
 OUTLINES_MB = 50

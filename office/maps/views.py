@@ -1,9 +1,9 @@
 """The page on which the office uploads its map and outlines, and sees what they lack."""
 
-from typing import TYPE_CHECKING
-
 from sqlalchemy import select
+from starlette.responses import Response
 
+from hub.web.requests import PageRequest
 from office.kit.changes import change
 from office.kit.files.attachments import pending_uploads
 from office.kit.files.uploads import start_upload
@@ -14,11 +14,6 @@ from office.maps.svg import sketch_of
 from office.maps.tables import outlines, sources
 from office.maps.uploads import PATH, TAKE_IN
 from office.places.queries import gazetteer
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 UPLOAD = f"{PATH}/files"
 

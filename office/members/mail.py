@@ -10,16 +10,17 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import date
 from enum import StrEnum, auto
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec import Struct, to_builtins
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Connection, func, select
 
 from db.engine import write
 from hub.auth.posts import DELEGATION_POSTS
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.settings import Settings
 from office.kit.council.workspace import COUNCIL_WORK, current_workspace
 from office.kit.database.records import fetch_all
 from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
@@ -39,11 +40,6 @@ from office.kit.zalo.outbox import last_occasion, queue_message
 from office.members.rules import Delegate
 from office.members.tables import QueuedLetter, letters
 from office.roster.in_office import Mandates
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.settings import Settings
 
 REMINDER = "reminder"
 

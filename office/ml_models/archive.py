@@ -1,18 +1,15 @@
 """A model as one ZIP file, which can be carried to a PC without the Internet."""
 
 import zlib
+from collections.abc import Iterator
 from io import RawIOBase
 from pathlib import Path, PurePosixPath
-from typing import IO, TYPE_CHECKING, Any
+from typing import IO, Any
 from zipfile import BadZipFile, ZipFile, ZipInfo
 
 from hub.errors import UserError
+from hub.settings import Settings
 from office.ml_models.files import CHUNK_SIZE, MAX_MEGABYTES, Progress, require_space, standard_name
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.settings import Settings
 
 
 class _Chunks(RawIOBase):

@@ -2,25 +2,20 @@
 
 import hashlib
 import re
+from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING
 
+import httpx2
 from msgspec import Struct
 
 from hub.errors import UserError
+from hub.settings import Settings
 from office.kit.connections import http
 from office.kit.connections.errors import ServiceError
 from office.kit.jobs import Retry
+from office.ml_models.choices import Choice
 from office.ml_models.files import MAX_MEGABYTES, Progress, require_space
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    import httpx2
-
-    from hub.settings import Settings
-    from office.ml_models.choices import Choice
 
 TIMEOUT = 120.0  # a mirror may first have to fetch the file itself
 CHECKSUM = re.compile(r"[0-9a-f]{64}|[0-9a-f]{40}")

@@ -1,13 +1,12 @@
 """Turns texts into vectors that are close when their meanings are."""
 
 import unicodedata
+from collections.abc import Sequence
 from itertools import batched
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from pathlib import Path
-
     import numpy as np
     from numpy.typing import NDArray
 

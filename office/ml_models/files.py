@@ -8,15 +8,11 @@ import json
 import re
 import shutil
 from collections.abc import Callable
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from hub.errors import UserError
+from hub.settings import Settings
 from office.kit.files.quota import require_quota
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from hub.settings import Settings
 
 Progress = Callable[[int, int], None]  # done and total, or zeros if unknown; it may raise to cancel
 

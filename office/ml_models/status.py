@@ -5,18 +5,15 @@ A purpose is what a model is used for: "speech" or "similarity".
 
 from contextlib import suppress
 from importlib.util import find_spec
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
 from hub.catalogue import text
+from hub.settings import Settings
 from office.ml_models import store
 from office.ml_models.choices import choices_for
 from office.ml_models.files import missing_files
 from office.ml_models.processor import processor_is_too_old
-
-if TYPE_CHECKING:
-    from hub.settings import Settings
 
 LIBRARIES = {"speech": "faster_whisper", "similarity": "ctranslate2"}
 

@@ -9,7 +9,9 @@ A purpose is what a model is used for: "speech" or "similarity".
 import fcntl
 import hashlib
 import shutil
+from collections.abc import Iterator
 from contextlib import contextmanager
+from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 from msgspec import DecodeError, Meta, Struct, json
@@ -18,9 +20,6 @@ from hub.errors import UserError
 from office.ml_models.processor import processor_is_too_old
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
     from hub.settings import Settings
 
 MANIFEST = "manifest.json"

@@ -4,12 +4,14 @@ The editor writes news articles and the portal's standing pages, such as the one
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
 
-from starlette.responses import JSONResponse
+from sqlalchemy import Connection
+from starlette.responses import JSONResponse, Response
 
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.forms import ChoiceField, Form, Invalid, LongTextField, TextField
@@ -21,14 +23,6 @@ from office.news import markup, operations
 from office.news.photos import Resized, read_photos, resize, save_photo
 from office.news.public import CATEGORIES, NEWS, PAGES
 from office.news.queries import PATH, get_draft
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-
 
 LONGEST_SOURCE = 2_000_000  # Word's HTML is mostly styles
 LONGEST_BODY = 200_000

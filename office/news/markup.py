@@ -1,16 +1,16 @@
 """The HTML of an article: what it may hold, and how it is shown."""
 
 import re
+from collections.abc import Callable, Mapping
 from html import escape
 from typing import TYPE_CHECKING
 from unicodedata import normalize
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
+from office.news.public import Photo
 
+if TYPE_CHECKING:
     from lxml.html import HtmlElement
 
-    from office.news.public import Photo
 
 PHOTOS = "/office/news/photos"
 _PHOTO = re.compile(rf"{PHOTOS}/([0-9a-f]{{64}})\.jpg")

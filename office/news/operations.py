@@ -5,11 +5,12 @@ edition: an unchangeable version that the portal shows. A ready page is a standi
 drafted from the office's data.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection, Iterable, Mapping
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.errors import UserError
+from office.kit.changes import Change
 from office.kit.jobs import enqueue
 from office.kit.notices import notify
 from office.kit.rights.departures import owner_or_clerks
@@ -19,13 +20,6 @@ from office.news.tables import ArticleDraft, State, drafts
 from office.publishing import editions
 from office.publishing.secrecy import refuse_secrets
 from office.record.transcripts.erasure import OVERWRITE
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 _BLANK: dict[str, object] = {
     "title": "", "summary": "", "category": "", "body": "", "editor": "", "remark": "",

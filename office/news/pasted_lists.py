@@ -4,15 +4,12 @@ A list stays a list if a browser would number it the same. Otherwise its labels 
 """
 
 import re
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from lxml.html import Element
+from lxml.html import Element, HtmlElement
 
 from office.kit.tables.formats.docx_numbering import format_number
 from office.kit.word_text import gaps
-
-if TYPE_CHECKING:
-    from lxml.html import HtmlElement
 
 _LEVEL = re.compile(r"mso-list:\s*l\d+\s*level([1-9])", re.IGNORECASE)
 _MARKER = re.compile(r"mso-list:\s*ignore", re.IGNORECASE)

@@ -4,16 +4,12 @@ This is tidying. Safety comes from `markup.sanitize`, which runs afterwards.
 """
 
 import re
-from typing import TYPE_CHECKING
 
-from lxml.html import Element
+from lxml.html import Element, HtmlElement
 
 from office.kit.word_text import gaps
 from office.kit.word_text.clipboard import decode_fonts, style_rules
 from office.news.pasted_lists import keep_lists
-
-if TYPE_CHECKING:
-    from lxml.html import HtmlElement
 
 _UNSEEN_TAGS = (
     "head", "script", "style", "template", "noscript", "title", "xml", "comment", "del", "svg",

@@ -1,13 +1,9 @@
 """Who writes articles, and who approves them."""
 
-from typing import TYPE_CHECKING
-
 from hub.auth import accounts
 from hub.meeting.people import Role
+from hub.web.requests import PageRequest
 from office.kit.roles import RECORD_KEEPERS
-
-if TYPE_CHECKING:
-    from hub.web.requests import PageRequest
 
 EDITORS = RECORD_KEEPERS
 APPROVERS = EDITORS | {Role.PRESIDING}

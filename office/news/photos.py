@@ -1,24 +1,18 @@
 """Photos of articles. Only redrawn copies are kept, without what the camera noted."""
 
 import io
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
-from sqlalchemy import exists, select
+from sqlalchemy import Connection, Engine, exists, select
 
 from db.engine import chunked, write
 from hub.auth.service import DAY
 from hub.errors import UserError
+from hub.settings import Settings
 from office.kit.files.content import save_file
 from office.kit.files.quota import require_quota
 from office.news.public import Photo
 from office.news.tables import drafts, photos
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection, Engine
-
-    from hub.settings import Settings
 
 SIDES = (1280, 400)  # pixels: in an article and its link preview; in lists
 UNUSED_FOR = 7 * DAY  # long enough for an editor's open tab

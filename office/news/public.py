@@ -7,19 +7,15 @@ unchangeable version of something published on the portal. A slug is the last pa
 import re
 from datetime import datetime
 from textwrap import shorten
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Connection, func, select
 
 from hub.clock import localtime
 from office.kit.database.records import fetch_all
 from office.publishing import editions
 from office.publishing.tables import editions as stored
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection
 
 # The kinds of edition, which are also the first segments of their public paths.
 NEWS = "news"

@@ -7,9 +7,8 @@ drafted from the office's data.
 
 import re
 from functools import partial
-from typing import TYPE_CHECKING
 
-from sqlalchemy import case, select
+from sqlalchemy import Connection, case, select
 
 from hub.clock import localtime
 from office.kit.database.records import Record, fetch_all, fetch_first
@@ -22,9 +21,6 @@ from office.news.tables import ArticleDraft, State, drafts
 from office.publishing.editions import EditionDraft
 from office.publishing.kinds import Offer
 from office.publishing.status import PublicationStatus, list_heads
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
 
 PATH = "/office/news"
 SLUG_LENGTH = 70

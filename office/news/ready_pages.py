@@ -1,6 +1,8 @@
 """Drafts of the standing pages that every council needs, filled from the office's data."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+
+from sqlalchemy import Connection
 
 from hub.clock import localtime
 from office.kit.council.profile import module_on
@@ -9,11 +11,6 @@ from office.news.public import RECEPTION
 from office.news.writing import link, paragraph, section, words
 from office.publishing.look.public import look_of
 from office.roster.queries import bodies_on, delegates_on, members_on
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
 
 
 def ready_page(connection: Connection, name: str, now: int) -> dict[str, str]:

@@ -4,11 +4,11 @@ A working copy is an article's editable draft. A result is overturned if it was 
 by a later vote.
 """
 
+from collections.abc import Iterator
 from datetime import timedelta
 from html import escape
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import LANGUAGES
 from hub.clock import localtime
@@ -21,13 +21,7 @@ from office.news.public import NEWS
 from office.news.tables import State, drafts
 from office.news.writing import link, paragraph, section, words
 from office.publishing.sessions import public
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from office.publishing.sessions.public import Session, Sitting, Vote
+from office.publishing.sessions.public import Session, Sitting, Vote
 
 RECENT = timedelta(days=14)  # an older sitting is no news
 TITLE_LENGTH = 200

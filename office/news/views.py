@@ -3,16 +3,19 @@
 A working copy is the editable draft of a news article or of a standing (permanent) page.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from hub.web.typed_text import within
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.formats import parse_id
 from office.kit.paging import Paginator
 from office.kit.rendering import render
+from office.kit.slice import Handler
 from office.kit.tables.cells import tidy
 from office.kit.tables.words import normalize_text
 from office.kit.text import format_timestamp
@@ -37,16 +40,6 @@ from office.privacy.detection import require_confirmation
 from office.publishing.kinds import Kind
 from office.publishing.panel import about, hour_of
 from office.publishing.status import publication_statuses
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.slice import Handler
 
 LONGEST_REMARK = 1000
 

@@ -5,18 +5,13 @@ of them on a line each.
 """
 
 import re
+from collections.abc import Iterable, Sequence
 from itertools import chain, takewhile
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
 from hub.catalogue import text
-from office.official.document import Paragraph, Style
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from office.official.document import Block, Official, ReturnedBody
+from office.official.document import Block, Official, Paragraph, ReturnedBody, Style
 
 SALUTATION = "Kính gửi:"
 _SEPARATOR = re.compile(r";(?![^(]*\))")  # not within an address in brackets

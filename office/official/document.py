@@ -1,12 +1,10 @@
 """What an official paper is made of; PDF, DOCX and the pages draw the same parts."""
 
+from collections.abc import Iterable
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING, Literal, NamedTuple
+from typing import Literal, NamedTuple
 
 from msgspec import Struct
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
 
 # The empty signature fields that every PDF has for the organisation, beside those of its signers.
 # "Số:" and the place are printed: the fields take "12/NQ-HĐND" and "ngày 05 tháng 12 năm 2026",

@@ -5,19 +5,14 @@ subject is the line that says what a paper is about.
 """
 
 import re
+from collections.abc import Iterator, Sequence
 from itertools import pairwise
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from office.official.document import Paragraph, Style
+from office.official.document import Block, Official, Paragraph, Style
 from office.official.inline_styles import refit_runs
 from office.official.texts import roman
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from office.official.document import Block, Official
 
 _PART = re.compile(r"([IVX]+)[.)]\s")
 _REFERENCE = re.compile(r"(?i:mục|phần) ([IVX]+)\b")

@@ -4,20 +4,16 @@ A run is some text with its look, a string of the letters "b", "i" and "u". A pa
 table or picture that is drawn in its place.
 """
 
+from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 from itertools import groupby
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from office.kit.fonts import clean_for_print
-from office.official.document import Paragraph, Style
+from office.official.document import Block, Paragraph, Runs, Style, Table
 from office.official.texts import ARTICLE, pad_row, pieces
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from office.official.document import Block, Runs, Table
 
 
 class PlacedCell(NamedTuple):

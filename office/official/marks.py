@@ -4,12 +4,12 @@ A checksum is called a mark here. Comparing them shows which parts were edited. 
 paragraph, a table or a picture.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from office.kit.fingerprints import fingerprint_of
 from office.kit.fonts import clean_for_print
 from office.official.addressees import SALUTATION, addressees_in
-from office.official.document import Paragraph, Picture
+from office.official.document import Block, Paragraph, Picture
 from office.official.inline_styles import (
     cells_of,
     display_block,
@@ -17,11 +17,6 @@ from office.official.inline_styles import (
     refit_runs,
     runs_of,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from office.official.document import Block
 
 
 def plain_text(block: Block) -> str:

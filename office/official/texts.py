@@ -6,19 +6,14 @@ line.
 
 import re
 import unicodedata
+from collections.abc import Iterable
 from datetime import date
-from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from office.kit.council.profile import current_profile
 from office.kit.text import capfirst
-from office.official.document import Paragraph
+from office.official.document import Annex, Official, Paragraph, Table
 from office.official.placeholders import BRACKETS
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from office.official.document import Annex, Official, Table
 
 _COUNCIL = re.compile(r"(hội đồng nhân dân|hđnd|đoàn đại biểu quốc hội) (.+)", re.IGNORECASE)
 _LEVEL = re.compile(

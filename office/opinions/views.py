@@ -4,20 +4,24 @@ A form is an opinion form (an `Inquiry`): a question that the office sends to al
 deadline. Its roster lists the delegates who were asked.
 """
 
+from collections.abc import Callable, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import to_builtins
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.download import download, make_file
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.members.mail import reminder_of
-from office.members.rules import roster_of
+from office.members.rules import Delegate, roster_of
 from office.official.files import official_docx
 from office.opinions import mail, queries
 from office.opinions.decisions.rules import OFFICE_PATH
@@ -27,16 +31,6 @@ from office.opinions.rules import Inquiry, Stage, result_of
 from office.opinions.tables import forms
 from office.session.access import require_unchanged
 from office.session.membership.queries import council_on
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.members.rules import Delegate
 
 PATH = "/office/opinions"
 

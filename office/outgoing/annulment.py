@@ -1,13 +1,15 @@
 """The minutes ("record") that say why an outgoing paper's number was annulled, to be signed."""
 
 from functools import partial
-from typing import TYPE_CHECKING
+
+from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
 from hub.errors import NotFound
-from office.kit.changes import history
+from hub.web.requests import PageRequest
+from office.kit.changes import Revision, history
 from office.kit.download import download, make_file
 from office.kit.tables.cells import format_value
 from office.official.document import Official, Paragraph, Signer
@@ -19,12 +21,6 @@ from office.outgoing.recipients import recipients_of
 from office.outgoing.series import body_of
 from office.outgoing.tables import OutgoingPaper, outgoing
 from office.registers.books import paper_mark
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Revision
 
 _text = partial(text, LANGUAGES[0])  # it is filed with the register, whoever prints it
 

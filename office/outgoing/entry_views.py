@@ -4,11 +4,17 @@ A series is one issuing body's yearly run of numbers for one type of paper. A no
 as it is printed, such as `25/NQ-HĐND`.
 """
 
+from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
+from office.kit.database.rows import Values
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form, save_form
 from office.outgoing import operations
@@ -17,19 +23,9 @@ from office.outgoing.issuers import issuer_names
 from office.outgoing.operations import CORRECTION, State
 from office.outgoing.queries import correction_of, get_paper, is_entered, is_typed
 from office.outgoing.series import body_of, series_of, type_of
+from office.outgoing.tables import OutgoingPaper
 from office.registers.books import OUT
 from office.registers.forms import NOT_SECRET
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.database.rows import Values
-    from office.outgoing.tables import OutgoingPaper
 
 FIXED_BY_NUMBER = ("type", "body", "drafter", "recipients")
 FIXED_BY_SIGNERS = ("title", "signer", "secrecy")

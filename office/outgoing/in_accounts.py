@@ -5,16 +5,20 @@ An addressee is the set of people of one body, or one person alone.
 """
 
 import re
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterable
+from typing import Any, NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Row, select
+from starlette.responses import Response
 
 from db.summaries import read_outline_rows
 from hub.app.session_index import outline_from_rows
 from hub.errors import NotFound
 from hub.meeting.kinds import Mark
+from hub.settings import Settings
+from hub.web.requests import PageRequest
 from office.documents.pipeline.erasure import HUB
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.database.live import read_live
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
@@ -31,17 +35,6 @@ from office.outgoing.recipients import Delivery, recipients_of
 from office.outgoing.series import DELEGATION, EXTRACT, MINUTES, SUMMONS
 from office.outgoing.store import find_paper
 from office.outgoing.tables import OutgoingPaper, outgoing
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-    from typing import Any
-
-    from sqlalchemy import Connection, Row
-    from starlette.responses import Response
-
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 OWN_PAPER = "/my/outgoing/{id}"
 # Never delivered here: minutes may cover a closed sitting, and a convening notice is sent apart.

@@ -4,25 +4,20 @@ An issuer's key is its kind, such as `council` or `office`, or for a committee o
 unit's id: `committee:3`. A series is a run of paper numbers.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
+from datetime import date
 
 from msgspec import Struct
+from sqlalchemy import Connection
 
 from hub.catalogue import LANGUAGES, text
+from hub.meeting.state.host_state import Body
+from office.kit.rights.tables import Unit
 from office.kit.subjects import Subject
 from office.kit.tables.words import normalize_text
 from office.official.document import Signer
 from office.official.texts import place_of, territory_of
 from office.outgoing.series import COUNCIL, DELEGATION, OFFICE, issuing_units, series_of
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.meeting.state.host_state import Body
-    from office.kit.rights.tables import Unit
 
 OWN_SEAL = (OFFICE, DELEGATION)  # all other bodies use the council's
 

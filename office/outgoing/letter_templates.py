@@ -1,24 +1,19 @@
 """Templates of letters that the office can reword, with placeholders in square brackets."""
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import Table, select
+from sqlalchemy import Connection, Table, select
 
 from hub.catalogue import LANGUAGES, text
+from office.kit.changes import Change
 from office.kit.council.workspace import (
     workspace_key,
 )
 from office.kit.forms import Invalid, LongTextField
 from office.kit.tables.words import normalize_text
 from office.official.placeholders import BRACKETS
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 
 class Wording(Struct, frozen=True):

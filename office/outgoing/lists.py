@@ -5,14 +5,17 @@ one issuing body's yearly run of numbers for one type of paper. A notation is th
 printed, such as `25/NQ-HĐND`.
 """
 
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import case, func, select
+from sqlalchemy import ColumnElement, Connection, case, func, select
+from starlette.responses import Response
 
 from hub.clock import localtime
 from hub.web.rendering import may_see
+from hub.web.requests import PageRequest
 from office.kit.database.records import Record, fetch_all
 from office.kit.hooks import Tab
 from office.kit.lists import ListColumn
@@ -36,14 +39,6 @@ from office.outgoing.tables import OutgoingPaper, outgoing
 from office.registers.books import OUT, REFUSED, WAITING, Book, count_of, page_of, path_of, year_of
 from office.registers.exports import Printer
 from office.registers.permissions import OVERSEE
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-
-    from sqlalchemy import ColumnElement, Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 KINDS = {value: f"outgoing.type_{value}" for value in TYPE_CODES if value != NORMATIVE}
 ISSUER = TitledColumn("series", "outgoing.body")

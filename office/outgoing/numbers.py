@@ -5,14 +5,17 @@ as it is printed, such as `25/NQ-HĐND`. A code is the abbreviation of the body 
 """
 
 import re
+from collections.abc import Iterable
 from functools import partial
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
 from office.kit.forms.views import render_form, save_form
 from office.outgoing.forms import HIGHEST, CodesForm, StartForm, codes_form
 from office.outgoing.issuers import issuer_names, name_among
@@ -28,15 +31,6 @@ from office.outgoing.series import (
 )
 from office.outgoing.tables import codes, outgoing, starts
 from office.registers.books import OUT, count_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 NUMBERS = f"{OUT}/numbers"
 IN_USE = (outgoing.c.number > 0) & (outgoing.c.state != State.ANNULLED)

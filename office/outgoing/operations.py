@@ -6,23 +6,31 @@ An `Allotment` is the next free number of a series. A slice is a package of the 
 register hooks for these steps.
 """
 
+from collections.abc import Mapping, Sequence
+from datetime import date
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
 
 from hub.errors import UserError
+from hub.settings import Settings
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
 from office.kit.council.workspace import (
     call_in_workspace,
 )
 from office.kit.database.records import fetch_all, fetch_first
+from office.kit.database.rows import Values
 from office.kit.derived_columns import derived_values
 from office.kit.notices import notify
 from office.kit.notices.inbox import mark_read
 from office.kit.notices.tables import notice
 from office.kit.registry import slices
+from office.kit.slice import SigningNote
 from office.outgoing.recipients import add_recipients, addressees
 from office.outgoing.series import (
+    Allotment,
     UsedNumbers,
     clock_doubt,
     kind_of,
@@ -32,19 +40,6 @@ from office.outgoing.series import (
 )
 from office.outgoing.store import find_paper, paper_row
 from office.outgoing.tables import OutgoingPaper, PaperSigner, outgoing, signers
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-    from datetime import date
-
-    from sqlalchemy import Connection, Engine
-
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.database.rows import Values
-    from office.kit.slice import SigningNote
-    from office.outgoing.series import Allotment
 
 
 class State(StrEnum):

@@ -6,9 +6,8 @@ without diacritics.
 
 import re
 from collections import defaultdict
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.clock import localtime
 from office.kit.council.profile import current_profile
@@ -17,9 +16,6 @@ from office.kit.rights.tables import unit
 from office.kit.tables.words import normalize_text
 from office.outgoing.recipients import comparable
 from office.roster.tables import mandates
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
 
 # The people of one body, or one person alone. It has a paper once any of them has it.
 Addressee = frozenset[str]

@@ -4,15 +4,18 @@ An entered paper was written elsewhere and only typed into the register. A submi
 here and sent for signing.
 """
 
+from collections.abc import Callable, Collection
 from datetime import date
-from typing import TYPE_CHECKING
 
 from sqlalchemy import select
+from starlette.responses import Response
 
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.documents.pipeline.traces import NO_NAME
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.confirm import confirm_action, read_remark
 from office.kit.files.attachments import Attachments, read_ticks
 from office.kit.formats import parse_id, to_iso_date
@@ -49,14 +52,6 @@ from office.outgoing.tables import OutgoingPaper, deliveries, outgoing
 from office.registers.books import OUT
 from office.registers.permissions import KEEP, OVERSEE
 from office.registers.secrecy import erase_entry
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 FILES = Attachments(
     outgoing, OUT, OVERSEE, KEEP, RECEIVE, lambda request: ~hidden(request), NOT_ABOUT_LETTER

@@ -4,12 +4,15 @@ A paper's subject is the key of what it was written for, such as `minutes:3`. A 
 it goes to one recipient. The channel is the electronic exchange of documents with other bodies.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Sequence
+from datetime import date
+from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import Text, cast, exists, false, func, select
+from sqlalchemy import ColumnElement, Connection, Row, Text, cast, exists, false, func, select
 
 from hub.catalogue import LANGUAGES, text
+from hub.web.requests import PageRequest
 from hub.web.users import known_outlines
 from office.documents.tables import paper_items
 from office.kit.database.records import fetch_first
@@ -31,15 +34,6 @@ from office.outgoing.tables import OutgoingPaper, PaperRecipient, outgoing
 from office.registers.books import OUT
 from office.registers.permissions import OVERSEE
 from office.session.access import roles_by_session
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection, Row
-
-    from hub.web.requests import PageRequest
-
 
 # Matches papers that are not about a citizen's letter. The scan of one that is may name a
 # denouncer, so the letter's page stores it sealed.

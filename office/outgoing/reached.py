@@ -5,29 +5,22 @@ to one of them. A dossier is the set of documents that delegates get for a sessi
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Collection
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
 from hub.clock import localtime
 from office.documents.pipeline.erasure import HUB
 from office.documents.tables import documents
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.notices.readers import able_to_sign_in
 from office.outgoing.operations import State
 from office.outgoing.queries import not_withheld
 from office.outgoing.recipients import Delivery, comparable
 from office.outgoing.tables import deliveries, outgoing
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 DELEGATES = tuple(f"Đại biểu HĐND {level}" for level in ("", "tỉnh", "thành phố", "xã", "phường"))
 _HEAD = re.compile(r"^(?:cac|giam doc|chu tich|bo truong|truong|chanh) ")

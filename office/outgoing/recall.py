@@ -3,18 +3,14 @@
 A dossier is the set of documents for a session.
 """
 
-from typing import TYPE_CHECKING
-
 from hub.catalogue import text
 from office.documents import operations
 from office.documents.access import select_versions
 from office.documents.rules import State
 from office.documents.tables import documents, renditions, versions
+from office.kit.changes import Change
 from office.outgoing import operations as outgoing_operations
-
-if TYPE_CHECKING:
-    from office.kit.changes import Change
-    from office.outgoing.tables import OutgoingPaper
+from office.outgoing.tables import OutgoingPaper
 
 
 def recall(tx: Change, paper: OutgoingPaper, reason: str) -> None:

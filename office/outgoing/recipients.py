@@ -5,12 +5,15 @@ of them.
 """
 
 import re
+from collections.abc import Collection, Iterable
+from datetime import date
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, Row, select
 
 from hub.errors import UserError
+from office.kit.changes import Change
 from office.kit.doubles import wording
 from office.kit.formats import parse_list
 from office.kit.registry import corrected_papers, delivery_channel
@@ -18,14 +21,6 @@ from office.kit.tables.cells import format_value, tidy
 from office.kit.tables.words import normalize_text
 from office.outgoing.errata import NEEDLESS_ERRATA
 from office.outgoing.tables import PaperRecipient, deliveries, outgoing
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection, Row
-
-    from office.kit.changes import Change
 
 MOST_RECIPIENTS = 300
 _KEPT = re.compile(r"lưu\s*(?::|\s(?=VT\b))\s*(.*)", re.IGNORECASE)

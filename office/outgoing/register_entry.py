@@ -5,17 +5,25 @@ will reach each recipient. A paper signed in ink is numbered first, and issued o
 uploaded.
 """
 
+from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, NamedTuple
+from datetime import date
+from typing import Any, NamedTuple
 
 from sqlalchemy import Row, select
 
 from hub.errors import UserError
 from hub.web.rendering import may_see
+from hub.web.requests import PageRequest
+from office.kit.changes import Revision
+from office.kit.files.attachments import AttachmentPanel
+from office.kit.files.tables import AttachedFile
+from office.kit.hooks import DeliveryChannel
 from office.kit.lists import ListColumn
 from office.kit.register.history import format_history
 from office.kit.registry import delivery_channel
+from office.kit.slice import SigningNote
 from office.outgoing.ink import needs_ink
 from office.outgoing.numbers import unused_series
 from office.outgoing.operations import State, signing_notes
@@ -34,22 +42,10 @@ from office.outgoing.queries import (
 from office.outgoing.recipients import Delivery
 from office.outgoing.scans import is_typeset
 from office.outgoing.sending import Routes, find_routes
-from office.outgoing.series import clock_doubt, next_number
+from office.outgoing.series import Allotment, clock_doubt, next_number
 from office.outgoing.store import find_paper
 from office.outgoing.tables import OutgoingPaper, PaperRecipient, outgoing
 from office.registers.books import OUT
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from datetime import date
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Revision
-    from office.kit.files.attachments import AttachmentPanel
-    from office.kit.files.tables import AttachedFile
-    from office.kit.hooks import DeliveryChannel
-    from office.kit.slice import SigningNote
-    from office.outgoing.series import Allotment
 
 NAMED_STEPS = (State.SIGNED, State.NUMBERED, State.ISSUED, State.RETURNED, State.ANNULLED)
 NEW_FILE = {State.SIGNING: "signed", State.NUMBERED: "signed", State.ISSUED: "rescanned"}

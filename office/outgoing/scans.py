@@ -6,26 +6,29 @@ An upload's `finding` is what `_screen` returned for it. A dossier is the set of
 delegates get for a session; it may hold a copy of the scan as a document's version.
 """
 
+from collections.abc import Callable
 from enum import StrEnum, auto
 from functools import lru_cache
-from typing import IO, TYPE_CHECKING
+from typing import IO
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.meeting.base import SECOND
+from hub.settings import Settings
 from office.documents import operations as dossiers
 from office.documents import rules
 from office.documents.access import select_versions
 from office.documents.pipeline.erasure import HUB
 from office.documents.pipeline.queue import start_rendition
 from office.documents.tables import documents, renditions, versions
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.files.attachments import attach_upload
 from office.kit.files.content import read_stored_file
 from office.kit.files.tables import attachments, files
-from office.kit.files.upload_jobs import upload_job
+from office.kit.files.upload_jobs import ReceivedFile, upload_job
+from office.kit.files.uploads import UploadRow
 from office.kit.hooks import Hook
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
 from office.kit.jobs.args import PaperArgs
@@ -38,16 +41,6 @@ from office.outgoing.sending import send_as_ticked
 from office.outgoing.store import find_paper
 from office.outgoing.tables import OutgoingPaper, outgoing
 from office.outgoing.wrong_scan import screen_scan
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import ColumnElement
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
-    from office.kit.files.upload_jobs import ReceivedFile
-    from office.kit.files.uploads import UploadRow
 
 UNSEALED = (State.SIGNING, State.SIGNED, State.NUMBERED)
 MAX_TYPESET_BYTES = 64 * 2**20  # a larger PDF is a scan, and is not read into memory

@@ -4,8 +4,14 @@ The clerk ticks the ways of sending on the upload form. "Nơi nhận" is the lis
 foot of a paper. The channel is the electronic exchange of documents with other bodies.
 """
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from collections.abc import Collection
+from typing import Any, NamedTuple
 
+from sqlalchemy import Row
+
+from hub.settings import Settings
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
 from office.kit.registry import delivery_channel
 from office.outgoing.in_accounts import find_reach, may_send_automatically
 from office.outgoing.ink import is_trial
@@ -13,15 +19,6 @@ from office.outgoing.reached import note_sent
 from office.outgoing.recipients import Delivery, addressees, recipients_of
 from office.outgoing.store import paper_row
 from office.outgoing.tables import OutgoingPaper
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Row
-
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 BY_CHANNEL = "channel"
 

@@ -6,12 +6,12 @@ is one that another module has recorded for a paper issued outside the register.
 """
 
 import re
+from collections.abc import Iterable, Sequence
 from datetime import date
 from itertools import count
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import func, or_, select
+from sqlalchemy import ColumnElement, Connection, func, or_, select
 
 from hub.catalogue import LANGUAGES, text
 from hub.errors import UserError
@@ -26,14 +26,7 @@ from office.kit.rights.tables import INSIDE_KINDS, Unit, unit
 from office.kit.tables.words import normalize_text
 from office.outgoing.tables import codes, outgoing, starts
 from office.registers.days import doubt_about
-from office.registers.notation import number_key
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from office.registers.notation import NumberKey
+from office.registers.notation import NumberKey, number_key
 
 MINUTES, RESOLUTION, NORMATIVE, NOTICE = "minutes", "resolution", "normative", "notice"
 LETTER, SUMMONS, EXTRACT = "letter", "summons", "extract"

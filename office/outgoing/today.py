@@ -1,11 +1,12 @@
 """The outgoing register's to-dos for a clerk. `office.signing` adds those for signed papers."""
 
+from collections.abc import Collection, Iterator
 from functools import partial
-from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.rights import actor_of, may
 from office.kit.today import Todo
 from office.outgoing.operations import State
@@ -14,11 +15,6 @@ from office.outgoing.recipients import Delivery, with_delivery
 from office.outgoing.tables import outgoing
 from office.registers.books import OUT, count_of
 from office.registers.permissions import KEEP
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-
-    from hub.web.requests import PageRequest
 
 
 def today(request: PageRequest) -> Iterator[Todo]:

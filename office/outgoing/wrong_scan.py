@@ -3,24 +3,22 @@
 import re
 from io import BytesIO
 from itertools import pairwise
-from typing import IO, TYPE_CHECKING
+from typing import IO
 
 from sqlalchemy import select
 
 from hub.errors import UserError
 from office.documents.pipeline import parts
+from office.documents.rendering.messages import RenderedPage
 from office.kit.files.content import read_stored_file
+from office.kit.files.uploads import UploadRow
+from office.kit.jobs import Job
 from office.kit.tables.words import normalize_text
 from office.official.files import is_own_pdf
 from office.outgoing.operations import State
 from office.outgoing.store import find_paper
 from office.outgoing.tables import outgoing
 from office.registers import secrecy
-
-if TYPE_CHECKING:
-    from office.documents.rendering.messages import RenderedPage
-    from office.kit.files.uploads import UploadRow
-    from office.kit.jobs import Job
 
 FEWEST_PAIRS = 40  # a page with fewer pairs of words says too little
 LEAST_SHARED = 0.4  # letterhead and stock phrases are common to all papers

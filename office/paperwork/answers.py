@@ -8,19 +8,16 @@ The record is the office's stored data from which a paper is worded. A module is
 owns that data. A paper's subject is the key of what it is about, such as `bill:12`.
 """
 
-from typing import TYPE_CHECKING, NamedTuple, Self
+from collections.abc import Iterable
+from typing import NamedTuple, Self
 
 import msgspec
 from msgspec import Struct
+from sqlalchemy import Connection
 
 from hub.errors import UserError
 from office.paperwork.drafts import FieldType, RecordField
 from office.paperwork.store import store_text, stored_text
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection
 
 NEW_TASK = "new:"  # begins the keys of a task that the record does not have yet
 

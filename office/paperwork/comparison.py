@@ -8,11 +8,11 @@ Keys are a line's words in normal form.
 
 import re
 from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from difflib import SequenceMatcher
 from functools import cached_property
 from itertools import zip_longest
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
@@ -25,9 +25,6 @@ from office.paperwork.facts import RecordLine, Rule, facts_in
 from office.paperwork.pairing import between, likeness, similar_pairs
 from office.paperwork.rewording import Severity, gives_work, judge, kinds_named, states_a_count
 from office.paperwork.tokens import NEGATIONS, NUMBERING, find_run, keys_of, people_in, tokenize
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator, Sequence
 
 LEAST_ALIKE = 0.3  # for one line to count as another's new wording
 BARELY_ALIKE = 0.12  # for that, where no better line is near

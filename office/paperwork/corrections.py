@@ -7,11 +7,12 @@ correction.
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from msgspec.structs import asdict, replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from hub.web.requests import PageRequest
 from office.kit.formats import parse_id
 from office.kit.subjects import Subject
 from office.official.document import Block, Paragraph
@@ -22,19 +23,10 @@ from office.outgoing.recipients import addressees
 from office.outgoing.series import kind_of
 from office.outgoing.tables import deliveries, outgoing
 from office.paperwork import store
-from office.paperwork.drafts import load_draft, say
+from office.paperwork.drafts import PaperDraft, load_draft, say
 from office.paperwork.secrecy import is_withheld
-from office.paperwork.store import correction_subject
+from office.paperwork.store import Edition, correction_subject
 from office.paperwork.tables import texts
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.paperwork.drafts import PaperDraft
-    from office.paperwork.store import Edition
 
 CORRECTED = (
     select(outgoing.c.id)

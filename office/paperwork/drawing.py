@@ -2,13 +2,10 @@
 
 from base64 import b64encode
 from itertools import groupby
-from typing import TYPE_CHECKING
 
 from office.documents.compare.rules import diff_words
+from office.official.document import Paragraph, Picture
 from office.official.inline_styles import runs_of
-
-if TYPE_CHECKING:
-    from office.official.document import Paragraph, Picture
 
 
 def marked_runs(was: str, paragraph: Paragraph) -> list[tuple[str, list[str]]]:

@@ -9,39 +9,32 @@ An answer may ask for the record to change. `paper.recorded` is then the draft a
 is, and `paper.draft` the draft with those changes. `paper.stored` holds the clerk's own edits.
 """
 
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 import msgspec
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_list
 from office.kit.forms import Form, LongTextField, TextField
 from office.kit.forms.views import render_form, save_form
 from office.official.addressees import split_recipients
+from office.official.document import Block, Official
 from office.official.prose import blocks_of, words_of
 from office.outgoing.operations import active_edition
 from office.outgoing.recipients import MOST_RECIPIENTS
 from office.paperwork import store, views
 from office.paperwork.drafts import FACTS_HERE
 from office.paperwork.file_changes import apply_changes
-from office.paperwork.paper import build_paper, reworded
-from office.paperwork.word import LONGEST_TITLE, WordTarget, take_upload
+from office.paperwork.paper import AssembledPaper, build_paper, reworded
+from office.paperwork.word import LONGEST_TITLE, ChosenChanges, WordTarget, take_upload
 from office.paperwork.word_body import encode_body, follow_record
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.official.document import Block, Official
-    from office.paperwork.paper import AssembledPaper
-    from office.paperwork.word import ChosenChanges
 
 
 class TextForm(Form):

@@ -9,9 +9,10 @@ holds the software's standard sentences, with placeholders. A token is one word 
 """
 
 import re
+from collections.abc import Iterable, Iterator, Sequence
 from enum import IntEnum, auto
 from functools import lru_cache
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec import Struct
 
@@ -19,12 +20,7 @@ from hub.catalogue import LANGUAGES, catalogue, council_level, delegation_wordin
 from office.official.document import Block, Paragraph, Style
 from office.official.inline_styles import display_block
 from office.official.marks import plain_text
-from office.paperwork.tokens import NUMBERING, find_run, keys_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-
-    from office.paperwork.tokens import Token
+from office.paperwork.tokens import NUMBERING, Token, find_run, keys_of
 
 _PLACEHOLDER = re.compile(r"[{\[]([\w ]+)[^{}\[\]]*[}\]]")  # "{day}", or "[ngày]" in a template
 # Placeholders for what somebody wrote in sentences, as opposed to a name or a figure.

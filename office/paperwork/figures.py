@@ -2,16 +2,13 @@
 
 import re
 from difflib import SequenceMatcher
-from typing import TYPE_CHECKING
 
 from hub.errors import UserError
+from office.official.document import Official
 from office.official.prose import blocks_of, words_of
 from office.paperwork.comparison import Comparison
 from office.paperwork.facts import RecordLine, Rule
 from office.paperwork.rewording import Severity
-
-if TYPE_CHECKING:
-    from office.official.document import Official
 
 _FIGURE = re.compile(r"\d+(?:[.,/:]\d+)*")
 _LEADING_ZERO = re.compile(r"(?<![\d.,])0+(?=\d)")

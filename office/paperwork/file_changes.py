@@ -8,26 +8,21 @@ format at that time. A line is a paragraph, table or picture.
 """
 
 from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
 from difflib import SequenceMatcher
 from enum import StrEnum, auto
 from itertools import zip_longest
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from office.kit.fingerprints import fingerprint_of
-from office.official.document import Block, Paragraph, Table
+from office.official.document import Block, Origin, Paragraph, ReturnedBody, Table
 from office.official.inline_styles import cells_of, display_block
 from office.official.marks import format_mark, plain_text, text_mark
 from office.official.texts import shares
 from office.paperwork.pairing import between, similar_pairs
 from office.paperwork.tokens import keys_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-
-    from office.official.document import Origin, ReturnedBody
 
 LEAST_ALIKE = 0.4
 NOTICED_WIDTH = 0.03  # of the line; programs round a column's width by less

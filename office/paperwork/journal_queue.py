@@ -8,32 +8,25 @@ requests of one edition (a submitted version of a paper). The journal is the mee
 events, and a hub is the server process that runs meetings.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 import msgspec
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, select
 
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.web.rendering import error_message
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
 from office.kit.registry import corrected_papers
 from office.kit.roles import ORGANIZERS_AND_CHAIR
 from office.kit.today import Todo
 from office.outgoing.operations import State
 from office.outgoing.tables import OutgoingPaper, outgoing
-from office.paperwork.answers import decode_answers
+from office.paperwork.answers import ChangeRequest, decode_answers
 from office.paperwork.store import stored_text
 from office.paperwork.tables import journal_updates
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.paperwork.answers import ChangeRequest
 
 
 class Refusal(Struct, frozen=True):

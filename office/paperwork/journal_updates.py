@@ -6,13 +6,14 @@ version of a paper). The journal is the meeting's log of events. Only a hub, the
 runs meetings, writes to it, by carrying out commands.
 """
 
+from collections.abc import Callable, Iterable, Mapping
 from hashlib import sha256
 from itertools import groupby
 from operator import attrgetter
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 import msgspec
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
 
 from db import journal
 from db.engine import write
@@ -23,30 +24,19 @@ from hub.auth.audit import ActingUser
 from hub.clock import localtime, machine_time
 from hub.errors import UserError
 from hub.meeting.base import Command, CommandContext
+from hub.meeting.people import Role
 from hub.meeting.sitting.schedule import Schedule
+from hub.meeting.state.meeting import Meeting
 from hub.record.sketch import sketch_in
-from hub.web.users import OPEN_SECONDS
-from office.kit.changes import change
+from hub.settings import Settings
+from hub.web.users import OPEN_SECONDS, Site
+from office.kit.changes import Change, change
 from office.kit.database.live import read_live
 from office.meetings.refresh import TRANSIENT
-from office.paperwork.answers import take_requests
-from office.paperwork.journal_queue import Refusal, queued_updates, requests_of
-from office.paperwork.store import get_edition
+from office.paperwork.answers import ChangeRequest, take_requests
+from office.paperwork.journal_queue import QueuedUpdate, Refusal, queued_updates, requests_of
+from office.paperwork.store import Edition, get_edition
 from office.paperwork.tables import journal_updates
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping
-
-    from sqlalchemy import Connection, Engine
-
-    from hub.meeting.people import Role
-    from hub.meeting.state.meeting import Meeting
-    from hub.settings import Settings
-    from hub.web.users import Site
-    from office.kit.changes import Change
-    from office.paperwork.answers import ChangeRequest
-    from office.paperwork.journal_queue import QueuedUpdate
-    from office.paperwork.store import Edition
 
 # What a refusal before signing says instead, once the paper is issued and cannot be taken back.
 ONCE_ISSUED = {

@@ -3,23 +3,19 @@
 A paper's subject is its key, such as `bill:12`. A step is the last part of its address.
 """
 
-from typing import TYPE_CHECKING, Literal
+from collections.abc import Callable
+from typing import Literal
 from urllib.parse import urlencode
 
 from msgspec.structs import replace
+from starlette.responses import Response
 
+from hub.web.requests import PageRequest
 from office.kit.fingerprints import fingerprint_of
+from office.kit.slice import Handler
 from office.kit.subjects import Subject
 from office.paperwork import edit_views, views
 from office.paperwork.drafts import paper_path
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.slice import Handler
 
 Step = Literal["", "file", "text", "word", "submit", "take-back"]
 HANDLERS: dict[Step, Handler] = {

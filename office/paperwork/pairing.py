@@ -1,10 +1,7 @@
 """Pairs the lines of two versions of a text that are neither equal nor wholly new."""
 
+from collections.abc import Iterator, Sequence, Set
 from itertools import pairwise
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence, Set
 
 REACH = 40  # lines; a partner is looked for no further from a line's own place
 

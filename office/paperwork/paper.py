@@ -9,43 +9,35 @@ it a number but keeps no file.
 """
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 import msgspec
+from sqlalchemy import Connection
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.fingerprints import fingerprint_of
-from office.official.document import Official, Paragraph, ReturnedBody, Style
+from office.official.document import Block, Official, Paragraph, ReturnedBody, Style
 from office.official.finishing import without_type
 from office.official.marks import plain_text
 from office.official.prose import blocks_of, words_of
 from office.official.texts import territory_of
-from office.outgoing.issuers import get_issuer
+from office.outgoing.issuers import Issuer, get_issuer
 from office.outgoing.operations import CORRECTION, UNISSUED, State
 from office.outgoing.recipients import addressees
 from office.outgoing.series import LETTER, RESOLUTION, TYPE_CODES
 from office.paperwork import corrections, store
 from office.paperwork.answers import Answers, decode_answers
 from office.paperwork.comparison import Comparison
-from office.paperwork.drafts import FACTS_HERE, load_draft, paper_path, say
+from office.paperwork.drafts import FACTS_HERE, PaperDraft, load_draft, paper_path, say
 from office.paperwork.facts import RecordLine, Rule
 from office.paperwork.review import Review
 from office.paperwork.secrecy import is_withheld
+from office.paperwork.store import Edition, StoredText
 from office.paperwork.word import origin_name
 from office.paperwork.word_body import current_body, decode_body, follow_record
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.official.document import Block
-    from office.outgoing.issuers import Issuer
-    from office.paperwork.drafts import PaperDraft
-    from office.paperwork.store import Edition, StoredText
 
 _WORDING = ("title", "facts", "same_facts", "text", "quoted", "fields", "annexes")
 

@@ -1,19 +1,14 @@
 """Finds the bodies that a paper's words name, to propose them as its recipients."""
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
+from datetime import date
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from office.kit.council.profile import current_profile
 from office.kit.rights.tables import OUTSIDE_KINDS, unit
 from office.kit.tables.words import normalize_text
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-    from datetime import date
-
-    from sqlalchemy import Connection
 
 _LONG_NAMES = {"UBND": "[Ủủ]y ban nhân dân|[Uu]ỷ ban nhân dân", "HĐND": "[Hh]ội đồng nhân dân"}
 _BODY = re.compile(r"\b(UBND (?:tỉnh|thành phố)|(?:UBND|HĐND) (?:xã|phường|đặc khu))\b((?: \w+)*)")

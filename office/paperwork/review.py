@@ -7,28 +7,25 @@ the form proposes for such a request.
 """
 
 import re
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property, partial
 from textwrap import shorten
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from hub.web.typed_text import one_line, within
 from office.kit.formats import format_days_off, parse_lines, to_iso_date, to_iso_datetime
 from office.kit.slice import SigningNote
 from office.kit.text import capfirst
 from office.paperwork.answers import NEW_TASK, Answers, ChangeRequest, FieldKey
+from office.paperwork.comparison import Comparison, Difference
 from office.paperwork.drafts import RecordField
 from office.paperwork.rewording import Severity, words_in_place_of
 from office.paperwork.tokens import NUMBERING, tokenize
 from office.privacy.redaction import MASK
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping, Sequence
-
-    from hub.web.requests import PageRequest
-    from office.paperwork.comparison import Comparison, Difference
 
 LONGEST_REASON, LONGEST_VALUE = 500, 4000
 MOST_FIELDS = 1000  # of the form

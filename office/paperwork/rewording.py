@@ -7,20 +7,15 @@ figure, a name or a negation.
 
 import re
 from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
 from difflib import SequenceMatcher
 from enum import IntEnum, auto
-from typing import TYPE_CHECKING
 
 from office.kit.tables.words import canonical_words
 from office.official.document import Table
 from office.official.inline_styles import display_block
 from office.paperwork.facts import Fact, RecordLine, Rule, facts_in
-from office.paperwork.tokens import BLANK, NEGATIONS, find_run, keys_of, people_in, tokenize
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-
-    from office.paperwork.tokens import Token
+from office.paperwork.tokens import BLANK, NEGATIONS, Token, find_run, keys_of, people_in, tokenize
 
 # The words that say what a figure counts, and what came of a vote.
 _COUNTED = frozenset(

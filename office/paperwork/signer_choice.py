@@ -6,19 +6,17 @@ screen. An edition is one version of a paper that was submitted for signature.
 """
 
 import re
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.confirm import read_remark
+from office.official.document import Signer
+from office.paperwork.drafts import PaperDraft
+from office.paperwork.paper import AssembledPaper
 from office.paperwork.signers import edition_signers, signers_of, unnamed_head
-
-if TYPE_CHECKING:
-    from hub.web.requests import PageRequest
-    from office.official.document import Signer
-    from office.paperwork.drafts import PaperDraft
-    from office.paperwork.paper import AssembledPaper
 
 
 class Choice(NamedTuple):

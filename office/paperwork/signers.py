@@ -8,7 +8,7 @@ A capacity is the title printed above a signature, and a field is one place for 
 one version of a paper that was submitted for signature.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection, Iterable, Mapping
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -19,22 +19,17 @@ from hub.catalogue import text
 from hub.errors import UserError
 from hub.meeting.people import Role
 from hub.meeting.personnel.offices import Office, offices_in
+from hub.meeting.state.host_state import Host
+from hub.record.shapes import Export, PersonRecord
+from hub.web.requests import PageRequest
 from office.kit.rights.ability import Action, find_unable
 from office.kit.tables.words import normalize_text
 from office.official.document import Signer
 from office.outgoing.issuers import get_issuer, issuer_of
 from office.outgoing.series import COUNCIL, DELEGATION, OFFICE, issuing_units
 from office.outgoing.tables import signers as outgoing_signers
-from office.paperwork.drafts import say
+from office.paperwork.drafts import PaperDraft, say
 from office.roster.queries import members_on
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping
-
-    from hub.meeting.state.host_state import Host
-    from hub.record.shapes import Export, PersonRecord
-    from hub.web.requests import PageRequest
-    from office.paperwork.drafts import PaperDraft
 
 # Who may sign in each signature field, in the order of signing. The usual one comes first.
 Places = dict[str, list[Signer]]

@@ -5,28 +5,21 @@ each time that it was submitted for signature. A correction is a later paper tha
 edition.
 """
 
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from datetime import date
-from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec import Struct
-from sqlalchemy import Text, cast, or_, select
+from sqlalchemy import ColumnElement, Connection, Text, cast, or_, select
 
 from db.engine import chunked
-from office.official.document import ReturnedBody, Signer
+from office.kit.changes import Change
+from office.official.document import Block, ReturnedBody, Signer
 from office.official.prose import blocks_of, words_of
 from office.outgoing.operations import CORRECTION, STANDING, State, give_back
 from office.outgoing.tables import outgoing, signers
 from office.paperwork.drafts import PATH, say
 from office.paperwork.tables import texts
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from office.kit.changes import Change
-    from office.official.document import Block
 
 UNNUMBERED = (State.SIGNING, State.SIGNED)
 _WORDED = (

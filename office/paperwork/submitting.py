@@ -6,14 +6,17 @@ the key of what it is about, such as `bill:12`. A series is a sequence in which 
 
 import io
 import operator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
+from sqlalchemy import Engine
 
 from hub.clock import localtime
+from hub.settings import Settings
 from office.documents.pipeline.erasure import discard
+from office.kit.changes import Change
 from office.kit.files.content import save_file
 from office.official.document import Official, Signer
 from office.official.files import official_docx, official_pdf
@@ -21,16 +24,8 @@ from office.official.finishing import finish
 from office.outgoing.series import symbol_of
 from office.outgoing.submission import Submission, submit
 from office.paperwork import store
+from office.paperwork.paper import AssembledPaper
 from office.paperwork.word_body import encode_body
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
-    from office.paperwork.paper import AssembledPaper
 
 
 class Typeset(Struct, frozen=True):

@@ -1,14 +1,12 @@
 """Cuts a line into words and figures, so that two spellings of the same thing are equal."""
 
 import re
+from collections.abc import Iterator, Sequence
 from itertools import takewhile
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from hub.auth.vietnamese_words import FAMILY_NAMES
 from office.kit.tables.words import canonical_words, normalize_text
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
 
 NUMBERING = re.compile(r"(?:[-–+•]\s*|(?:\d{1,2}(?:\.\d{1,2})*[.)]|[IVX]+[.)]|[a-zđ]\))\s+)")
 _TOKEN = re.compile(

@@ -6,15 +6,20 @@ paper that was submitted for signature. A paper is withheld if it mentions a sta
 if it names a protected person, so that no file is kept.
 """
 
+from collections.abc import Iterator
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec.structs import replace
+from sqlalchemy import Row
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from hub.web.typed_text import within
 from office.kit.acts import is_resubmission, run_idempotent
+from office.kit.changes import Change
 from office.kit.council.workspace import call_in_workspace
 from office.kit.download import download, make_file
 from office.kit.files.content import read_stored_file, send_file
@@ -23,6 +28,7 @@ from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.kit.slice import SigningNote
 from office.kit.subjects import Subject
+from office.official.document import Block, Official
 from office.official.files import MAKERS, read_returned
 from office.official.finishing import finish
 from office.official.prose import words_of
@@ -32,24 +38,13 @@ from office.outgoing.tables import OutgoingPaper
 from office.paperwork import corrections, store, submitting
 from office.paperwork.drafts import paper_path, say
 from office.paperwork.journal_queue import queued_update
-from office.paperwork.paper import load_paper
+from office.paperwork.paper import AssembledPaper, load_paper
 from office.paperwork.recipients import known_bodies, named_bodies
 from office.paperwork.signer_choice import choose_signer, former_choice, read_choice
 from office.paperwork.signers import signers_of
 from office.registers.books import paper_mark
 from office.signing.access import REASON, ask_reason
 from office.signing.issuing import load_issuing
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Row
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.official.document import Block, Official
-    from office.paperwork.paper import AssembledPaper
 
 
 def get_paper(request: PageRequest, *, to_edit: bool = False) -> AssembledPaper:

@@ -9,19 +9,24 @@ which is a clash.
 """
 
 from abc import ABC, abstractmethod
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
 
 import msgspec
 from msgspec.structs import replace
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from hub.web.typed_text import one_line, within
 from office.kit.acts import is_resubmission, run_idempotent
+from office.kit.changes import Change
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_list
 from office.kit.rendering import render
 from office.official.addressees import expand_recipients, recipient_lines
-from office.official.document import Paragraph, ReturnedBody
+from office.official.document import Block, Official, Paragraph, ReturnedBody
 from office.official.files import read_returned
 from office.official.marks import letters_mark, plain_text
 from office.official.texts import letter_subject
@@ -33,16 +38,6 @@ from office.paperwork.file_changes import (
     with_ids,
 )
 from office.paperwork.pairing import likeness
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.official.document import Block, Official
 
 MOST_BLOCKS = 20_000
 MOST_CHANGES = 2000

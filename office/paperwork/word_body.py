@@ -6,18 +6,13 @@ The record is the office's stored data, and the proposed body is the paper as wo
 follow the record is to take over its later changes.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 import msgspec
 
-from office.official.document import Origin, ReturnedBody
+from office.official.document import Block, Origin, ReturnedBody
 from office.official.marks import format_mark, text_mark
 from office.paperwork.file_changes import Source, apply_changes, body_changes
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from office.official.document import Block
 
 
 def encode_body(blocks: Sequence[Block], proposed: Sequence[Block] | None) -> str:

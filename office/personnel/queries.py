@@ -7,9 +7,10 @@ papers that the law requires for such a vote, and the dossier is an item's store
 """
 
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, NamedTuple
+from datetime import date
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.meeting.agenda.agenda_tree import with_parts
 from hub.meeting.agenda.confirmations import Confirmation, confirmations
@@ -17,6 +18,7 @@ from hub.meeting.agenda.purposes import CANDIDATES, RESOLUTION, TOLD, says
 from hub.meeting.kinds import Stage
 from hub.meeting.personnel.offices import abbreviated
 from hub.meeting.public_record import public_record
+from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.votes.effective_results import is_adopted, results_of
 from office.deadlines.calculator import Deadlines
 from office.documents.access import select_versions
@@ -34,13 +36,6 @@ from office.personnel.rules import Action, Decision
 from office.personnel.tables import FiledDraft, answers, entries, filings, held_parts
 from office.record.resolutions.resolution import COMMUNE
 from office.session.agenda import agenda_items
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.meeting.state.meeting import Item, Meeting
 
 SUBJECT = "ratification"
 IN_DOSSIER = {Kind.SUBMISSION: "submission", Kind.DRAFT_RESOLUTION: "draft"}

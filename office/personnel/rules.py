@@ -5,9 +5,9 @@ a decision. The desk is the chair's console in the hall.
 """
 
 import re
+from collections.abc import Iterator
 from datetime import date
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING
 from unicodedata import normalize
 
 from msgspec import Struct
@@ -20,15 +20,11 @@ from hub.meeting.personnel.sheets import SheetMark
 from hub.meeting.rules.day_count import day_of
 from hub.meeting.rules.thresholds import TWO_THIRDS_OF_TOTAL, passes
 from hub.meeting.sitting.namesakes import told_apart
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.effective_results import results_of
 from hub.meeting.votes.votes import frozen_of, sheet_of, tally_of_sheet
 from office.kit.same_person import Evidence, comparable_name, compare_births
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 
 class Action(StrEnum):

@@ -4,12 +4,12 @@ A body is an agency that answers petitions. The template calls the petition whos
 `fate`, and the linked petitions `kin`.
 """
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines, describe_deadline
 from office.kit.acts import get_action_summary
 from office.kit.files.attachments import Attachments
@@ -27,18 +27,11 @@ from office.petitions.likeness.lineage import family, is_free
 from office.petitions.likeness.suggestions import suggest_for
 from office.petitions.lists import late_by
 from office.petitions.permissions import EVALUATE, KEEP, READ
-from office.petitions.progress import next_step_of, stages_of
+from office.petitions.progress import Step, next_step_of, stages_of
 from office.petitions.rules import UNCOUNTED, deadline_code
 from office.petitions.sending.tables import transfers
 from office.petitions.store import get_petition
 from office.petitions.tables import Petition, petitions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.petitions.progress import Step
 
 FILES = Attachments(petitions, store.PATH, READ, KEEP)
 

@@ -6,27 +6,21 @@ name normalized for comparison.
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Sequence
+from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from office.kit.council.profile import current_profile
 from office.kit.council.workspace import (
     for_delegation,
 )
 from office.kit.database.records import fetch_all
+from office.kit.database.rows import Values
 from office.kit.rights.tables import Unit, unit
 from office.kit.tables.words import normalize_text
 from office.petitions.usual_fields import subjects
 from office.places.queries import gazetteer
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.kit.database.rows import Values
 
 _SHORT_KINDS = {"p": "phuong", "x": "xa"}  # UBND P. Phú Trầm
 _PROVINCE = re.compile(r"(?:ubnd|hdnd) (?:tinh|thanh pho) (.+)")

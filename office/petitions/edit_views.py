@@ -3,9 +3,13 @@
 Its state and its result are changed on other pages.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from starlette.responses import Response
+
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent, submission_key
+from office.kit.changes import Change
 from office.kit.forms import ChoiceField, DateField, Form, LongTextField, TextField
 from office.kit.rendering import render
 from office.petitions import store
@@ -15,13 +19,7 @@ from office.petitions.importing.forms import LONGEST
 from office.petitions.permissions import KEEP
 from office.petitions.rules import HAS_ANSWER, WITH_BODY, Source
 from office.petitions.store import get_petition
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.petitions.tables import Petition
+from office.petitions.tables import Petition
 
 
 class PetitionForm(Form):

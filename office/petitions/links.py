@@ -4,18 +4,15 @@ A petition is counted unless it was merged, split or moved to the register of le
 petition that was made by splitting another.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
+from datetime import date
 from urllib.parse import urlencode
+
+from sqlalchemy import ColumnElement
 
 from office.kit.council.cached_sql import cached_sql
 from office.petitions.store import PATH, overdue
 from office.petitions.tables import petitions
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import date
-
-    from sqlalchemy import ColumnElement
 
 NONE = "–"  # in an address, where an empty value means that the filter is not set
 PARTS: dict[str, ColumnElement[bool]] = {

@@ -1,15 +1,18 @@
 """The list of petitions, its export, and what is done with chosen rows."""
 
 from dataclasses import replace
-from typing import TYPE_CHECKING
+
+from sqlalchemy import ColumnElement
+from starlette.responses import Response
 
 from hub.clock import localtime
+from hub.web.requests import PageRequest
 from office.kit.acts import Bulk, get_action_summary, submission_key, undoable_changes
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.jobs.display import recent_jobs
 from office.kit.lists import ListPage, chosen_ids, update_saved_views
 from office.kit.rendering import render
-from office.kit.rights import actor_of, permitted, require
+from office.kit.rights import Actor, actor_of, permitted, require
 from office.petitions.importing.importer import IMPORTER
 from office.petitions.lists import EXPORTER, LISTING, list_row, listing_on
 from office.petitions.permissions import KEEP, READ
@@ -17,14 +20,6 @@ from office.petitions.rules import State
 from office.petitions.store import COUNTED, PATH
 from office.petitions.tables import Petition, answers, petitions
 from office.petitions.triage.queue import MOST_CHOSEN, PILE
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.rights import Actor
 
 
 def visible(request: PageRequest) -> ColumnElement[bool]:

@@ -4,12 +4,13 @@ A round is the series of meetings with voters before or after one session. A pet
 unless it was merged, split or moved to the register of letters.
 """
 
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlencode
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, select
 
 from office.kit.formats import parse_id
 from office.kit.lists import Exporter, ListColumn, Listing
@@ -21,11 +22,6 @@ from office.petitions.rules import Source, days_late
 from office.petitions.store import COUNTED, OWN, PATH
 from office.petitions.tables import Petition, petitions
 from office.places.queries import gazetteer
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import ColumnElement, Connection
 
 LATE = "late"
 _TIMELY = {value: f"petitions.timely_{value}" for value in timeliness(date.min)}

@@ -1,21 +1,17 @@
 """Enters a petition that a citizen has sent through the portal."""
 
-from typing import TYPE_CHECKING
+from datetime import date
 
+from sqlalchemy import Connection
+
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
 from office.kit.forms import Form, LongTextField, TextField
 from office.petitions import store
 from office.petitions.directory import Directory
 from office.petitions.meetings.store import session_of, usual_round
 from office.petitions.rules import Source
 from office.privacy.detection import require_confirmation
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 class OnlinePetitionForm(Form):

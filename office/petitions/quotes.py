@@ -1,24 +1,17 @@
 """Erases or masks a petition's words where the stored text of a report or letter quotes them."""
 
 import re
+from collections.abc import Callable, Collection
 from itertools import pairwise
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
-from office.kit.changes import history
+from office.kit.changes import Change, history
 from office.kit.subjects import Subject
 from office.paperwork.drafts import say
 from office.paperwork.store import rewrite_lines
 from office.petitions.rules import LETTER_PAPER, REPORT_PAPER
 from office.petitions.tables import petitions
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 LEAST_SHARED = 0.7  # of a petition's pairs of words, since a clerk may have corrected a quote
 

@@ -6,16 +6,19 @@ nobody is chased for it. A workspace holds the work of either the council or the
 delegation.
 """
 
-from typing import TYPE_CHECKING, Any
+from datetime import date
+from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Connection, func, select
 
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.database.records import fetch_all, fetch_first, get_or_404
 from office.kit.derived_columns import derived_values, empty_text_values
 from office.kit.formats import parse_id
-from office.kit.rights import actor_of, permitted, require
+from office.kit.rights import Actor, Policy, actor_of, permitted, require
 from office.outgoing.tables import OutgoingPaper, outgoing
 from office.petitions.permissions import ANSWER
 from office.petitions.rules import (
@@ -28,15 +31,6 @@ from office.petitions.rules import (
     code_of,
 )
 from office.petitions.tables import Petition, petitions
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.rights import Actor, Policy
 
 PATH = "/office/petitions"
 OWN = in_workspace(petitions)

@@ -6,21 +6,16 @@ Each has keywords, the body that usually answers its petitions, and a supervisin
 import csv
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import for_level
+from office.kit.changes import Change
 from office.kit.database.tables import changed_rows
 from office.kit.derived_columns import derived_values
 from office.kit.rights.tables import unit
 from office.petitions.tables import fields
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 
 class PolicyField(Struct, frozen=True):

@@ -1,25 +1,21 @@
 """Reads the place, day and hour of a meeting or a visit as people write them."""
 
 import re
-from datetime import timedelta
+from collections.abc import Mapping
+from datetime import date, timedelta
 from difflib import get_close_matches
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from sqlalchemy import Connection
+
+from hub.web.requests import PageRequest
 from office.kit.forms import fields
 from office.kit.forms.fields import Field, Invalid
 from office.kit.forms.form import Form
 from office.kit.tables.times import NOON, extract_times
 from office.kit.tables.words import normalize_text
 from office.places.queries import gazetteer
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.places.rules import Commune
+from office.places.rules import Commune
 
 DAYS_AWAY = {"hom nay": 0, "today": 0, "hom qua": -1, "yesterday": -1, "ngay mai": 1, "tomorrow": 1}
 # In "thôn 3, xã Ưu Lộc" the commune stands after a comma, or begins with its kind.

@@ -3,26 +3,21 @@
 A successor is the commune into which a former one was merged or renamed.
 """
 
-from typing import TYPE_CHECKING, Any, cast
+from collections.abc import Mapping
+from typing import Any, cast
 
-from sqlalchemy import select
+from sqlalchemy import Connection, RowMapping, select
 
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
+from office.kit.forms import Form
 from office.kit.register import Register
+from office.kit.rights import Actor
 from office.kit.rights.groups import OFFICE_ONLY
 from office.kit.tables.words import normalize_text
 from office.places.forms import CommuneForm
 from office.places.queries import gazetteer
 from office.places.tables import communes
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection, RowMapping
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.forms import Form
-    from office.kit.rights import Actor
 
 
 class Communes(Register):

@@ -6,7 +6,8 @@ in `vocabulary.toml`.
 """
 
 import re
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterable, Iterator, Mapping
+from typing import NamedTuple
 from unicodedata import normalize
 
 from hub.errors import UserError
@@ -17,9 +18,6 @@ from office.privacy.redaction import MASK
 from office.privacy.reporters import NUMBER
 from office.privacy.strangers import PLATE, without_people
 from office.privacy.vocabulary import Clause, clauses
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping
 
 _NUMBERS = (
     NUMBER,

@@ -4,17 +4,13 @@ A part of a text is flagged if it looks like personal data. The tick is the chec
 writer confirms those parts.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping, Sequence
+from typing import Any
 
 from hub.catalogue import text
-from office.kit.forms import Form, LongTextField, TextField
+from office.kit.forms import Field, Form, LongTextField, TextField
 from office.privacy.detection import flagged_kinds, is_confirmed
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from office.kit.forms import Field
-    from office.privacy.readers import Reader
+from office.privacy.readers import Reader
 
 
 class ScreenedForm(Form):

@@ -6,21 +6,17 @@ is an agency. A quoted name such as "compounds" is a word list.
 """
 
 import re
+from collections.abc import Collection, Iterable, Iterator
 from functools import cache
 from itertools import pairwise
-from typing import TYPE_CHECKING
 
 from office.privacy.mentions import find_mentions
 from office.privacy.proper_names import proper_names
+from office.privacy.readers import Reader
 from office.privacy.readings import follows_place, has_title
 from office.privacy.redaction import MASK, names_of
 from office.privacy.sentences import Sentence, sentence_spans
 from office.privacy.vocabulary import phrases, spelling
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Iterator
-
-    from office.privacy.readers import Reader
 
 CONTEXT = 20  # characters on each side of a gap, by which its place in the original is found
 _STAND_IN = "Xxx"  # as long as `MASK`

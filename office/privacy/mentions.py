@@ -5,16 +5,14 @@ word's letters and its accents, apart. A name's first word is the family name an
 name. For a `protected` person (a denouncer), the family name alone counts too.
 """
 
+from collections.abc import Iterable, Iterator
 from itertools import pairwise
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from hub.meeting.sitting.names import fold
 from office.privacy.readings import FULL_NAME, Reading, has_title, is_likely_name, read
 from office.privacy.sentences import Sentence, sentence_spans
 from office.privacy.vocabulary import phrases
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
 
 END_WORDS = 6  # no real name has more than twice as many
 

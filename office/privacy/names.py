@@ -6,13 +6,10 @@ parts of a name), "titles" (`ông`, `bà`) or "ordinary" (compounds that only lo
 """
 
 import re
+from collections.abc import Iterator
 from itertools import takewhile
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from office.privacy.vocabulary import Clause
+from office.privacy.vocabulary import Clause
 
 LONGEST_NAME = 5
 SHORTEST_PLACE_LIST = 5  # among so many people, more than one would look like a name

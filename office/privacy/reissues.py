@@ -4,19 +4,13 @@ A code is the number with which a citizen looks up what they sent. A subject is 
 such as `submission:12`.
 """
 
+from collections.abc import Sequence
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from office.kit.changes import Change
 from office.privacy.tables import reissues
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 
 class IdentityCheck(StrEnum):

@@ -5,15 +5,10 @@ lists are those of `vocabulary.py`.
 """
 
 import re
+from collections.abc import Iterator
 from itertools import pairwise
-from typing import TYPE_CHECKING
 
-from office.privacy.vocabulary import LONGEST_PHRASE, phrases, spelling
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from office.privacy.vocabulary import Phrase
+from office.privacy.vocabulary import LONGEST_PHRASE, Phrase, phrases, spelling
 
 _ABBREVIATION = re.compile(r"(?i)[^\W\d]|tp|tx|tt|mrs?|ms")
 _END = re.compile(r"(?i)(?<!\b[^\W\d])(?<!\b(?:tp|tx|tt|mr|ms))(?<!\bmrs)[.!?]\s+|\n\s*\n")

@@ -6,19 +6,24 @@ promise as one submitted edition of a paper states it. The duties say how each n
 since they are what was signed. A duty's subject is the key that links it to its tasks.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple
 
 import msgspec
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.errors import UserError
+from hub.meeting.base import Command
 from hub.meeting.sitting.notes import RemoveNote, WriteNote
 from hub.meeting.state.host_state import Note, NoteKind
+from hub.meeting.state.meeting import Meeting
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.ledger.tables import FROM_HEARING, promises
-from office.paperwork.answers import NEW_TASK, FieldKey
+from office.paperwork.answers import NEW_TASK, ChangeRequest, FieldKey
 from office.paperwork.journal_updates import JournalRecord, Step
+from office.paperwork.store import Edition
 from office.proceedings.corrections import note_of
 from office.proceedings.drafts import subject_of
 from office.proceedings.tables import Duty, duties, editions
@@ -27,17 +32,6 @@ from office.tasks import store
 from office.tasks.giving.sources import passages_of
 from office.tasks.review.marks import citation_of
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from sqlalchemy import Connection
-
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
-    from office.kit.changes import Change
-    from office.paperwork.answers import ChangeRequest
-    from office.paperwork.store import Edition
 
 
 class Terms(NamedTuple):

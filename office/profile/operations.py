@@ -4,24 +4,20 @@ The profile is the council's name, places and level: a province's council or a c
 example.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from sqlalchemy import select
 
+from office.kit.changes import Change
 from office.kit.council import store
 from office.kit.council.profile import CouncilLevel, Profile
 from office.kit.database.records import fetch_all
 from office.kit.derived_columns import derived_values
 from office.places.tables import StoredCommune, communes
 from office.profile import rules
+from office.profile.forms import ProfileForm
 from office.profile.queries import modules_with_data
 from office.roster.bodies import add_default_bodies
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from office.kit.changes import Change
-    from office.profile.forms import ProfileForm
 
 
 def save_profile(tx: Change, form: ProfileForm) -> int:

@@ -5,10 +5,13 @@ can switch off, such as petitions.
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.auth.first_run import guide_or
 from hub.errors import NotFound
+from hub.web.requests import PageRequest
 from office.kit.changes import change
 from office.kit.council.profile import PROFILE_PAGE, module_on
 from office.kit.council.store import read_profile
@@ -19,12 +22,6 @@ from office.profile import rules
 from office.profile.forms import ProfileForm
 from office.profile.operations import save_profile, switch_modules
 from office.profile.queries import count_open_work
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 
 def profile_values(request: PageRequest, connection: Connection) -> dict[str, str]:

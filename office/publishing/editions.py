@@ -14,13 +14,23 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from enum import StrEnum, auto
 from hashlib import sha256
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 from msgspec import Struct
-from sqlalchemy import Select, bindparam, exists, func, select
+from sqlalchemy import (
+    ColumnElement,
+    Connection,
+    FromClause,
+    Select,
+    bindparam,
+    exists,
+    func,
+    select,
+)
 
 from db.engine import chunked
+from office.kit.changes import Change
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.profile import current_profile, module_on
 from office.kit.database.records import Record, fetch_all
@@ -28,12 +38,6 @@ from office.outgoing.operations import State as PaperState
 from office.outgoing.tables import outgoing
 from office.publishing.tables import acts, annulled_votes, edition_files, editions
 from office.record.life.tables import entered
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, FromClause
-
-    from office.kit.changes import Change
-
 
 HEADS = select(*editions.c["id", "kind", "key", "version", "state", "title", "day"]).add_columns(
     editions.c.shows_at, editions.c.digest

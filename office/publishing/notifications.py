@@ -1,19 +1,15 @@
 """Tells the clerk that the portal is silent about the current session."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from hub.meeting.kinds import Stage
+from hub.web.requests import PageRequest
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.today import Panel
 from office.publishing import editions
 from office.publishing.sessions.jobs import page_of
 from office.publishing.sessions.public import SESSIONS
 from office.session.access import get_next_session
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.web.requests import PageRequest
 
 
 def today(request: PageRequest) -> Iterator[Panel]:

@@ -5,26 +5,19 @@ agenda items and on renditions, which are uploaded documents as converted for re
 transaction of the office's database.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.engine import chunked
 from hub.errors import UserError
 from office.documents.tables import paper_items, renditions
+from office.kit.changes import Change
 from office.kit.jobs import enqueue
-from office.publishing.editions import erase
+from office.publishing.editions import EditionDraft, erase
 from office.publishing.sessions.takedown import withdraw_abridged
 from office.publishing.tables import editions
 from office.record.transcripts.erasure import OVERWRITE
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
-    from office.publishing.editions import EditionDraft
 
 _ERASED = select(renditions.c.id).filter_by(state="erased")
 

@@ -5,7 +5,9 @@ An edition is one version that was published, and a head is its row without the 
 "waiting" if it is set to appear at a later time.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Sequence
+
+from sqlalchemy import Connection
 
 from office.kit.database.records import fetch_all, fetch_first
 from office.publishing.conclusions.public import CONCLUSIONS
@@ -15,11 +17,6 @@ from office.publishing.petitions.shapes import PETITIONS
 from office.publishing.promises.shapes import PROMISES
 from office.publishing.resolutions.shapes import RESOLUTIONS
 from office.publishing.tables import editions
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from sqlalchemy import Connection
 
 IN_ORDER = HEADS.where(editions.c.state != State.PREPARED).order_by(editions.c.version.desc())
 # Each state with its shape on the page. Those that ask for work come first.

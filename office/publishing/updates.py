@@ -3,24 +3,20 @@
 from datetime import date, datetime, time, timedelta
 from functools import lru_cache
 from textwrap import shorten
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.rules.day_count import HALL_ZONE
+from office.feedback.public import PublicCase
 from office.kit.tables.cells import format_value
 from office.kit.tables.words import normalize_text
-from office.publishing.promises.public import Verdict
-
-if TYPE_CHECKING:
-    from office.feedback.public import PublicCase
-    from office.publishing.meetings.public import Meeting
-    from office.publishing.petitions.public import PublishedPetition
-    from office.publishing.promises.public import PublishedPromise
-    from office.publishing.resolutions.public import PublishedResolution
-    from office.publishing.sessions.public import Delegate
+from office.publishing.meetings.public import Meeting
+from office.publishing.petitions.public import PublishedPetition
+from office.publishing.promises.public import PublishedPromise, Verdict
+from office.publishing.resolutions.public import PublishedResolution
+from office.publishing.sessions.public import Delegate
 
 TITLE = 160  # characters
 

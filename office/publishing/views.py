@@ -6,18 +6,20 @@ flagged if they may hold personal data.
 """
 
 from collections import Counter
-from typing import TYPE_CHECKING
+from collections.abc import Container, Iterator, Mapping
 
 from msgspec import to_builtins
+from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.kit.changes import change
 from office.kit.paging import Paginator
 from office.kit.rendering import render
 from office.kit.tables.words import normalize_text
 from office.privacy.detection import confirmation_token
 from office.publishing import editions
-from office.publishing.kinds import kinds
+from office.publishing.kinds import Kind, Offer, kinds
 from office.publishing.outcomes.public_texts import Corrections
 from office.publishing.panel import ONE, PATH, about, base_context, hour_of
 from office.publishing.resolutions import bulk
@@ -27,14 +29,6 @@ from office.publishing.sessions import outdated_files
 from office.publishing.sessions.public import SESSIONS
 from office.publishing.sessions.resolutions import call_off_resolutions
 from office.publishing.status import SHAPES, PublicationStatus, publication_statuses
-
-if TYPE_CHECKING:
-    from collections.abc import Container, Iterator, Mapping
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.publishing.kinds import Kind, Offer
 
 
 def overview(request: PageRequest, error: UserError | None = None) -> Response:

@@ -5,21 +5,17 @@ topics for a session's questioning of office holders, and the second to choose a
 """
 
 from datetime import date, datetime, time, timedelta
-from typing import TYPE_CHECKING
 
 from hub.clock import localtime
 from hub.errors import UserError
 from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
+from office.kit.changes import Change
 from office.opinions.forms import MOST_OPTIONS
 from office.opinions.tables import forms
 from office.questioning_plan.rules import Step
 from office.questioning_plan.store import get_plan, save_plan, standing_form
-from office.questioning_plan.topics import say
-
-if TYPE_CHECKING:
-    from office.kit.changes import Change
-    from office.questioning_plan.topics import Topics
+from office.questioning_plan.topics import Topics, say
 
 SHORTEST = timedelta(days=2)  # that delegates get for an answer
 USUAL_CHOICE = 2

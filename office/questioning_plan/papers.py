@@ -5,16 +5,17 @@ session. A paper's subject is the key of what it is about, such as `topics_call:
 fills in `blank`, the draft with what all four papers share.
 """
 
-from datetime import datetime, timedelta
+from collections.abc import Callable, Iterable, Iterator
+from datetime import date, datetime, timedelta
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.conditions import has_begun
+from hub.web.requests import PageRequest
 from hub.web.typed_text import one_line
 from office.kit.council.profile import module_on
 from office.kit.formats import parse_id
@@ -32,14 +33,6 @@ from office.questioning_plan.store import get_plan, list_proposals, standing_for
 from office.questioning_plan.topics import Topics, say
 from office.session.access import FORM_TIMEOUT
 from office.session.membership.following import is_councils
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Iterator
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
 
 PETITION_PERIOD = timedelta(days=183)
 MOST_FIELDS = 5

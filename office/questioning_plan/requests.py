@@ -6,11 +6,12 @@ task that asks one body (its lead) for that; the task's subject holds its `Reque
 the set of documents for an agenda item.
 """
 
+from collections.abc import Iterable
 from datetime import timedelta
-from typing import TYPE_CHECKING, NamedTuple, Self
+from typing import NamedTuple, Self
 
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db import journal
 from db.summaries import read_summaries
@@ -21,7 +22,7 @@ from office.documents.operations import Facts, add_document
 from office.documents.pipeline.queue import start_rendition
 from office.documents.rules import Kind, State
 from office.documents.tables import documents, paper_items, renditions, versions
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind
 from office.kit.rights.bodies import Body
@@ -48,13 +49,6 @@ from office.tasks.requests import (
     withdraw_requests,
 )
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 ASKING = (Step.CONSULT, Step.REPORTS)
 

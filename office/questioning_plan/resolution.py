@@ -5,17 +5,19 @@ the clerk's own text for the first article. A dossier is the set of documents fo
 The ledger is the office's list of promises to follow up.
 """
 
+from collections.abc import Iterator
 from dataclasses import dataclass
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.errors import UserError
 from hub.meeting.kinds import ItemKind, ItemStage
 from hub.meeting.rules.day_count import read_day
-from hub.meeting.state.question_state import GroupStage
+from hub.meeting.state.meeting import Item, Meeting
+from hub.meeting.state.question_state import GroupStage, Promise
 from hub.meeting.votes.effective_results import draft_decided
+from hub.web.requests import PageRequest
 from hub.web.typed_text import one_line
 from office.agenda.operations import Agenda, Matter, find_item
 from office.documents.filing import file_version, typeset_draft
@@ -24,10 +26,10 @@ from office.documents.pipeline.parts import WRITER, lacking
 from office.documents.pipeline.queue import start_rendition
 from office.documents.rules import Kind, State
 from office.documents.tables import documents, renditions, versions
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.database.records import Record, fetch_all
 from office.kit.fingerprints import fingerprint_of
-from office.official.document import Official, Signer
+from office.official.document import Block, Official, Signer
 from office.official.files import place_of
 from office.official.prose import blocks_of
 from office.official.texts import dated
@@ -38,20 +40,8 @@ from office.questioning_plan.topics import Topics, say
 from office.record.resolutions.decided import title_in
 from office.record.resolutions.text.pieces import parse_blocks
 from office.registers.books import paper_mark
-from office.session.access import get_session
+from office.session.access import SessionContext, get_session
 from office.session.agenda import agenda_items
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.meeting.state.meeting import Item, Meeting
-    from hub.meeting.state.question_state import Promise
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.official.document import Block
-    from office.session.access import SessionContext
 
 MINUTES = 10
 

@@ -5,7 +5,7 @@ office holders (respondents) at a session. A rendition is an uploaded file as co
 pages for reading. A subject is the key of a paper or task, such as `topics_reports:4`.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection
 
 from msgspec import Struct
 from sqlalchemy import select
@@ -17,7 +17,7 @@ from hub.meeting.registry import decode_event
 from office.documents.pipeline.erasure import erase
 from office.documents.pipeline.traces import NO_NAME
 from office.documents.tables import documents, versions
-from office.kit.changes import change, history
+from office.kit.changes import Change, change, history
 from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.redaction import redact_rows
@@ -33,11 +33,6 @@ from office.questioning_plan.rules import Step
 from office.questioning_plan.store import standing_form
 from office.questioning_plan.tables import filings, plans
 from office.record.resolutions.store import HUB
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from office.kit.changes import Change
 
 
 class EraseArgs(Struct, frozen=True):

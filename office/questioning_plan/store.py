@@ -4,24 +4,18 @@ The topics are those on which delegates will question office holders. The plan i
 a session to the opinion forms on which delegates propose and choose them.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from datetime import date
+from typing import NamedTuple
 
 from msgspec import Struct, convert
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from office.kit.changes import Change
 from office.opinions.queries import answers_to, inquiries
-from office.opinions.rules import result_of
+from office.opinions.rules import Inquiry, result_of
 from office.opinions.tables import forms
 from office.outgoing.series import issuing_units
 from office.questioning_plan.tables import plans, proposals
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
-    from office.opinions.rules import Inquiry
 
 
 class Plan(Struct, frozen=True):

@@ -6,13 +6,17 @@ its opinion, or a respondent (an office holder) for a report. A form is an opini
 to the delegates.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from sqlalchemy import Connection
 
 from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import Stage as SessionStage
+from hub.web.requests import PageRequest
 from office.documents.dossiers.paths import item_path, list_path
 from office.kit.council.profile import module_on
-from office.opinions.rules import Stage
+from office.opinions.rules import Inquiry, Stage
 from office.outgoing.operations import STANDING, State
 from office.paperwork.drafts import paper_path
 from office.paperwork.store import last_editions
@@ -21,17 +25,9 @@ from office.questioning_plan.requests import has_unissued, requests_of
 from office.questioning_plan.resolution import FilingState, load_resolution
 from office.questioning_plan.rules import Progress, Step, current_steps
 from office.questioning_plan.store import get_plan, list_proposals, standing_form
+from office.questioning_plan.topics import Topics
+from office.tasks.requests import Request
 from office.tasks.rules import Status
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.opinions.rules import Inquiry
-    from office.questioning_plan.topics import Topics
-    from office.tasks.requests import Request
 
 
 class StepLine(NamedTuple):

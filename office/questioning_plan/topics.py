@@ -6,29 +6,22 @@ session. The code calls it a group. A promise is a commitment that a respondent 
 
 from datetime import date
 from functools import cached_property
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.meeting.kinds import ItemKind
 from hub.meeting.public_record import public_record
-from hub.meeting.state.question_state import GroupStage
+from hub.meeting.state.meeting import Item, Meeting
+from hub.meeting.state.question_state import GroupStage, IssueGroup, Promise, Questioning
 from office.convening.rules import events_of
 from office.deadlines.calculator import Deadlines
-from office.deadlines.rules import last_day_before
+from office.deadlines.rules import Due, last_day_before
 from office.documents.tables import paper_items
 from office.questioning_plan.rules import Step
 from office.record.account_builder import with_children
 from office.session.agenda import agenda_items
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.meeting.state.meeting import Item, Meeting
-    from hub.meeting.state.question_state import IssueGroup, Promise, Questioning
-    from office.deadlines.rules import Due
 
 BEFORE_OPENING = {
     Step.CALL: "questioning_call",

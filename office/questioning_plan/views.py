@@ -5,11 +5,12 @@ the steps that prepare it. A proposal is a suggested topic, and a group is a top
 entered in the session.
 """
 
+from collections.abc import Callable, Iterator
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 from sqlalchemy.exc import SQLAlchemyError
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
@@ -18,10 +19,11 @@ from hub.meeting.kinds import ItemKind, Mark
 from hub.meeting.kinds import Stage as SessionStage
 from hub.meeting.questioning.question_groups import DropGroup
 from hub.meeting.state.question_state import GroupStage
+from hub.web.requests import PageRequest
 from hub.web.typed_text import one_line, within
 from office.documents.dossiers.paths import item_path
 from office.kit.acts import run_idempotent
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.council.profile import module_on
 from office.kit.doubles import wording
 from office.kit.download import download, make_file
@@ -38,6 +40,7 @@ from office.questioning_plan import opinion_forms, requests
 from office.questioning_plan.papers import is_council_session
 from office.questioning_plan.resolution import (
     FilingState,
+    QuestioningResolution,
     add_to_agenda,
     assessment_subject,
     build_paper,
@@ -55,15 +58,6 @@ from office.session.access import (
     get_session,
     run_commands,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.questioning_plan.resolution import QuestioningResolution
 
 LONGEST_AUTHOR, LONGEST_PROPOSAL, LONGEST_ASSESSMENT = 200, 2000, 4000
 NOTICE = timedelta(days=10)  # how long before its date a step becomes a to-do

@@ -9,7 +9,6 @@ An item is an entry on the agenda. A result stands until it is annulled or repla
 from datetime import datetime
 from enum import StrEnum, auto
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
@@ -27,10 +26,8 @@ from hub.meeting.state.meeting import SeatPlan
 from hub.meeting.state.vote_state import Turnover
 from hub.meeting.votes.descriptions import Description
 from hub.record.shapes import Export, ItemRecord, PersonRecord, SittingRecord
+from hub.record.vote_shapes import VoteRecord
 from office.official.document import Paragraph, Table
-
-if TYPE_CHECKING:
-    from hub.record.vote_shapes import VoteRecord
 
 Counted = Paragraph | Table  # of the counting committee's record
 

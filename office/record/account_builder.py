@@ -6,7 +6,8 @@ item (a state secret), an account tells only its position on the agenda and its 
 `visible_events` are the numbers of the journal events that may be disclosed.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Container, Iterable, Iterator
+from typing import Any
 
 from msgspec.structs import replace
 
@@ -20,6 +21,8 @@ from hub.meeting.sitting.rooms import PresidingHandedOver
 from hub.meeting.sitting.session import SittingOpened
 from hub.meeting.sitting.summaries import SummarySent
 from hub.meeting.state.call_state import GuestStage
+from hub.meeting.state.loss_state import Loss
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.adopted_amendments import adopted_amendments
 from hub.meeting.votes.descriptions import describe
 from hub.meeting.votes.drafts import deciding, drafts
@@ -29,7 +32,10 @@ from hub.meeting.votes.vote_subjects import amendment_outcome, of_amendment, vot
 from hub.meeting.votes.votes import sheet_of
 from hub.record.chronicle import Chronicle
 from hub.record.export import export
+from hub.record.proof import VerifiedSession
 from hub.record.public import Reader
+from hub.record.replay import Step
+from hub.record.shapes import Export
 from office.record.account import (
     Account,
     AmendmentRecord,
@@ -42,16 +48,6 @@ from office.record.account import (
 )
 from office.record.count_records import counted_in, sheets_in
 from office.record.mandates import RollKeeper
-
-if TYPE_CHECKING:
-    from collections.abc import Container, Iterable, Iterator
-
-    from hub.meeting.state.loss_state import Loss
-    from hub.meeting.state.meeting import Meeting
-    from hub.record.proof import VerifiedSession
-    from hub.record.replay import Step
-    from hub.record.shapes import Export
-
 
 BALLOTS = frozenset(
     {"BallotCast", "SecretBallotGiven", "ReadyTold", "CredentialEnrolled", "BallotSpoiled"}

@@ -3,25 +3,20 @@
 A sheet is a ballot on persons, such as an election.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from hub.catalogue import LANGUAGES
 from hub.meeting.kinds import VoteStage
 from hub.meeting.personnel.sheet_results import as_told
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
+from hub.record.shapes import Export
 from hub.record.vote_export import SECRET
 from office.official.document import DOTS, Paragraph, Table
-from office.record.account import SheetWords
+from office.record.account import Counted, SheetWords
 from office.session.paper.minutes import minutes_of
 from office.session.paper.rounds import heading_of
 from office.session.paper.sheet_minutes import CountingRecord
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
-    from hub.record.shapes import Export
-    from office.record.account import Counted
 
 
 def counted_in(meeting: Meeting, export: Export) -> dict[str, dict[str, tuple[Counted, ...]]]:

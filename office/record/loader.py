@@ -6,31 +6,26 @@ server process that runs live meetings; replaying a journal there would stall th
 child process.
 """
 
+from collections.abc import Callable
 from functools import lru_cache
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Engine, select
 
 from db.engine import read_only_engine
 from hub.errors import UserError
+from hub.meeting.state.meeting import Meeting
 from hub.record.folder import LEFT_BEHIND, RecordLocation, verify_session
+from hub.record.proof import VerifiedSession
 from hub.record.replay import VerificationError
+from hub.settings import Settings
+from hub.web.requests import PageRequest
 from office.documents.tables import paper_items
 from office.kit.processes import apart
 from office.record.account import Account, Part
 from office.record.account_builder import AccountBuilder
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from sqlalchemy import Engine
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.record.proof import VerifiedSession
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
 
 
 class ReadOptions(NamedTuple):

@@ -1,5 +1,6 @@
 """Draws a register on landscape A4 pages. It is slow to import and to run, so only jobs use it."""
 
+from collections.abc import Sequence
 from functools import cache
 from typing import TYPE_CHECKING
 
@@ -7,8 +8,6 @@ from office.kit.pdf import SERIF, A4PdfWriter
 from office.kit.tables.cells import format_value
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
     from office.kit.export import Export, Value
     from office.kit.jobs import Job
     from office.kit.lists.exporter import ExportArgs

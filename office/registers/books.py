@@ -3,31 +3,26 @@
 There are two registers, or books: that of incoming papers and that of outgoing ones.
 """
 
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Connection, Select, Table, func, select
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
 from hub.errors import NotFound
+from hub.web.requests import PageRequest
 from office.kit.formats import parse_id
 from office.kit.forms.fields import YEARS
+from office.kit.hooks import Tab
+from office.kit.jobs import JobKind
 from office.kit.jobs.display import recent_jobs
 from office.kit.lists import Listing, ListPage
+from office.kit.lists.listing import Selection
 from office.kit.registry import active_slices
 from office.kit.rights import actor_of, may
 from office.registers.permissions import KEEP
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import ColumnElement, Connection, Select, Table
-
-    from hub.web.requests import PageRequest
-    from office.kit.hooks import Tab
-    from office.kit.jobs import JobKind
-    from office.kit.lists.listing import Selection
 
 IN, OUT = "/office/incoming", "/office/outgoing"
 WAITING, REFUSED = f"{OUT}/waiting", f"{OUT}/refused"

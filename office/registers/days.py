@@ -1,18 +1,14 @@
 """Keeps a wrong clock out of the registers, where a date cannot be taken back."""
 
 from datetime import date, timedelta
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.clock import localtime
 from hub.errors import UserError
 from hub.meeting.sitting.hours import FIRST_DAY
 from office.kit.tables.cells import format_value
 from office.registers.tables import years
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
 
 # If a register's last entry is at most this old, it continues in a new year without confirmation.
 TURN_OF_YEAR = timedelta(days=45)

@@ -1,31 +1,27 @@
 """A year of a register with the decree's columns, as PDF or XLSX, made by a job."""
 
 import io
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
 from itertools import batched
 from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, select
+from starlette.responses import Response
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
-from office.kit.database.records import Record, RecordT
+from office.kit.database.records import Record
 from office.kit.files.content import save_file
-from office.kit.jobs import Outcome, enqueue
+from office.kit.jobs import Job, Outcome, enqueue
 from office.kit.lists import Exporter, chosen_ids
 from office.kit.lists.exporter import BATCH_SIZE, ExportArgs
 from office.registers.books import paper_mark, path_of, year_of
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Sequence
-
-    from sqlalchemy import ColumnElement, Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
     from office.kit.export import Value
-    from office.kit.jobs import Job
 
 
 @dataclass(frozen=True, kw_only=True)

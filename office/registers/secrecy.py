@@ -8,9 +8,9 @@ A file with a stamp of secrecy is refused. An entry that proves secret later is 
 import shutil
 from contextlib import suppress
 from tempfile import TemporaryFile
-from typing import IO, TYPE_CHECKING
+from typing import IO
 
-from sqlalchemy import select
+from sqlalchemy import Table, select
 
 from db.engine import write
 from hub.errors import UserError
@@ -20,20 +20,14 @@ from office.documents.pipeline.converter import OFFICE, PHOTOS, SecretWatermark,
 from office.documents.pipeline.erasure import FINISH_ERASING, ErasedFiles
 from office.documents.pipeline.traces import NO_NAME, forget_name
 from office.documents.rendering.messages import RenderedPage
+from office.kit.changes import Change
 from office.kit.files.store import open_store, store_errors
 from office.kit.files.tables import attachments, uploads
-from office.kit.files.uploads import part_key
-from office.kit.jobs import enqueue
+from office.kit.files.uploads import UploadRow, part_key
+from office.kit.jobs import Job, enqueue
 from office.kit.jobs.args import UploadArgs
 from office.kit.jobs.queue import replace_args
 from office.kit.redaction import redact_rows
-
-if TYPE_CHECKING:
-    from sqlalchemy import Table
-
-    from office.kit.changes import Change
-    from office.kit.files.uploads import UploadRow
-    from office.kit.jobs import Job
 
 PDF_END = 1024  # the last bytes, among which a PDF says that it ends
 PADDING = 64 * 1024  # some scanners fill the last block of a file

@@ -6,26 +6,19 @@ A protected writer is a denouncer. An entry puts a text on the clerk's list for 
 doubt, for such a word, or as a gap, for a mask (`[…]`) whose neighbours reveal the hidden word.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from hub.settings import Settings
 from office.kit.fingerprints import fingerprint_of
 from office.letters.identity import Identities
 from office.letters.tables import letters, steps, writers
 from office.outgoing.tables import outgoing
 from office.privacy.redaction import MASK, doubtful_spans
 from office.rewording import store
-from office.rewording.sources import letter_matter, read_text, rows_of_writer
+from office.rewording.sources import Matter, letter_matter, read_text, rows_of_writer
 from office.rewording.tables import Kind, entries
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.rewording.sources import Matter
 
 UNREAD = select(writers.c.id).filter_by(protected=True, doubts_listed=False)
 

@@ -9,12 +9,15 @@ visit, petition, report or comment that a text is about. A writer is the encrypt
 letter's author, and an edition is a version published on the portal.
 """
 
+from collections.abc import Callable, Iterator
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import json
-from sqlalchemy import or_, select
+from sqlalchemy import Connection, or_, select
 
+from hub.settings import Settings
+from office.kit.changes import Change
 from office.kit.database.tables import changed_rows
 from office.kit.redaction import redact_texts
 from office.kit.rights.tables import unit
@@ -36,21 +39,13 @@ from office.rewording import store
 from office.rewording.sources import (
     SOURCES,
     Matter,
+    Source,
     letter_matter,
     petition_matter,
     read_text,
     senders_of,
 )
 from office.rewording.tables import Kind, entries
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
-    from office.rewording.sources import Source
 
 _NUMBERED = outgoing.c.notation != ""
 

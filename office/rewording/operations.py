@@ -6,11 +6,11 @@ telling if its neighbours reveal the hidden word. `store.notice()` stands in for
 sentence.
 """
 
-from typing import TYPE_CHECKING
-
 from sqlalchemy import select
 
 from hub.errors import UserError
+from hub.settings import Settings
+from office.kit.changes import Change
 from office.kit.jobs import enqueue
 from office.kit.redaction import redact_texts
 from office.letters.identity import Identities
@@ -20,12 +20,8 @@ from office.privacy.gaps import telling_spans
 from office.privacy.redaction import doubtful_spans, mask_writer, names_of
 from office.rewording import store
 from office.rewording.sources import SOURCES, read_text, rows_of_writer, senders_of
+from office.rewording.store import RewordingEntry
 from office.rewording.tables import Kind, entries
-
-if TYPE_CHECKING:
-    from hub.settings import Settings
-    from office.kit.changes import Change
-    from office.rewording.store import RewordingEntry
 
 
 def settle(tx: Change, entry: RewordingEntry) -> None:

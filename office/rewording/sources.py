@@ -4,12 +4,14 @@ A letter is a complaint or denunciation. A writer is a person's encrypted identi
 of letters. A report (case) is about a local problem, such as a pothole.
 """
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from collections.abc import Callable, Iterator
+from typing import Any, NamedTuple
 
 from msgspec import structs
-from sqlalchemy import select
+from sqlalchemy import Connection, Table, select
 
 from hub.errors import UserError
+from hub.settings import Settings
 from office.citizen_inbox.matters import matter_around, sender_of
 from office.consultations.tables import comments
 from office.feedback import tables as feedback
@@ -30,13 +32,6 @@ from office.petitions.tables import answers, petitions
 from office.privacy.readers import Reader
 from office.submissions.subjects import REPORTER, SUBMISSION
 from office.tasks.tables import reports, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from sqlalchemy import Connection, Table
-
-    from hub.settings import Settings
 
 
 class Matter(NamedTuple):

@@ -5,24 +5,18 @@ was taken out of the text and is kept sealed (encrypted). An entry is settled on
 reworded or accepted its text.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 import msgspec
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, select
 
 from hub.catalogue import LANGUAGES, text
+from hub.settings import Settings
 from office.privacy.sentences import sentence_spans
+from office.rewording.sources import Matter
 from office.rewording.tables import Kind, entries
 from office.submissions.store import Content, key_of, seal_content, unseal
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.settings import Settings
-    from office.rewording.sources import Matter
 
 PATH = "/office/rewording"
 OPEN = ~entries.c.settled

@@ -4,14 +4,16 @@ A protected writer is a denouncer. Only a clerk with the permit to see denouncer
 pages. A workspace holds the work of either the council or the National Assembly delegation.
 """
 
+from collections.abc import Iterator, Sequence
 from itertools import pairwise
-from typing import TYPE_CHECKING
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Connection, func, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import UserError
-from office.kit.changes import change
+from hub.web.requests import PageRequest
+from office.kit.changes import Change, change
 from office.kit.council.workspace import COUNCIL_WORK
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
@@ -27,18 +29,8 @@ from office.privacy.gaps import telling_spans
 from office.privacy.redaction import doubtful_spans, mask_writer
 from office.rewording import operations, store
 from office.rewording.sources import SOURCES, read_text
-from office.rewording.store import OPEN, PATH
+from office.rewording.store import OPEN, PATH, RewordingEntry
 from office.rewording.tables import Kind, entries, searches
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from sqlalchemy import ColumnElement, Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.rewording.store import RewordingEntry
 
 LONGEST_TEXT = 20_000
 

@@ -6,31 +6,24 @@ denunciations). A denouncer is protected: only a clerk with the permit may see w
 each look is logged. `decides` marks the first reporter, who alone says whether the case is solved.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import structs
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import LANGUAGES, text
 from hub.errors import UserError
+from hub.settings import Settings
 from office.consultations.comments import NAMED
 from office.consultations.tables import comments
 from office.feedback import identity
 from office.feedback import store as cases
 from office.feedback.tables import reporters
+from office.kit.changes import Change
 from office.kit.shortcuts import or_404
 from office.kit.zalo.consent import stop
 from office.letters.identity import Identities
 from office.letters.traces import strike_writer
-from office.sender_data.queries import contact_of
+from office.sender_data.queries import Sender, contact_of
 from office.submissions import store
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
-    from office.sender_data.queries import Sender
 
 
 def _look_reason() -> str:

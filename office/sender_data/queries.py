@@ -6,12 +6,14 @@ is the encrypted identity of a person in the register of letters (complaints and
 is protected if they are a denouncer. Sealed means encrypted.
 """
 
-from datetime import timedelta
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator
+from datetime import date, timedelta
+from typing import NamedTuple
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from hub.settings import Settings
 from office.citizen_inbox import queries as inbox
 from office.citizen_inbox.matters import submission_and_reporter
 from office.citizen_inbox.trail import Trail, follow_case, follow_submission
@@ -24,19 +26,10 @@ from office.kit.files.content import read_stored_file
 from office.kit.shortcuts import or_404
 from office.letters.identity import Identities, Writer
 from office.submissions import store
-from office.submissions.data_requests import Kind, State
+from office.submissions.data_requests import DataRequest, Kind, State
 from office.submissions.files import files_of, read_sealed
+from office.submissions.subjects import RequestSubject
 from office.submissions.tracks import tracks
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.submissions.data_requests import DataRequest
-    from office.submissions.subjects import RequestSubject
 
 COPY_DAYS = 30  # for which a receipt's code opens a released copy
 

@@ -7,13 +7,15 @@ their personal data, or object to its use. A look is a viewing of their identity
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec import structs
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import UserError
-from office.kit.changes import change
+from hub.web.requests import PageRequest
+from office.kit.changes import Change, change
 from office.kit.confirm import MAX_REASON_LENGTH
 from office.kit.download import download
 from office.kit.files import viruses
@@ -32,18 +34,9 @@ from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.letters.identity import mask_writer
 from office.sender_data import operations, queries
+from office.sender_data.queries import Sender
 from office.submissions import data_requests, store, subjects
-from office.submissions.data_requests import PATH, Kind, State, get_request
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.sender_data.queries import Sender
-    from office.submissions.data_requests import DataRequest
-
+from office.submissions.data_requests import PATH, DataRequest, Kind, State, get_request
 
 FIELDS = {Kind.COPY: (), Kind.CORRECTION: store.CONTACT, Kind.OBJECTION: ("measures",)}
 STOPS = {"messages": operations.stop_messages, "publishing": operations.stop_publishing}

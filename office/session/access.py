@@ -5,27 +5,22 @@ that runs before every page.
 """
 
 import re
+from collections.abc import Mapping
 from hashlib import sha256
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
 from hub.auth import accounts, rights
 from hub.errors import NotFound, UserError
-from hub.meeting.base import CommandContext
+from hub.meeting.base import Command, CommandContext
 from hub.meeting.people import Role
+from hub.meeting.sitting.outline import Outline
 from hub.meeting.state.meeting import Meeting
 from hub.web.access import Everyone
+from hub.web.requests import PageRequest
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
 from office.kit.sessions import next_session
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from hub.meeting.base import Command
-    from hub.meeting.sitting.outline import Outline
-    from hub.web.requests import PageRequest
 
 # Seconds to wait for a session to load. A page can show progress, but a form cannot be resent.
 PAGE_TIMEOUT = 1.0

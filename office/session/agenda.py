@@ -1,6 +1,7 @@
 """Lists a meeting's agenda items, and closes the gaps that dropped ones leave in their numbers."""
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Collection
+from typing import Any
 
 from msgspec.structs import replace
 
@@ -11,15 +12,11 @@ from hub.meeting.kinds import ItemStage
 from hub.meeting.people import Role
 from hub.meeting.sitting.plan_checks import without_undo
 from hub.meeting.sitting.session import ReplanMeeting
+from hub.meeting.state.meeting import Item, Meeting
+from hub.web.users import Site
 from office.kit.fingerprints import new_form_id
 from office.session.access import FORM_TIMEOUT
 from office.session.membership.plans import plan_of_meeting
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from hub.meeting.state.meeting import Item, Meeting
-    from hub.web.users import Site
 
 
 def agenda_items(meeting: Meeting) -> list[Item]:

@@ -6,26 +6,20 @@ program for the same job.
 """
 
 from base64 import b64decode
+from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING
 
-from starlette.responses import JSONResponse
+from starlette.responses import JSONResponse, Response
 
 from hub.errors import UserError
 from hub.web.rendering import error_message
+from hub.web.requests import PageRequest
 from hub.web.security import POLICY
 from office.kit.rendering import render
 from office.kit.text import format_timestamp
 from office.outgoing.operations import signing_notes
 from office.signing.operations import Signing
 from office.signing.plugin.connection import plugin_url
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 ScriptAnswer = dict[str, object]
 REASON = 1000  # characters

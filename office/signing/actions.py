@@ -7,11 +7,13 @@ it, known by its digest.
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
+
+from starlette.responses import Response
 
 from hub.clock import localtime
 from hub.errors import UserError
 from hub.web.rendering import may_see
+from hub.web.requests import PageRequest
 from office.kit.changes import change
 from office.kit.formats import parse_id
 from office.kit.processes import apart
@@ -21,21 +23,23 @@ from office.outgoing.tables import outgoing
 from office.signing.access import json_refusal, json_step, page_with_token, signing_of
 from office.signing.child_tasks import Occasion
 from office.signing.connections import recording_use
+from office.signing.keys.port import Key
 from office.signing.keys.remote import RemoteKey
 from office.signing.mobile.operations import phone_way, start_batch
 from office.signing.mobile.views import phone_status
-from office.signing.papers import PATH, awaiting_signature, edition_of, holder_of, paper_of, papers
+from office.signing.papers import (
+    PATH,
+    SignablePaper,
+    awaiting_signature,
+    edition_of,
+    holder_of,
+    paper_of,
+    papers,
+)
 from office.signing.plugin import whole_file
 from office.signing.plugin.views import require_plugin
 from office.signing.recorded import authorized_certificate
 from office.signing.token import exchange
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.signing.keys.port import Key
-    from office.signing.papers import SignablePaper
 
 ISSUE = f"{PATH}/issue"
 AT_ONCE = 60

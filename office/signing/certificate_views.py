@@ -1,11 +1,11 @@
 """The signers' certificates: the clerk confirms or removes one, a signer sees their own."""
 
-from typing import TYPE_CHECKING
-
 from sqlalchemy import func, select
+from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.changes import change
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.formats import parse_id
@@ -13,11 +13,6 @@ from office.kit.notices import notify
 from office.signing.access import page
 from office.signing.papers import ISSUERS, PATH
 from office.signing.tables import RecordedCertificate, certificates
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 CERTIFICATES = f"{PATH}/certificates"
 

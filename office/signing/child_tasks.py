@@ -5,16 +5,12 @@ sign. Signing takes two steps: `prepare_signature` returns the bytes that the ke
 `complete_signature` embeds the result.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct
 
 from hub.settings import Settings
+from office.official.document import Signer
+from office.signing.keys.port import Key
 from office.signing.stamps import Holder, SigningCertificate, Stamp
-
-if TYPE_CHECKING:
-    from office.official.document import Signer
-    from office.signing.keys.port import Key
 
 
 class PreparedSignature(Struct, frozen=True):

@@ -1,19 +1,15 @@
 """The remote signing service and the time stamp server, as the administrator's connections."""
 
+from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Engine
 
 from hub.errors import UserError
+from hub.settings import Settings
 from office.kit.connections import ServiceConnection, record_error, record_success
 from office.kit.processes import apart
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
-    from office.signing.child_tasks import Occasion
+from office.signing.child_tasks import Occasion
 
 
 def _test_remote(_: Engine, settings: Settings) -> None:

@@ -6,36 +6,29 @@ signed digitally, or in ink on a printed copy. Each submission of the same matte
 
 from dataclasses import dataclass
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Row, func, select
 
 from hub.errors import UserError
 from hub.meeting.base import SECOND
+from hub.settings import Settings
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from office.kit.files.content import read_stored_file
 from office.kit.formats import parse_id
-from office.kit.hooks import Slot
+from office.kit.hooks import Section, Slot
 from office.kit.processes import apart
 from office.kit.registry import load_sections
+from office.kit.slice import SigningNote
 from office.kit.text import format_timestamp
 from office.outgoing.ink import needs_ink
 from office.outgoing.operations import State, signing_notes
-from office.outgoing.register_entry import load_entry
+from office.outgoing.register_entry import RegisterEntry, load_entry
 from office.outgoing.series import title_of
 from office.outgoing.tables import OutgoingPaper, outgoing
-from office.signing.papers import MOST, PATH, awaiting_signature, papers
+from office.signing.papers import MOST, PATH, SignablePaper, awaiting_signature, papers
 from office.signing.preview import Layout, layout_of
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Row
-
-    from hub.settings import Settings
-    from office.kit.hooks import Section
-    from office.kit.slice import SigningNote
-    from office.outgoing.register_entry import RegisterEntry
-    from office.signing.papers import SignablePaper
 
 FRESH = 60 * SECOND  # a job submits some papers, and their page shows that a little later
 

@@ -7,13 +7,14 @@ gets when it is issued. `pdf`, where it is a string, is the digest of a stored f
 """
 
 from io import BytesIO
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
 
+from hub.auth.audit import ActingUser
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.settings import Settings
 from office.documents.pipeline.erasure import discard
 from office.kit.changes import change
 from office.kit.files.content import read_stored_file, save_file
@@ -24,16 +25,10 @@ from office.outgoing.series import COUNCIL, Allotment, body_of, next_number
 from office.outgoing.store import find_paper
 from office.outgoing.tables import OutgoingPaper, outgoing
 from office.signing.child_tasks import Occasion, sign_pdf
+from office.signing.keys.port import Key
 from office.signing.recorded import record_certificate
 from office.signing.stamps import Look, SigningCertificate, Stamp, issuing_stamps
 from office.signing.tables import pictures
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Engine
-
-    from hub.auth.audit import ActingUser
-    from hub.settings import Settings
-    from office.signing.keys.port import Key
 
 SEAL = "seal"
 TRIES = 5  # for a number that other offices keep taking

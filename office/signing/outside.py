@@ -1,28 +1,21 @@
 """Takes the signatures of an uploaded paper that was signed in another program."""
 
+from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING
 
 from hub.auth.audit import ActingUser
 from hub.errors import UserError
-from office.kit.changes import change
-from office.kit.jobs import Outcome
+from office.kit.changes import Change, change
+from office.kit.jobs import Job, Outcome
 from office.kit.processes import apart
 from office.official.document import Signer
 from office.outgoing.operations import State, add_signatures, check_signing, waiting_signers
+from office.outgoing.tables import OutgoingPaper
 from office.registers.books import OUT
 from office.signing.child_tasks import OutsideSignatures, outside_signatures
 from office.signing.operations import Signing
 from office.signing.recorded import find_doubt, record_certificate
-from office.signing.stamps import Holder
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from office.kit.changes import Change
-    from office.kit.jobs import Job
-    from office.outgoing.tables import OutgoingPaper
-    from office.signing.stamps import SigningCertificate
+from office.signing.stamps import Holder, SigningCertificate
 
 
 def check_upload(job: Job, paper: OutgoingPaper, pdf: bytes) -> Callable[[Change], Outcome] | None:

@@ -5,14 +5,16 @@ matter it is about. An edition is one submitted version of it.
 """
 
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlsplit
 
 from msgspec.structs import asdict
+from sqlalchemy import Row
+from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.web.rendering import may_see
-from hub.web.requests import error_status
+from hub.web.requests import PageRequest, error_status
 from office.kit.council.workspace import call_in_workspace
 from office.kit.formats import parse_id
 from office.kit.registry import active_slices
@@ -23,16 +25,10 @@ from office.outgoing.paper import run_step
 from office.outgoing.queries import get_paper
 from office.outgoing.series import workspace_of
 from office.outgoing.store import paper_row
+from office.outgoing.tables import OutgoingPaper
 from office.registers.books import OUT
 from office.signing.issuing import RefusedRequest, load_issuing
 from office.signing.papers import paper_of
-
-if TYPE_CHECKING:
-    from sqlalchemy import Row
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.outgoing.tables import OutgoingPaper
 
 
 def for_signer(request: PageRequest) -> Response:

@@ -5,15 +5,16 @@ paper's subject is the key of the row that it is about; `proceedings:…` is the
 meeting. A withheld paper is one that is kept secret.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 
 from hub.auth import rights
 from hub.auth.service import Door
 from hub.errors import NotFound, UserError
 from hub.meeting.people import Role
+from hub.web.requests import PageRequest
 from hub.web.users import known_outlines
 from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
@@ -28,13 +29,6 @@ from office.outgoing.series import COUNCIL, body_of, title_of
 from office.outgoing.tables import OutgoingPaper, PaperSigner, outgoing, signers
 from office.session.access import command_context, roles_by_session
 from office.signing.stamps import Holder
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import ColumnElement
-
-    from hub.web.requests import PageRequest
 
 PATH = "/office/signing"
 ISSUERS = frozenset({Role.CLERK})

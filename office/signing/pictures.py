@@ -1,11 +1,12 @@
 """The page for the picture of a signer's handwriting, and for a clerk those of the seals."""
 
 from base64 import b64encode
-from typing import TYPE_CHECKING
 
 from sqlalchemy import select
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.changes import change
 from office.kit.processes import apart
 from office.outgoing.series import issuing_units
@@ -14,11 +15,6 @@ from office.signing.operations import SEAL, picture_key, seal_key
 from office.signing.papers import ISSUERS
 from office.signing.preview import ink_of
 from office.signing.tables import pictures
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:

@@ -4,29 +4,21 @@ A signer "presents" a certificate by trying to sign with it. It is doubtful if i
 somebody else, if they have another on record, or if another account has their name.
 """
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import or_, select
+from sqlalchemy import Connection, Engine, or_, select
 
 from db.accounts import account
 from hub.errors import UserError
-from office.kit.changes import change
+from hub.settings import Settings
+from hub.web.requests import PageRequest
+from office.kit.changes import Change, change
 from office.kit.database.live import read_live
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.processes import apart
 from office.signing.child_tasks import Occasion, presented_by
-from office.signing.stamps import SigningCertificate
+from office.signing.keys.port import Key
+from office.signing.papers import SignablePaper
+from office.signing.stamps import Holder, SigningCertificate
 from office.signing.tables import RecordedCertificate, certificates
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Engine
-
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.signing.keys.port import Key
-    from office.signing.papers import SignablePaper
-    from office.signing.stamps import Holder
 
 
 def authorized_certificate(

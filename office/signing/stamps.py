@@ -7,15 +7,12 @@ An allotment is the number and date that a paper gets when it is issued.
 import unicodedata
 from datetime import date
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
 from hub.meeting.sitting.names import fold
 from office.official.document import DATE_FIELD, NUMBER_FIELD, SEAL_FIELD
-
-if TYPE_CHECKING:
-    from office.outgoing.series import Allotment
+from office.outgoing.series import Allotment
 
 # Stands in the issuer of every test certificate. A certificate that has it is never trusted.
 TEST_MARK = "THỬ NGHIỆM - TEST"

@@ -4,12 +4,13 @@ A paper is an outgoing official document. Its owner is the person who submitted 
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
 
 from sqlalchemy import select
+from starlette.responses import Response
 
 from hub.auth.accounts import standing_roles
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from hub.web.typed_text import within
 from office.kit.changes import change
 from office.kit.download import download, make_file
@@ -26,16 +27,10 @@ from office.registers.permissions import OVERSEE
 from office.signing.access import REASON, ask_reason, page, signing_of
 from office.signing.issuing import signable
 from office.signing.mobile.views import phone_status
-from office.signing.papers import AWAITING_SIGNATURE, ISSUERS, SIGNERS, paper_of
+from office.signing.papers import AWAITING_SIGNATURE, ISSUERS, SIGNERS, SignablePaper, paper_of
 from office.signing.preview import signed_page
 from office.signing.report import Report
 from office.signing.verification import check_pdf
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.signing.papers import SignablePaper
 
 RECENT = 20
 

@@ -3,19 +3,17 @@
 import atexit
 import logging
 import os
+from collections.abc import Callable
+from pathlib import Path
 from queue import Empty, SimpleQueue
 from threading import BoundedSemaphore, Lock, Thread
 from time import monotonic
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import msgpack
 
 from office.kit.council.workspace import call_in_workspace, current_workspace
 from office.kit.processes import ChildCrashed, ChildTimeout, FunctionChild
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
 
 log = logging.getLogger(__name__)
 

@@ -5,20 +5,18 @@ for each topic (a subject area that is recognized by its phrases).
 """
 
 import os
+from collections.abc import Sequence
 from contextlib import suppress
 from functools import lru_cache
 from hashlib import sha256
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
 
 from office.ml_models.encoder import Encoder
 from office.similarity.topics import TOPICS, TOPICS_DIGEST, topics_of
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from pathlib import Path
 
 Vectors = NDArray[np.floating[Any]]
 # A vector is the model's, followed by a weight for each topic.

@@ -5,34 +5,32 @@ sign-in in progress, found by the `state` in the URL.
 """
 
 import re
+from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import partial
 from threading import BoundedSemaphore
 from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
+from starlette.responses import Response
+
 from hub.auth import identities, policy, rights, sessions
 from hub.auth.identities import CodeRequired, Identity
 from hub.auth.limits import address_key
 from hub.errors import UserError
+from hub.settings import Settings
 from hub.web.desks import is_desk
-from hub.web.requests import RATE_LIMIT_REASONS
+from hub.web.requests import RATE_LIMIT_REASONS, PageRequest
 from hub.web.sign_in import complete_staff_sign_in, render_staff_form
 from hub.web.users import is_exempt
 from office.accounts.reauthentication import reauthenticated
 from office.kit.connections import ServiceError, current_settings, record_error, record_success
 from office.kit.rendering import render
+from office.kit.slice import Handler
 from office.sso import attempts
 from office.sso.urls import CODE, FINISH, issuer_of, redirect_uri
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from starlette.responses import Response
-
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
-    from office.kit.slice import Handler
     from office.sso.provider import Provider
 
 CONNECTION = "sso"

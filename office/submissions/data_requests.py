@@ -7,28 +7,23 @@ own deadline.
 
 from datetime import date
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, convert
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.settings import Settings
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines
 from office.feedback.messages.jobs import post_message
+from office.kit.changes import Change
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
 from office.submissions import store, subjects
 from office.submissions.mail import tell_sender
+from office.submissions.subjects import RequestSubject
 from office.submissions.tables import erasure_requests, request_notes
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.submissions.subjects import RequestSubject
 
 PATH = "/office/erasure"
 _REMOVED = ("erased_", "masked_")

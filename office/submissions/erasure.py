@@ -5,21 +5,17 @@ A subject is what a request about personal data concerns: a submission or a repo
 """
 
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from office.kit.changes import change
+from hub.settings import Settings
+from hub.web.requests import PageRequest
+from office.kit.changes import Change, change
 from office.kit.shortcuts import or_404
 from office.submissions import data_requests, subjects
 from office.submissions.data_requests import Kind, State
+from office.submissions.subjects import RequestSubject
 from office.submissions.tables import erasure_requests, request_notes
-
-if TYPE_CHECKING:
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.submissions.subjects import RequestSubject
 
 
 class _RollBack(Exception):

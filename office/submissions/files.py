@@ -4,11 +4,14 @@ A submission is what a citizen sent through the portal. Sealed means encrypted.
 """
 
 import io
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.settings import Settings
+from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.download import download
 from office.kit.files import viruses
@@ -20,15 +23,6 @@ from office.kit.files.store import require_disk_space
 from office.kit.shortcuts import or_404
 from office.submissions.store import SealedFile, key_of
 from office.submissions.tables import SubmissionFile, submission_files
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection, Engine
-    from starlette.responses import Response
-
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
 
 
 def save_sealed(office: Engine, settings: Settings, content: bytes, now: int) -> SealedFile:

@@ -4,25 +4,21 @@ A sender is a citizen who sent a submission through the portal. A queued mail's 
 submission's id, and its `key` is the catalogue key of its subject line.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Row, select
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.settings import Settings
 from office.kit.council.profile import current_profile
+from office.kit.jobs import Job
 from office.kit.notices.outbox import Outbox
 from office.kit.notices.sender import deliver_mail
 from office.kit.tables.cells import format_value
 from office.submissions import store
 from office.submissions.tables import submission_mails
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
-
-    from hub.settings import Settings
-    from office.kit.jobs import Job
 
 NEWS, REISSUED = "submissions.mail_subject", "submissions.reissued_subject"
 _TEXTS = {NEWS: "submissions.mail_text", REISSUED: "submissions.reissued_text"}

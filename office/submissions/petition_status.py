@@ -5,10 +5,10 @@ any merges. A status's `subject` is its short description of the matter. `edits`
 rewordings for the public. A petition is disputable if the sender may say that it is not done.
 """
 
+from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -28,11 +28,6 @@ from office.publishing.outcomes.tables import proofs
 from office.publishing.petitions.public import find_by_keys
 from office.publishing.petitions.shapes import path_of
 from office.submissions.tracks import AnswerFile, Disputable, Status, Step
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-
-    from sqlalchemy import Connection
 
 
 def combine(parts: Sequence[Status], language: str) -> Status:

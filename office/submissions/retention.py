@@ -4,10 +4,10 @@ A submission is what a citizen sent through the portal, stored sealed (encrypted
 procedure that handles it, and sets how long it is kept once closed.
 """
 
+from collections.abc import Sequence
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from db.engine import write
 from hub.auth.service import DAY
@@ -21,11 +21,6 @@ from office.letters.identity import release_writers
 from office.letters.tables import writers
 from office.submissions.tables import submissions
 from office.submissions.tracks import Track, tracks
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
 
 BATCH = 500
 

@@ -7,12 +7,14 @@ a denouncer.
 """
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Protocol
+from typing import Protocol
 
 from msgspec import Struct, json, structs
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from hub.auth.keys import Key
 from hub.errors import UserError
+from hub.settings import Settings
 from office.kit.database.records import fetch_first
 from office.kit.files.encryption import key_for
 from office.kit.fingerprints import digest_of
@@ -20,12 +22,6 @@ from office.letters.identity import Identities, Writer, release_writers
 from office.privacy.readers import Reader
 from office.privacy.reporters import extract_reporter_name
 from office.submissions.tables import Submission, submission_files, submissions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.auth.keys import Key
-    from hub.settings import Settings
 
 BLOCK = 512  # bytes; the length of a row must not tell the length of a name
 CONTACT = ("name", "phone", "email", "address")

@@ -7,20 +7,22 @@ Several reporters may share one.
 
 import re
 from collections import defaultdict
+from collections.abc import Iterable
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.settings import Settings
 from office.feedback import identity
 from office.feedback.links import find_key_holder
 from office.feedback.personal_data import erase_reporter
 from office.feedback.rules import OPEN, code_in
 from office.feedback.store import find_by_code
 from office.feedback.tables import Reporter, cases, reporters
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.registry import secrecy_slices
 from office.kit.subjects import Subject as ParsedSubject
@@ -29,14 +31,6 @@ from office.submissions.codes import submission_in
 from office.submissions.retention import erase_content
 from office.submissions.tables import Submission, submissions
 from office.submissions.tracks import tracks
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
 
 SUBMISSION, REPORTER = "submission", "reporter"
 _REPORT_LINK = re.compile(r"/feedback/([0-9]+)")

@@ -1,18 +1,14 @@
 """The requests about personal data that wait, on today's page and in the navigation."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from sqlalchemy import func, select
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.today import Todo
 from office.submissions.data_requests import PATH, State
 from office.submissions.tables import erasure_requests
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.web.requests import PageRequest
 
 _COLUMNS = erasure_requests.c
 _WAITING = select(func.count(), func.min(_COLUMNS.id)).where(_COLUMNS.state == State.WAITING)

@@ -4,13 +4,13 @@ A subject is what a request about personal data concerns: a submission or a repo
 `submission:12`.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 from sqlalchemy import case, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.kit.changes import change
 from office.kit.confirm import confirm_action
 from office.kit.formats import parse_id
@@ -20,14 +20,8 @@ from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.tables.cells import format_value
 from office.submissions import data_requests, erasure, subjects
-from office.submissions.data_requests import PATH, Kind, State, get_request
+from office.submissions.data_requests import PATH, DataRequest, Kind, State, get_request
 from office.submissions.tables import erasure_requests
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.submissions.data_requests import DataRequest
 
 
 def index(request: PageRequest, error: UserError | None = None) -> Response:

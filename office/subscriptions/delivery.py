@@ -7,31 +7,24 @@ A digest is one message with the news on what a citizen follows; it covers a ran
 events. A channel is e-mail or Zalo, a messaging app.
 """
 
+from collections.abc import Sequence
 from time import monotonic
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.engine import write
 from hub.clock import localtime
 from hub.errors import UserError
 from office.kit.database.records import fetch_all, fetch_first
-from office.kit.jobs import Retry
+from office.kit.jobs import Job, Retry
 from office.kit.notices.sender import RETRY_INTERVAL, RETRY_PERIOD, UNREACHABLE
 from office.kit.zalo.outbox import delivery_of, send_to_citizen
 from office.publishing.editions import stamp
 from office.subscriptions import mail, rules, store
+from office.subscriptions.events import Event
 from office.subscriptions.sending import is_due, open_channels
 from office.subscriptions.tables import Channel, Digest, State, Subscriber, digests, subscribers
 from office.subscriptions.timeline import Timelines
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-
-    from office.kit.jobs import Job
-    from office.subscriptions.events import Event
 
 BATCH_SECONDS = 30  # then other jobs get their turn, and what is public is read again
 

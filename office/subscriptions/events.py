@@ -6,12 +6,13 @@ makes it news again when it changes.
 """
 
 from collections import Counter
+from collections.abc import Iterable, Iterator
 from datetime import timedelta
 from functools import cache, partial
 from hashlib import sha256
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -33,16 +34,9 @@ from office.publishing.petitions.public import (
 )
 from office.publishing.promises.public import promises
 from office.publishing.resolutions.public import resolutions
-from office.publishing.sessions.public import current_delegates, sessions
+from office.publishing.sessions.public import Session, current_delegates, sessions
 from office.publishing.updates import News, joined, short
 from office.subscriptions.subjects import FollowedSubject, Kind
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from sqlalchemy import Connection
-
-    from office.publishing.sessions.public import Session
 
 RECENT_ACT = timedelta(days=30)
 RECENT_CASES = timedelta(days=60)  # there are too many reports to read them all

@@ -4,25 +4,18 @@ That message is the invitation. It goes by e-mail or by Zalo, a messaging app; t
 channels.
 """
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.engine import write
 from hub.errors import UserError
 from office.kit.database.records import fetch_first
-from office.kit.jobs import Retry
+from office.kit.jobs import Job, Retry
 from office.kit.notices.sender import RETRY_INTERVAL, UNREACHABLE
 from office.kit.zalo.outbox import send_to_citizen
 from office.subscriptions import mail, rules, store
 from office.subscriptions.sending import is_due, open_channels
 from office.subscriptions.tables import Channel, Subscriber, subscribers
 from office.subscriptions.timeline import last_event, number_new_events
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.kit.jobs import Job
 
 BATCH = 20  # sent well within `RETRY_INTERVAL`, after which another worker may take one over
 

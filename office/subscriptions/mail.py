@@ -3,25 +3,20 @@
 `key` decrypts their addresses and signs their private links.
 """
 
+from collections.abc import Sequence
 from functools import partial
-from typing import TYPE_CHECKING
 from urllib.parse import quote
 
+from hub.auth.keys import Key
 from hub.catalogue import text
 from hub.errors import UserError
 from office.kit.council.profile import current_profile
-from office.kit.jobs import Retry
+from office.kit.jobs import Job, Retry
 from office.kit.notices.sender import UNREACHABLE, deliver_mail
 from office.subscriptions import rules, store
+from office.subscriptions.events import Event
 from office.subscriptions.sending import count_mail
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from hub.auth.keys import Key
-    from office.kit.jobs import Job
-    from office.subscriptions.events import Event
-    from office.subscriptions.tables import Subscriber
+from office.subscriptions.tables import Subscriber
 
 MAX_LINES = 30  # the digest's page has the rest
 

@@ -4,25 +4,18 @@ A digest is one message with the news on what a citizen follows. Each piece of n
 a rising number, and a subscriber's `last_event` is the highest that is dealt with.
 """
 
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
+from datetime import date, timedelta
 
-from sqlalchemy import exists, select
+from sqlalchemy import ColumnElement, Connection, exists, select
 
 from db.engine import chunked, write
 from hub.clock import localtime
 from office.kit.database.records import fetch_all
+from office.kit.jobs import Job
 from office.subscriptions import rules, store
 from office.subscriptions.tables import State, Subscriber, digests, subscribers
 from office.subscriptions.timeline import Timelines, last_event, number_new_events
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from office.kit.jobs import Job
 
 IS_OPEN = digests.c.state.in_([State.WAITING, State.QUEUED])
 

@@ -5,22 +5,17 @@ news. A channel is e-mail or Zalo, a messaging app.
 """
 
 from math import ceil
-from typing import TYPE_CHECKING
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Connection, func, select
 
 from db.engine import write
 from hub.auth.service import DAY
+from hub.settings import Settings
+from office.kit.jobs import Job
 from office.kit.notices.sender import RETRY_INTERVAL
 from office.kit.zalo.outbox import citizens_usage
 from office.subscriptions import store
 from office.subscriptions.tables import Channel, sent_mails
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.settings import Settings
-    from office.kit.jobs import Job
 
 
 def is_due(next_at: ColumnElement[int], now: int) -> ColumnElement[bool]:

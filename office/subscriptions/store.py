@@ -7,16 +7,18 @@ messaging app.
 
 import hmac
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec import Struct, json
-from sqlalchemy import exists, func, select
+from sqlalchemy import Connection, exists, func, select
 
+from hub.auth.keys import Key
 from hub.auth.service import DAY
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.settings import Settings
 from office.kit.citizen_words import Whose, erase_rows
 from office.kit.database.records import fetch_first, fetch_one
 from office.kit.files.encryption import key_for
@@ -27,14 +29,6 @@ from office.subscriptions import rules
 from office.subscriptions.subjects import FollowedSubject
 from office.subscriptions.tables import Channel, Subscriber, subscribers, subscriptions
 from office.subscriptions.timeline import last_event
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Connection
-
-    from hub.auth.keys import Key
-    from hub.settings import Settings
 
 PATH = "/subscribe"
 ZALO_PREFIX = "subscriber:"

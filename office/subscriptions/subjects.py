@@ -6,7 +6,9 @@ comments, a field is an area of policy, and a category is one of the news.
 
 from enum import StrEnum, auto
 from functools import cached_property
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
+
+from sqlalchemy import Connection
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -19,15 +21,10 @@ from office.kit.tables.words import normalize_text
 from office.news.public import CATEGORIES
 from office.petitions import usual_fields
 from office.places.queries import commune_names, gazetteer
+from office.places.rules import Gazetteer
 from office.publishing.petitions.public import find_by_keys
-from office.publishing.sessions.public import current_delegates
+from office.publishing.sessions.public import Delegate, current_delegates
 from office.subscriptions.rules import MAX_WORDS, MIN_WORDS
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.places.rules import Gazetteer
-    from office.publishing.sessions.public import Delegate
 
 TOPIC = "topic"  # in a link, it stands for a category, a field or words
 

@@ -8,10 +8,11 @@ words, and a subscription's `since` is the last event before it was confirmed.
 
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
+from collections.abc import Iterable
 from functools import cache
 from typing import TYPE_CHECKING
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, Engine, func, select
 
 from db.engine import chunked, write
 from hub.catalogue import LANGUAGES
@@ -21,10 +22,6 @@ from office.subscriptions.subjects import FollowedSubject, Kind
 from office.subscriptions.tables import events
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection, Engine
-
     from office.subscriptions.store import Subscription
 
 

@@ -5,12 +5,13 @@ supervision to the supervised bodies. Its annex, the outline, says what they mus
 locked while it is being signed and once it is issued.
 """
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import ActionSummary, run_idempotent, submission_key, undoable_changes
+from office.kit.changes import Change, Revision
 from office.kit.confirm import confirm_action
 from office.kit.notices import notify
 from office.kit.rights import actor_of
@@ -20,15 +21,7 @@ from office.kit.tables.cells import format_value
 from office.supervision import hooks, store
 from office.supervision.permissions import PATH, get_supervision, managed_by, matches
 from office.supervision.rules import Kind
-from office.supervision.tables import bodies, members, supervisions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change, Revision
-    from office.supervision.tables import Supervision
+from office.supervision.tables import Supervision, bodies, members, supervisions
 
 OWN_TABLES = {table.name for table in (supervisions, members, bodies)}
 

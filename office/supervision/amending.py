@@ -6,12 +6,15 @@ draft of either may carry requests to change these fields; they take effect at i
 `Dossier` is a supervision with its team, its supervised bodies and its papers.
 """
 
+from collections.abc import Mapping
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec.structs import replace
+from sqlalchemy import Connection, Row
 
 from hub.errors import UserError
+from office.kit.changes import Change
 from office.kit.subjects import Subject
 from office.kit.tables.cells import format_value
 from office.outgoing.tables import OutgoingPaper
@@ -20,19 +23,11 @@ from office.paperwork.corrections import first_subject
 from office.paperwork.drafts import RecordField, say
 from office.petitions.directory import Directory
 from office.supervision import hooks, store
-from office.supervision.dossier import WITH_FACTS
+from office.supervision.dossier import WITH_FACTS, Dossier
 from office.supervision.forms import LONGEST_NAME, MOST_BODIES, names_in
 from office.supervision.rules import Kind, outline_subject
 from office.supervision.tables import bodies, supervisions
 from office.tasks.requests import move_deadlines
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection, Row
-
-    from office.kit.changes import Change
-    from office.supervision.dossier import Dossier
 
 PRINTED_DAYS = ("first_day", "last_day", "answers_due")
 

@@ -6,14 +6,16 @@ report on. `key` is the supervision's id. A subject is the key of a paper or of 
 such as `conclusion:3`.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection, Iterator
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.hooks import Dependent, Origin, Passage
+from office.kit.rights import Actor
 from office.kit.subjects import Subject
 from office.kit.tables.cells import format_value
 from office.official.prose import demands_in
@@ -27,14 +29,6 @@ from office.tasks import store as task_store
 from office.tasks.review.queries import open_tasks
 from office.tasks.rules import Source
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.rights import Actor
 
 
 def passages(connection: Connection, key: str, actor: Actor | None) -> list[Passage]:

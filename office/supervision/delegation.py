@@ -4,12 +4,16 @@ Its head, deputies and members are chosen by their accounts, and its guests are 
 """
 
 import re
-from typing import TYPE_CHECKING, Any, NamedTuple
+from collections.abc import Sequence
+from typing import Any, NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent, submission_key
+from office.kit.changes import Change
 from office.kit.council.workspace import (
     for_delegation,
 )
@@ -33,15 +37,6 @@ from office.supervision.permissions import PATH, delegation_of, get_supervision,
 from office.supervision.rules import DELEGATE
 from office.supervision.tables import DelegationMember, Supervision, members, supervisions
 from office.units.queries import accounts_by_name
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 RANKS = ("member", "deputy", "head")  # of two that are ticked, the later counts
 MOST_GUESTS, FIELDS = 50, 600

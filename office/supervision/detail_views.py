@@ -1,11 +1,13 @@
 """The page of one supervision."""
 
+from collections.abc import Sequence
 from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
+from starlette.responses import Response
 
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines
 from office.kit.council.workspace import for_delegation
 from office.kit.database.records import Record, fetch_all
@@ -37,14 +39,6 @@ from office.tasks.links import list_link
 from office.tasks.rules import UNDECIDED
 from office.tasks.store import COUNTED, IS_OPEN
 from office.tasks.tables import Task, extensions, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 FILES = Attachments(supervisions, PATH, READ, KEEP)
 SHOWN = 30  # tasks of the conclusion; their list has all

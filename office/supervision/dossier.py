@@ -9,9 +9,9 @@ it was issued outside this system. Its subject is the key under which its text i
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
+from sqlalchemy import Connection
 
 from hub.catalogue import text
 from office.deadlines.calculator import Deadlines
@@ -19,7 +19,7 @@ from office.kit.tables.cells import format_value
 from office.official.document import Annex
 from office.paperwork.answers import decode_answers
 from office.paperwork.drafts import PaperDraft, Settled, say
-from office.paperwork.paper import build_paper
+from office.paperwork.paper import AssembledPaper, build_paper
 from office.paperwork.store import stored_text, with_corrections
 from office.supervision import store
 from office.supervision.issuers import OWN_SERIES, paper_issuer
@@ -27,12 +27,7 @@ from office.supervision.permissions import PATH, delegation_of
 from office.supervision.rules import DELEGATE, Kind, paper_subject
 from office.supervision.tables import DelegationMember, Supervision
 from office.supervision.year.store import programme_citation
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.paperwork.paper import AssembledPaper
-    from office.supervision.year.tables import ProgrammeProposal
+from office.supervision.year.tables import ProgrammeProposal
 
 WITH_FACTS = (Kind.PLAN, Kind.NOTICE)
 # These words speak of a team, and have another form for a delegate who supervises alone.

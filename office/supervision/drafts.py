@@ -5,38 +5,31 @@ its delegation. The notice is the paper that announces a supervision to the supe
 annex, the outline, says what they must report on.
 """
 
+from collections.abc import Iterator, Mapping
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
+from sqlalchemy import Connection
 
 from hub.catalogue import text
+from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines
+from office.kit.changes import Change
 from office.kit.rights import actor_of, permitted
 from office.kit.subjects import PartKey
 from office.official.document import Signer
 from office.paperwork.answers import decode_answers
-from office.paperwork.drafts import own_issuer, own_leaders, paper_path
+from office.paperwork.drafts import PaperDraft, own_issuer, own_leaders, paper_path
 from office.paperwork.leaders import leader_names
 from office.paperwork.store import stored_text
 from office.supervision import hooks, store
 from office.supervision.amending import amended, fields_of
-from office.supervision.dossier import dossier_of
+from office.supervision.dossier import Dossier, dossier_of
 from office.supervision.permissions import READ, managed_by, matches, worked_on_by
 from office.supervision.rules import Kind, conclusion_subject
 from office.supervision.tables import supervisions
 from office.supervision.time_limits import too_little_time
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from sqlalchemy import Connection
-
-    from hub.errors import UserError
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.paperwork.drafts import PaperDraft
-    from office.supervision.dossier import Dossier
 
 HINTS = {Kind.NOTICE: "supervision.then_notice", Kind.CONCLUSION: "supervision.how_to_conclude"}
 

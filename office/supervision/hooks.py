@@ -5,13 +5,16 @@ outline, says what they must report on. Issuing the notice gives each body the t
 report. A supervision's delegation is the team that carries it out.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Collection
+from datetime import date
+from typing import Any
 
 from msgspec.structs import asdict
-from sqlalchemy import select
+from sqlalchemy import Row, select
 
 from hub.clock import localtime
 from office.deadlines.calculator import Deadlines
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.hooks import Origin
 from office.kit.notices import notify
@@ -22,7 +25,7 @@ from office.official.prose import words_of
 from office.outgoing.tables import OutgoingPaper
 from office.paperwork.drafts import say
 from office.supervision import replies, store
-from office.supervision.dossier import issued_as, topic_of
+from office.supervision.dossier import Dossier, issued_as, topic_of
 from office.supervision.permissions import PATH, delegation_of
 from office.supervision.rules import Kind, outline_subject
 from office.supervision.tables import supervisions
@@ -32,16 +35,7 @@ from office.tasks.rules import Source, Status
 from office.tasks.store import COUNTED, IS_OPEN, amend
 from office.tasks.tables import Task, tasks
 
-if TYPE_CHECKING:
-    from collections.abc import Collection
-    from datetime import date
-
-    from sqlalchemy import Row
-
-    from office.kit.changes import Change
-    from office.supervision.dossier import Dossier
-
-    Names = Collection[str] | None  # none: all bodies
+type Names = Collection[str] | None  # none: all bodies
 
 
 def store_words(tx: Change, dossier: Dossier, kind: Kind, outgoing: int | None) -> None:

@@ -4,19 +4,14 @@ A series is an issuing body's run of paper numbers. An issuer is given by its ke
 `committee:3`.
 """
 
-from typing import TYPE_CHECKING
+from sqlalchemy import Connection
 
 from office.kit.tables.words import normalize_text
 from office.outgoing.series import body_of, codes_of
 from office.paperwork.drafts import own_issuer
 from office.paperwork.store import get_edition
-from office.supervision.store import is_locked
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.supervision.store import PaperRecord
-    from office.supervision.tables import Supervision
+from office.supervision.store import PaperRecord, is_locked
+from office.supervision.tables import Supervision
 
 OWN_SERIES = ("committee", "group")
 

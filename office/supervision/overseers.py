@@ -4,11 +4,13 @@ A form names one by a key: `council`, `standing` (the Standing Committee), the i
 group, or `delegate:<person>`.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
 from office.kit.council.workspace import for_delegation
 from office.kit.database.records import fetch_all, fetch_one
 from office.kit.rights import actor_of, may
@@ -21,13 +23,7 @@ from office.session.membership.queries import council_on
 from office.supervision.permissions import KEEP, delegation_of
 from office.supervision.rules import COUNCIL, DELEGATE, STANDING_COMMITTEE
 from office.supervision.tables import Supervision, members
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.supervision.year.tables import ProgrammeProposal
+from office.supervision.year.tables import ProgrammeProposal
 
 
 def overseer_choices(connection: Connection, request: PageRequest) -> dict[str, str]:

@@ -5,13 +5,15 @@ announces a supervision to the supervised bodies. Its annex, the outline, says w
 on. A `Dossier` is a supervision with its team, its supervised bodies and its papers.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.confirm import confirm_action
 from office.kit.download import download, make_file
 from office.kit.files.content import send_file
@@ -23,21 +25,13 @@ from office.official.files import official_pdf
 from office.outgoing.series import check_typed_number, series_of
 from office.paperwork.drafts import paper_path, say
 from office.supervision import hooks, store
-from office.supervision.dossier import dossier_of
+from office.supervision.dossier import Dossier, dossier_of
 from office.supervision.forms import IssuedForm
 from office.supervision.issuers import usual_issuer
 from office.supervision.permissions import get_supervision, managed_by
 from office.supervision.rules import Kind, paper_subject
 from office.tasks.doing.drafts import get_reports
 from office.tasks.rules import Source, Status
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.supervision.dossier import Dossier
 
 
 def subject_of(request: PageRequest) -> str:

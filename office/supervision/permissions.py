@@ -5,25 +5,19 @@ Those who `KEEP` it plan it: the Office, the leaders, and the committee or group
 `DELEGATION_STAFF` is something else: the staff of the National Assembly delegation.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Sequence
+from typing import Any
 
-from sqlalchemy import Select, select
+from sqlalchemy import ColumnElement, Connection, Select, select
 
+from hub.web.requests import PageRequest
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.formats import parse_id
-from office.kit.rights import INSIDE, Policy, actor_of, permitted
+from office.kit.rights import INSIDE, Actor, Policy, actor_of, permitted
 from office.kit.rights.groups import COMMITTEES, DELEGATION_STAFF, GROUPS, LEADERS, OFFICE
 from office.kit.shortcuts import or_404
 from office.supervision.tables import DelegationMember, Supervision, members, supervisions
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.rights import Actor
 
 PATH = "/office/supervision"
 READ = Policy(all=OFFICE | LEADERS | INSIDE, delegation=DELEGATION_STAFF)

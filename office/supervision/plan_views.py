@@ -5,12 +5,18 @@ must report (`answers_due`). It is locked while it is being signed and once it i
 overseer is whoever carries the supervision out.
 """
 
+from datetime import date
 from textwrap import shorten
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines
 from office.kit.acts import run_idempotent, submission_key
+from office.kit.changes import Change
 from office.kit.council.workspace import (
     for_delegation,
 )
@@ -31,15 +37,6 @@ from office.supervision.permissions import PATH, get_supervision, managed_by
 from office.supervision.rules import DELEGATE, Kind
 from office.supervision.tables import Supervision, supervisions
 from office.supervision.time_limits import too_little_time
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 def edit(request: PageRequest) -> Response:

@@ -1,11 +1,13 @@
 """The page of a year's programme of supervisions, as twelve months or as a list."""
 
 from datetime import date
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, select
+from starlette.responses import Response
 
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.council.workspace import (
     for_delegation,
 )
@@ -21,13 +23,6 @@ from office.supervision.progress import StatusText
 from office.supervision.rules import COUNCIL, DELEGATE, share_of_year
 from office.supervision.tables import programmes, supervisions
 from office.supervision.year.views import overview
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 PARTS = (COUNCIL, "committee", "group", DELEGATE)
 

@@ -5,20 +5,23 @@ bodies, they report by its outline, visits are made, the team reports, the concl
 that is split into tasks.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from datetime import date
+from typing import NamedTuple
 
 from hub.catalogue import text
 from office.paperwork.drafts import paper_path
 from office.supervision.dossier import overseer_of
 from office.supervision.permissions import PATH
-from office.supervision.rules import COUNCIL, Kind, Step, conclusion_subject, paper_subject
+from office.supervision.rules import (
+    COUNCIL,
+    Kind,
+    Step,
+    SupervisionStatus,
+    conclusion_subject,
+    paper_subject,
+)
 from office.tasks.links import list_link
 from office.tasks.store import PATH as TASKS
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from office.supervision.rules import SupervisionStatus
 
 
 class Next(NamedTuple):

@@ -4,13 +4,17 @@ The reply has its own deadline, however long a body has to carry the recommendat
 asked for as a task (a `Request`), whose key begins with `reply:<supervision id>:`.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from datetime import date
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.forms import DateField, Form
 from office.kit.rights import actor_of
@@ -31,15 +35,6 @@ from office.tasks.requests import (
 )
 from office.tasks.store import COUNTED
 from office.tasks.tables import Task, tasks
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 LIMITS = ("supervision_reply", "supervision_reply_complex")
 

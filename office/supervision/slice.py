@@ -1,11 +1,12 @@
 """Registers the programme of supervision and the pages of each."""
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Row, select
 
 from hub.web.access import ANYBODY
+from office.kit.changes import Change
 from office.kit.hooks import Section, Slot
 from office.kit.live.sockets import changes_page
 from office.kit.rights.groups import LEADERS, OFFICE
@@ -32,12 +33,6 @@ from office.supervision.tables import SupervisedBody, bodies, papers, supervisio
 from office.supervision.teams import list_teams, teams_with_leavers
 from office.tasks.doing.links import LINKS
 from office.tasks.doing.pages import work_pages
-
-if TYPE_CHECKING:
-    from sqlalchemy import Row
-
-    from office.kit.changes import Change
-
 
 READERS, KEEPERS = READ.allowed, KEEP.allowed
 ONE = f"{PATH}/{{id}}"

@@ -7,14 +7,26 @@ typed number if it was issued elsewhere.
 """
 
 from collections import defaultdict
+from collections.abc import Mapping, Sequence
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct, convert
-from sqlalchemy import Select, Text, bindparam, cast, exists, func, select
+from sqlalchemy import (
+    ColumnElement,
+    Connection,
+    Select,
+    Text,
+    bindparam,
+    cast,
+    exists,
+    func,
+    select,
+)
 
 from hub.errors import UserError
 from office.deadlines.calculator import Deadlines, entered_before_upgrade
+from office.kit.changes import Change
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import fetch_all, fetch_first, fetch_one
 from office.kit.derived_columns import empty_text_values
@@ -47,13 +59,6 @@ from office.tasks.giving.tables import drafts
 from office.tasks.rules import ReportState, Status
 from office.tasks.store import COUNTED, IS_OPEN
 from office.tasks.tables import reports, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from office.kit.changes import Change
 
 MOST = 300  # supervisions on one page
 # A report counts as handed in while it waits to be read.

@@ -5,20 +5,16 @@ the day by which they must report. The council, its Standing Committee and its c
 through a team; groups and single delegates do not.
 """
 
+from collections.abc import Mapping
 from datetime import date, timedelta
-from typing import TYPE_CHECKING
 
 from hub.errors import UserError
 from hub.meeting.rules.time_limits import BY_CODE, citation_of
+from office.deadlines.calculator import Deadlines
+from office.deadlines.rules import Due
 from office.kit.tables.cells import format_value
 from office.supervision.rules import COUNCIL, STANDING_COMMITTEE, Kind
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from office.deadlines.calculator import Deadlines
-    from office.deadlines.rules import Due
-    from office.supervision.tables import Supervision
+from office.supervision.tables import Supervision
 
 TEAMS = {
     COUNCIL: "supervision_plan_council",

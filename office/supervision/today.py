@@ -1,9 +1,13 @@
 """Supervisions on the user's page of to-dos ("Việc hôm nay") and in the search."""
 
+from collections.abc import Iterator
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from sqlalchemy import Row
 
 from hub.web.rendering import may_see
+from hub.web.requests import PageRequest
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.rights import actor_of
 from office.kit.search.sources import Hit, TableSearch, joined
@@ -15,13 +19,6 @@ from office.supervision.permissions import PATH, in_delegation, managed_by, read
 from office.supervision.progress import StatusText
 from office.supervision.rules import paper_subject
 from office.supervision.tables import Supervision, SupervisionPaper, papers, supervisions
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Row
-
-    from hub.web.requests import PageRequest
 
 AHEAD = timedelta(days=14)
 

@@ -5,25 +5,19 @@ who assigned it. Granting a request moves the task's `due`, and never its origin
 `first_due`.
 """
 
-from typing import TYPE_CHECKING
+from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.clock import localtime
 from hub.errors import UserError
 from office.assignments.rules import check_extension, check_later
+from office.kit.changes import Change
 from office.kit.database.records import fetch_first
 from office.kit.derived_columns import empty_text_values
 from office.tasks import notifications, store
 from office.tasks.rules import UNDECIDED, ExtensionState, check_open
 from office.tasks.tables import TaskExtension, extensions
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 
 def undecided(connection: Connection, task: int) -> TaskExtension | None:

@@ -3,22 +3,17 @@
 It also defines "on time" and "extended", so that a figure and its list count the same tasks.
 """
 
+from collections.abc import Sequence
 from datetime import date
-from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
-from sqlalchemy import func
+from sqlalchemy import ColumnElement, func
 
 from office.kit.council.cached_sql import cached_sql
 from office.kit.tables.cells import format_value
 from office.petitions.links import NONE
 from office.tasks.store import ON_TIME, PATH
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import ColumnElement
 
 EXTENDED = tasks.c.due > tasks.c.first_due
 

@@ -4,10 +4,12 @@ Tasks that have ended and reports that were judged keep the old body's name. A t
 body (an agency or committee) that answers for it; helpers are bodies that co-operate.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import ColumnElement, select
+from sqlalchemy import ColumnElement, Row, select
 
+from office.kit.changes import Change
+from office.kit.database.records import Record
 from office.kit.rights.actors import people_in_units
 from office.kit.rights.tables import Unit, unit
 from office.kit.unit_merge import belongs_to_body, reassign_rows, select_rows
@@ -18,12 +20,6 @@ from office.tasks.giving.sheet import State
 from office.tasks.giving.tables import SavedLine, drafts
 from office.tasks.rules import UNDECIDED, ReportState
 from office.tasks.tables import Task, TaskHelper, TaskReport, extensions, helpers, reports, tasks
-
-if TYPE_CHECKING:
-    from sqlalchemy import Row
-
-    from office.kit.changes import Change
-    from office.kit.database.records import RecordT
 
 OPEN_TASKS = select(tasks.c.id).where(store.IS_OPEN)
 WAITING = {extensions: UNDECIDED, explanations: (ExplanationStatus.ASKED, ExplanationStatus.GIVEN)}
@@ -56,7 +52,9 @@ def on_unit_merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[st
     return {"tasks.moved_led": len(led), "tasks.moved_helped": _pass_help(tx, old, heir)}
 
 
-def _load(tx: Change, kind: type[RecordT], *conditions: ColumnElement[bool]) -> list[RecordT]:
+def _load[RecordT: Record](
+    tx: Change, kind: type[RecordT], *conditions: ColumnElement[bool]
+) -> list[RecordT]:
     """Return the records that meet the conditions, oldest first."""
     return [kind.from_row(row) for row in select_rows(tx, kind.stored_in, *conditions)]
 

@@ -5,16 +5,20 @@ who assigned it. `key` names the notice's text in the catalogue, and `more` fill
 secret web addresses, mailed to a body, that open the task without signing in.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterable
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.clock import localtime
+from hub.web.users import Site
 from office.assignments.contacts import people_of_lead, with_deputies
 from office.assignments.rules import is_pressing
+from office.kit.changes import Change
 from office.kit.database.records import Record, fetch_one
 from office.kit.notices import notify
 from office.kit.rights.actors import people_in_units
+from office.kit.rights.bodies import Body
 from office.kit.rights.departures import office_staff, unit_heads
 from office.kit.rights.tables import post, unit
 from office.kit.tables.cells import format_value
@@ -25,15 +29,6 @@ from office.tasks.permissions import giver_has_left
 from office.tasks.rules import OPEN
 from office.tasks.store import PATH, WORK, TaskSummary, helpers_of
 from office.tasks.tables import Task, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection
-
-    from hub.web.users import Site
-    from office.kit.changes import Change
-    from office.kit.rights.bodies import Body
 
 
 class _Giver(Record, frozen=True):

@@ -4,8 +4,8 @@ A task's lead is the body (an agency or committee) that answers for it, and its 
 who assigned it. Its origin is the source that it comes from, such as an article of a resolution.
 """
 
+from collections.abc import Iterable
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, structs
 from sqlalchemy import func, select
@@ -13,7 +13,7 @@ from sqlalchemy import func, select
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
-from office.kit.changes import history
+from office.kit.changes import Change, history
 from office.kit.database.records import fetch_first
 from office.kit.derived_columns import derived_values, empty_text_values
 from office.kit.hooks import Origin
@@ -24,11 +24,6 @@ from office.tasks import notifications, store
 from office.tasks.detail.rules import status_after_reopening
 from office.tasks.rules import OPEN, UNDECIDED, ExtensionState, Source, Status, check_open, code_of
 from office.tasks.tables import Task, extensions, helpers, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from office.kit.changes import Change
 
 
 class NewTask(Struct, frozen=True, kw_only=True):

@@ -5,16 +5,19 @@ who assigned it. A referred request is a request for more time that was passed u
 leaders.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterable, Mapping
+from datetime import date
+from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, Select, select
 
 from hub.auth.posts import DELEGATION_POSTS, HEADS
+from hub.web.users import Site
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import call_in_workspace
 from office.kit.council.workspace_sql import in_workspace
-from office.kit.rights import INSIDE, POST_HOLDERS, Policy, PostRole, may, permitted
+from office.kit.rights import INSIDE, POST_HOLDERS, Actor, Policy, PostRole, may, permitted
 from office.kit.rights.ability import Action, can_act
 from office.kit.rights.departures import has_left, has_left_unit, unit_heads
 from office.kit.rights.groups import COMMITTEES, DELEGATION_STAFF, LEADERS, OFFICE
@@ -23,15 +26,6 @@ from office.kit.shortcuts import or_404
 from office.tasks.rules import ExtensionState, Status
 from office.tasks.store import find_task
 from office.tasks.tables import Task, extensions, helpers, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection, Select
-
-    from hub.web.users import Site
-    from office.kit.rights import Actor
 
 READ = Policy(all=OFFICE | LEADERS | INSIDE, delegation=DELEGATION_STAFF, meeting_column="session")
 GIVE = Policy(

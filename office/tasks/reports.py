@@ -5,13 +5,14 @@ a letter, and the office typed it in for the body. A task's lead is the body (an
 committee) that answers for it.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import structs
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from hub.clock import localtime
 from hub.errors import UserError
+from office.kit.changes import Change
 from office.kit.derived_columns import empty_text_values
 from office.kit.files.tables import attachments
 from office.kit.rights.bodies import Body
@@ -19,11 +20,6 @@ from office.tasks import notifications, store
 from office.tasks.operations import lapse_extensions
 from office.tasks.rules import ENDING, ReportState, Status, check_report, is_short, status_after
 from office.tasks.tables import TaskReport, reports
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 
 def draft(tx: Change, task: int, body: Body, *, on_paper: bool = False, **columns: Any) -> int:

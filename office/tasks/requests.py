@@ -7,26 +7,21 @@ A procedure is another part of the office, such as supervision. It chooses each 
 the task's `subject` is `request:<key>`. The lead is the body that owes the work.
 """
 
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from datetime import date
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Row, select
 
 from db.engine import chunked
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.hooks import Origin
 from office.tasks import notifications, operations, store
+from office.tasks.operations import NewTask
 from office.tasks.rules import OPEN, ReportState, Source, Status, status_on
 from office.tasks.tables import Task, reports, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-    from datetime import date
-
-    from sqlalchemy import Connection, Row
-
-    from office.kit.changes import Change
-    from office.tasks.operations import NewTask
 
 PREFIX = f"{Source.REQUEST}:"
 

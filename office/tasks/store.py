@@ -1,10 +1,12 @@
 """Loads and amends tasks, and expresses the rules of `rules.py` as SQL conditions."""
 
+from collections.abc import Sequence
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import case, select
+from sqlalchemy import ColumnElement, Connection, case, select
 
+from office.kit.changes import Change
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import Record, fetch_all, fetch_first, get_or_404
 from office.kit.derived_columns import derived_values
@@ -20,13 +22,6 @@ from office.tasks.tables import (
     reports,
     tasks,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from office.kit.changes import Change
 
 PATH = "/office/tasks"  # for those inside the council
 WORK = "/office/work"  # for whoever does the work

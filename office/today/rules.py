@@ -1,15 +1,13 @@
 """Where a to-do stands on the page, in which order, and how its time is said."""
 
+from collections.abc import Callable, Iterable, Sequence
 from datetime import date, datetime, time, timedelta
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from hub.catalogue import text
 from office.kit.formats import format_weekday
 from office.kit.slice import Area
 from office.kit.today import Todo
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Sequence
 
 HEADINGS = "today", "week", "undated", "later", "running", "waiting"
 MOST_URGENT = 5  # the lines that are shown unfolded

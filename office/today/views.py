@@ -5,18 +5,19 @@ of one of the two.
 """
 
 import logging
+from collections.abc import Callable, Iterable
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
 from sqlalchemy.exc import SQLAlchemyError
 from starlette.datastructures import URL
-from starlette.responses import JSONResponse
+from starlette.responses import JSONResponse, Response
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.web.rendering import may_see, with_cookies
+from hub.web.requests import PageRequest
 from office.kit.council.workspace import (
     COUNCIL_WORK,
     call_in_workspace,
@@ -31,13 +32,6 @@ from office.kit.workspaces import (
     workspaces_at,
 )
 from office.today.rules import by_heading, join_backlog, plan_day, when
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 log = logging.getLogger(__name__)
 

@@ -5,12 +5,12 @@ It is all one change. Each slice (a module of the office) moves its own work in 
 
 import json
 from collections import Counter
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from datetime import date, timedelta
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from hub.clock import localtime
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.notices import notify
 from office.kit.registry import slices
@@ -18,13 +18,6 @@ from office.kit.rights.actors import people_in_units, post_is_held
 from office.kit.rights.tables import OUTSIDE_KINDS, HeldPost, Unit, post, unit
 from office.units.appointments import POST, appoint
 from office.units.tables import Merger, mergers
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 
 class NamedMerger(Merger, frozen=True):

@@ -5,7 +5,7 @@ from sqlalchemy import Connection, func, select
 from hub.auth import accounts
 from hub.meeting.sitting.names import sort_key
 from hub.web.requests import PageRequest
-from office.kit.database.records import RecordT, fetch_first
+from office.kit.database.records import Record, fetch_first
 from office.kit.database.rows import Values
 from office.kit.lists.page import parse_ids
 from office.kit.rights.ability import Action, can_act, only_able
@@ -13,7 +13,9 @@ from office.kit.rights.tables import post
 from office.kit.shortcuts import or_404
 
 
-def get_by_id(connection: Connection, kind: type[RecordT], id: int | str) -> RecordT:
+def get_by_id[RecordT: Record](
+    connection: Connection, kind: type[RecordT], id: int | str
+) -> RecordT:
     """Return a record by an id that may be text from a URL, or raise NotFound."""
     query = select(kind.stored_in).where(kind.stored_in.c.id.in_(parse_ids([str(id)])))
     return or_404(fetch_first(connection, kind, query))

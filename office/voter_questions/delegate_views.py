@@ -4,13 +4,13 @@ They come from voters. A group is a set of questions that are handled as one. Th
 console from which the chair runs a sitting.
 """
 
-from typing import TYPE_CHECKING
-
-from starlette.responses import JSONResponse
+from sqlalchemy import ColumnElement
+from starlette.responses import JSONResponse, Response
 
 from hub.errors import NotFound
 from hub.meeting.people import Role
 from hub.meeting.sitting.schedule import Timing
+from hub.web.requests import PageRequest
 from office.delegate_messages.access import seal_of
 from office.kit.formats import parse_id
 from office.kit.rendering import render
@@ -19,12 +19,6 @@ from office.voter_questions import queries
 from office.voter_questions.rules import State
 from office.voter_questions.tables import questions
 from office.voter_questions.track import describe
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 AT_DESK = RECORD_KEEPERS | {Role.PRESIDING}
 

@@ -5,28 +5,24 @@ question has the id of its submission, which holds what the voter sent. The subm
 the procedure that handles it.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
+from datetime import date
 
 from msgspec import json, structs
 from sqlalchemy import func, select
 
+from hub.auth.keys import Key
 from hub.errors import UserError
+from hub.settings import Settings
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all, fetch_one
 from office.kit.notices import notify
 from office.submissions import store
 from office.submissions.mail import tell_sender
 from office.voter_questions import queries
+from office.voter_questions.queries import Group
 from office.voter_questions.rules import OPEN, OWN_PATH, TRACK, WITH_REPLY, Decision, Reason, State
 from office.voter_questions.tables import VoterQuestion, openings, questions, texts
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import date
-
-    from hub.auth.keys import Key
-    from hub.settings import Settings
-    from office.kit.changes import Change
-    from office.voter_questions.queries import Group
 
 MAX_NEW = 2000  # unread questions of one session
 

@@ -4,11 +4,14 @@ The questions come from voters. A submission is what a citizen sent through the 
 sealed (encrypted). Its track is the procedure that handles it. `seal` is the key that decrypts it.
 """
 
+from collections.abc import Sequence
+from datetime import date
 from itertools import groupby
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Connection, func, select
 
+from hub.auth.keys import Key
 from hub.clock import localtime
 from hub.meeting.kinds import ItemKind, ItemStage, Stage
 from office.kit.database.records import fetch_all
@@ -18,14 +21,6 @@ from office.submissions.store import unseal
 from office.submissions.tables import submissions
 from office.voter_questions.rules import TRACK, State
 from office.voter_questions.tables import VoterQuestion, openings, questions, texts
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.auth.keys import Key
 
 # A submission that a clerk has moved to another track is no question any more.
 QUESTIONS = (

@@ -4,35 +4,30 @@ A group is a set of voters' questions that the secretariat handles as one, under
 """
 
 from datetime import timedelta
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.delegate_messages.access import seal_of
 from office.kit.acts import run_idempotent
-from office.kit.changes import Stale, version
+from office.kit.changes import Change, Stale, version
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.members.rules import roster_of
 from office.privacy.forms import may_send
-from office.session.access import get_session
+from office.session.access import SessionContext, get_session
 from office.submissions.codes import current_code
 from office.submissions.store import unseal
 from office.voter_questions import operations, queries
 from office.voter_questions.forms import NEEDS, DecisionForm
+from office.voter_questions.queries import Group
 from office.voter_questions.rules import WRITING_DAYS, State, queue_path
 from office.voter_questions.tables import questions
 from office.voter_questions.track import describe
 from office.voter_questions.views import topics_of
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.session.access import SessionContext
-    from office.voter_questions.queries import Group
 
 
 def question_page(request: PageRequest) -> Response:

@@ -4,17 +4,18 @@ A group is a set of voters' questions that the secretariat handles as one, under
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
+from starlette.responses import Response
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.delegate_messages.access import seal_of
 from office.kit.download import download, make_file
 from office.kit.rendering import render
-from office.official.document import Paragraph, Table, fact_lines, hand_signers
+from office.official.document import Paragraph, Printout, Table, fact_lines, hand_signers
 from office.official.files import official_pdf
-from office.session.access import get_session
+from office.session.access import SessionContext, get_session
 from office.session.paper.sheets import PrintRequest, blank
 from office.session.questioning.paper import KEY
 from office.voter_questions import queries
@@ -22,13 +23,6 @@ from office.voter_questions.rules import PASSED, State, queue_path
 from office.voter_questions.tables import questions
 from office.voter_questions.track import describe
 from office.voter_questions.views import topics_of
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.official.document import Printout
-    from office.session.access import SessionContext
 
 
 def page(request: PageRequest) -> Response:

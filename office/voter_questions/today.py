@@ -4,13 +4,14 @@ The secretariat gets them for unread questions and owed written answers, and a d
 questions passed to them.
 """
 
+from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING
 
 from sqlalchemy import func, or_
 
 from hub.catalogue import text
 from hub.meeting.kinds import ItemKind
+from hub.web.requests import PageRequest
 from office.kit.roles import DELEGATES, RECORD_KEEPERS
 from office.kit.subjects import Subject
 from office.kit.today import Todo
@@ -18,11 +19,6 @@ from office.voter_questions import queries
 from office.voter_questions.delegate_views import passed_to_user
 from office.voter_questions.rules import OPEN, OWN_PATH, State, queue_path
 from office.voter_questions.tables import questions
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.web.requests import PageRequest
 
 OWED = (
     queries.QUESTIONS.with_only_columns(

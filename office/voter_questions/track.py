@@ -6,11 +6,14 @@ for the voter to read.
 """
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from sqlalchemy import Connection, Row
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.kinds import Stage
+from hub.settings import Settings
 from office.kit.database.records import fetch_one
 from office.kit.tables.cells import format_value
 from office.publishing.sessions import public
@@ -21,11 +24,6 @@ from office.voter_questions import operations, queries, rules
 from office.voter_questions.queries import QueuedQuestion
 from office.voter_questions.rules import WITH_REPLY, State
 from office.voter_questions.tables import questions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
-
-    from hub.settings import Settings
 
 
 def status(

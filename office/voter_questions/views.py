@@ -5,13 +5,17 @@ secretariat handles as one, under one wording. A view is a tab of the queue.
 """
 
 from datetime import date
-from typing import TYPE_CHECKING
+
+from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.meeting.kinds import Stage
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.question_state import GroupStage
+from hub.web.requests import PageRequest
 from office.delegate_messages.access import seal_of
 from office.kit.acts import run_idempotent, submission_key
+from office.kit.changes import Change
 from office.kit.formats import parse_id
 from office.kit.paging import Paginator
 from office.kit.rendering import render
@@ -23,13 +27,6 @@ from office.voter_questions.forms import REASONS, HotlineForm
 from office.voter_questions.rules import TRACK, VIEWS, Decision, State, queue_path
 from office.voter_questions.tables import questions
 from office.voter_questions.track import describe
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 PAGE_SIZE = 50
 

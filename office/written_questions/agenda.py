@@ -8,13 +8,17 @@ ruling sends it to a meeting or session. A matter is an agenda item to be placed
 key, and a placement says which meeting has it.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
+
+from sqlalchemy import Connection
 
 from hub.errors import UserError
 from hub.meeting.kinds import ItemKind
 from hub.meeting.sitting.schedule import first_day
 from hub.meeting.state.host_state import BodyKind, MeetingPurpose
-from office.agenda.links import is_coming, placements, removable_placements
+from hub.web.requests import PageRequest
+from office.agenda.links import Placement, is_coming, placements, removable_placements
 from office.agenda.operations import Agenda, Matter, waiting_matters
 from office.kit.subjects import Subject
 from office.kit.tables.cells import format_value
@@ -23,14 +27,6 @@ from office.paperwork.drafts import say
 from office.written_questions.queries import find, visible
 from office.written_questions.rules import Question, Ruling, Stage
 from office.written_questions.tables import questions
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.agenda.links import Placement
 
 _PREFIX = "question-"  # then what is to be dealt with, a colon and the question's id
 

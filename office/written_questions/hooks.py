@@ -6,10 +6,12 @@ key of the row that a paper is about, such as `question-letter:12`. A merged bod
 that it went into.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Collection
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Row, select
 
+from office.kit.changes import Change
 from office.kit.registry import erase_subjects
 from office.kit.rights.tables import Unit
 from office.kit.subjects import Subject
@@ -35,13 +37,6 @@ from office.written_questions.rules import (
     addressee,
 )
 from office.written_questions.tables import answers, questions
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Connection, Row
-
-    from office.kit.changes import Change
 
 
 def question_of(connection: Connection, subject: str) -> Question | None:

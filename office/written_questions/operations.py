@@ -5,18 +5,23 @@ If the delegate objects to the answer, the Standing Committee makes a ruling. A 
 of the row that a paper is about, such as `question-letter:12`.
 """
 
-from typing import TYPE_CHECKING, Any
+from datetime import date
+from typing import Any
 
 from msgspec.structs import asdict, replace
+from sqlalchemy import Connection
 
 from hub.clock import localtime
 from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
-from office.deadlines.rules import rule_on
+from office.deadlines.rules import Due, rule_on
+from office.kit.changes import Change
+from office.kit.files.evidence import StoredFiles
 from office.kit.notices import notify
 from office.kit.rights.bodies import Body
 from office.kit.tables.cells import format_value
 from office.outgoing.operations import active_edition
+from office.outgoing.tables import OutgoingPaper
 from office.paperwork.drafts import say
 from office.paperwork.store import withdraw_paper
 from office.session.settings.store import COUNCIL, saved_rules
@@ -24,23 +29,18 @@ from office.tasks import reports
 from office.tasks.doing.evidence import EVIDENCE
 from office.tasks.giving.bodies import Bodies
 from office.tasks.operations import NewTask
-from office.tasks.requests import load_requests, request_origin, request_work, withdraw_requests
+from office.tasks.requests import (
+    Request,
+    load_requests,
+    request_origin,
+    request_work,
+    withdraw_requests,
+)
 from office.tasks.rules import Status
 from office.written_questions.queries import FILES, find
 from office.written_questions.recipients import Recipients
 from office.written_questions.rules import Answer, Question, Stage
 from office.written_questions.tables import answers, questions
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.deadlines.rules import Due
-    from office.kit.changes import Change
-    from office.kit.files.evidence import StoredFiles
-    from office.outgoing.tables import OutgoingPaper
-    from office.tasks.requests import Request
 
 MAX_UNFORWARDED = 20  # of one delegate
 

@@ -6,11 +6,10 @@ about, such as `question-letter:12`. The recipient gets the answer: the asker, o
 the asker's mandate has ended.
 """
 
-from typing import TYPE_CHECKING
-
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.rules import laws
+from hub.web.requests import PageRequest
 from office.kit.rights import actor_of, may
 from office.kit.tables.cells import format_value
 from office.kit.text import gist
@@ -22,9 +21,6 @@ from office.written_questions.operations import answer_due
 from office.written_questions.queries import READ, keeps, load
 from office.written_questions.recipients import Recipient, Recipients
 from office.written_questions.rules import LETTER, RULING, Question, Ruling, Stage
-
-if TYPE_CHECKING:
-    from hub.web.requests import PageRequest
 
 
 def _load(request: PageRequest, subject: str) -> Question | None:

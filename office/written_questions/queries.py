@@ -6,18 +6,22 @@ task's report.
 """
 
 from collections import defaultdict
+from collections.abc import Iterator, Sequence
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, Row, select
 
 from db.engine import chunked
 from hub.meeting.outside import without_any_closed_period
 from hub.meeting.questioning.written_answers import words_of
+from hub.meeting.state.meeting import Meeting
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines
 from office.documents.tables import paper_items
 from office.kit.files.evidence import Evidence
+from office.kit.files.tables import AttachedFile
 from office.kit.formats import parse_id
 from office.kit.rights import Policy, actor_of, may
 from office.kit.rights.groups import LEADERS, OFFICE
@@ -29,15 +33,6 @@ from office.tasks.tables import reports
 from office.written_questions.recipients import Recipients
 from office.written_questions.rules import Answer, Question, Stage
 from office.written_questions.tables import answers, questions
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from sqlalchemy import ColumnElement, Connection, Row
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.web.requests import PageRequest
-    from office.kit.files.tables import AttachedFile
 
 READ = Policy(all=OFFICE | LEADERS)
 KEEP = Policy(all=OFFICE)

@@ -6,9 +6,15 @@ answer or "object", and "rule" records the Standing Committee's decision on an o
 "recipient" names who gets the answer once the asker's mandate has ended.
 """
 
-from typing import TYPE_CHECKING, Any
+from datetime import date
+from typing import Any
+
+from sqlalchemy import Connection
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
+from office.kit.files.evidence import StoredFiles
 from office.kit.tables.words import normalize_text
 from office.meetings.rules import FRONT
 from office.roster.queries import bodies_on
@@ -16,15 +22,6 @@ from office.written_questions import forms, operations
 from office.written_questions.queries import FILES, delegates
 from office.written_questions.rules import Question, Stage, addressee
 from office.written_questions.tables import answers, questions
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.files.evidence import StoredFiles
 
 
 def question_form(

@@ -7,17 +7,19 @@ asker's mandate ended.
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 from sqlalchemy.exc import SQLAlchemyError
+from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
 from hub.meeting.questioning.written_answers import ReceiveAnswer
 from hub.meeting.sitting.schedule import Timing
 from hub.web.rendering import may_see
+from hub.web.requests import PageRequest
 from office.kit.acts import is_resubmission, run_idempotent
-from office.kit.files.evidence import send_attachment
+from office.kit.changes import Change
+from office.kit.files.evidence import StoredFiles, send_attachment
 from office.kit.forms.views import render_form, save_form
 from office.kit.paging import paginate
 from office.kit.rendering import render
@@ -30,14 +32,6 @@ from office.written_questions.forms import DatedForm, QuestionForm
 from office.written_questions.recipients import Recipient, Recipients
 from office.written_questions.rules import OWN_PATH, PATH, Question, open_steps
 from office.written_questions.tables import questions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.files.evidence import StoredFiles
 
 
 def _is_delegate_page(request: PageRequest) -> bool:

@@ -1,14 +1,10 @@
 """Offers the news and the permanent information pages to the search."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from office.news.public import articles, standing_pages
 from portal.council.entry import Entry
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 KINDS = {"news": "articles.news", "page": "articles.page"}
 

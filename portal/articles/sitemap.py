@@ -1,7 +1,7 @@
 """Tells search engines which pages there are."""
 
+from collections.abc import Iterator
 from html import escape
-from typing import TYPE_CHECKING
 from urllib.parse import quote
 
 from starlette.responses import PlainTextResponse, Response
@@ -9,12 +9,8 @@ from starlette.responses import PlainTextResponse, Response
 from office.exchange.public import has_commune_portals
 from portal.council.layout import COMMUNES, FOOTER
 from portal.kit.modules import link_on
+from portal.kit.requests import PortalRequest
 from portal.parts import part_modules
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from portal.kit.requests import PortalRequest
 
 PATH = "/sitemap.xml"
 LIMIT = 50_000  # of the protocol

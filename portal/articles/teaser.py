@@ -1,12 +1,7 @@
 """The latest news, for the home page."""
 
-from typing import TYPE_CHECKING
-
-from office.news.public import articles
-
-if TYPE_CHECKING:
-    from office.news.public import Article
-    from portal.kit.requests import PortalRequest
+from office.news.public import Article, articles
+from portal.kit.requests import PortalRequest
 
 
 def teaser(request: PortalRequest) -> list[Article]:

@@ -3,8 +3,6 @@
 A standing page is a permanent information page, as opposed to dated news.
 """
 
-from typing import TYPE_CHECKING
-
 from starlette.responses import RedirectResponse, Response
 
 from hub.web.security import YEAR
@@ -18,10 +16,8 @@ from office.publishing.updates import News
 from portal.council.layout import render_page
 from portal.council.paging import Paged
 from portal.feeds.atom import as_feed
-
-if TYPE_CHECKING:
-    from portal.kit.requests import PortalRequest
-    from portal.opendata.published import PublicData
+from portal.kit.requests import PortalRequest
+from portal.opendata.published import PublicData
 
 STYLE = "/news/article.css"
 NEXT_DAYS = 10

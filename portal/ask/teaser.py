@@ -1,13 +1,9 @@
 """The home page's invitation to send a question for a questioning session."""
 
-from typing import TYPE_CHECKING
-
+from office.publishing.sessions.public import Session
 from office.voter_questions.queries import open_session
+from portal.kit.requests import PortalRequest
 from portal.live.public_state import get_live_view
-
-if TYPE_CHECKING:
-    from office.publishing.sessions.public import Session
-    from portal.kit.requests import PortalRequest
 
 
 def teaser(request: PortalRequest) -> Session | None:

@@ -1,6 +1,6 @@
 """A voter sends a question for the questioning session."""
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from hub.errors import UserError
 from office.kit.formats import parse_id
@@ -11,12 +11,8 @@ from office.voter_questions.track import TRACK
 from portal.council.layout import render_page
 from portal.kit.forms import form_key, read_content
 from portal.kit.rendering import status_of
+from portal.kit.requests import PortalRequest
 from portal.receipts.rendering import receipt
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from portal.kit.requests import PortalRequest
 
 
 def start(request: PortalRequest, refusal: UserError | None = None) -> Response:

@@ -6,7 +6,6 @@ hall's server) leaves the segments, with a listing of them. A run is one unbroke
 
 from math import ceil
 from time import monotonic
-from typing import TYPE_CHECKING
 from weakref import WeakKeyDictionary
 
 from starlette.responses import JSONResponse, Response
@@ -15,14 +14,11 @@ from hub.auth.limits import address_key
 from hub.clock import localtime
 from portal.broadcast.player import shelf_of
 from portal.broadcast.seats import Seats
-from portal.broadcast.storage import LISTED, MODES
+from portal.broadcast.storage import LISTED, MODES, Listing
 from portal.kit.page import Page
+from portal.kit.portal import Portal
+from portal.kit.requests import PortalRequest
 from portal.live.public_state import get_live_view
-
-if TYPE_CHECKING:
-    from portal.broadcast.storage import Listing
-    from portal.kit.portal import Portal
-    from portal.kit.requests import PortalRequest
 
 BUFFERED = 3  # segments that a player wants before it starts
 _seats: WeakKeyDictionary[Portal, Seats] = WeakKeyDictionary()

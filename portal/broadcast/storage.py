@@ -6,15 +6,12 @@ touches a file to say that somebody is watching. A run is one unbroken broadcast
 
 import fcntl
 import time
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import msgspec
 from msgspec.structs import replace
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 MODES = ("video", "audio")
 LEASE_SECONDS = 5.0

@@ -1,6 +1,6 @@
 """The page on which a citizen finds their commune's portal."""
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from hub.errors import NotFound
 from hub.meeting.sitting.names import fold
@@ -8,12 +8,8 @@ from office.exchange.public import commune_portals
 from office.profile.rules import parse_name
 from portal.council.layout import COMMUNES, render_page
 from portal.kit.page import Page
+from portal.kit.requests import PortalRequest
 from portal.kit.spelling import matches_name
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from portal.kit.requests import PortalRequest
 
 LONGEST_QUERY = 100
 

@@ -1,6 +1,6 @@
 """The published conclusions of the council's supervisions: the list, and one with its tasks."""
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
@@ -9,11 +9,7 @@ from office.publishing.resolutions.public import resolution
 from portal.council.layout import render_page
 from portal.council.paging import Paged
 from portal.kit.page import Page
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 
 def index(request: PortalRequest) -> Response:

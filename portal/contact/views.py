@@ -5,7 +5,8 @@ which it is stored and followed.
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
+
+from starlette.responses import Response
 
 from hub.errors import UserError
 from office.citizen_inbox import operations
@@ -14,20 +15,16 @@ from office.citizen_inbox.reception import reception
 from office.citizen_inbox.rules import TRACK_OF, Kind
 from office.citizen_inbox.tracks import TRACKS
 from office.delegate_messages.queries import takes_messages
+from office.kit.changes import Change
 from office.kit.formats import parse_id
 from office.places.queries import commune_names
+from office.submissions.store import Content
 from office.voter_questions.queries import open_session
 from portal.council.layout import render_page
 from portal.kit.forms import MAX_TEXT, FieldError, form_key, read_content, read_files
 from portal.kit.rendering import status_of
+from portal.kit.requests import PortalRequest
 from portal.receipts.rendering import receipt
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from office.kit.changes import Change
-    from office.submissions.store import Content
-    from portal.kit.requests import PortalRequest
 
 
 def start(request: PortalRequest) -> Response:

@@ -1,22 +1,17 @@
 """Render error pages in the layout of the section that was requested."""
 
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import SQLAlchemyError
+from starlette.responses import Response
 
-from hub.errors import NotFound
+from hub.errors import NotFound, UserError
 from office.kit.council.profile import call_with_profile
 from office.kit.council.store import last_profile
 from portal.council.layout import last_layout_state, render_in_layout, render_page
 from portal.kit.modules import link_on
 from portal.kit.rendering import render, status_of
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.errors import UserError
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 TEMPLATE = "council/refused.html"
 

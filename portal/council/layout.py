@@ -4,24 +4,21 @@ The look is the council's name, emblem and contact details as the office has set
 """
 
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 from weakref import WeakKeyDictionary
+
+from starlette.responses import Response
 
 from office.exchange.public import has_commune_portals
 from office.feedback.switches import takes_reports
 from office.kit.formats import format_weekday as weekday
 from office.kit.tables.cells import format_value
-from office.publishing.look.public import look_of
+from office.publishing.look.public import Look, look_of
 from office.publishing.sessions.public import word_result
 from portal.kit.modules import link_on
+from portal.kit.portal import Portal
 from portal.kit.rendering import render
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from office.publishing.look.public import Look
-    from portal.kit.portal import Portal
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 COMMUNES = "/communes"
 MENU = {

@@ -1,5 +1,6 @@
 """Paginate lists and build their URLs."""
 
+from collections.abc import Sequence
 from math import ceil
 from typing import TYPE_CHECKING
 from urllib.parse import parse_qsl, urlencode
@@ -7,8 +8,6 @@ from urllib.parse import parse_qsl, urlencode
 from office.kit.formats import parse_id
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
     from portal.kit.requests import PortalRequest
 
 SIZE = 20

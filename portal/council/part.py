@@ -1,7 +1,5 @@
 """The council's emblem and its statement of accessibility."""
 
-from typing import TYPE_CHECKING
-
 from starlette.responses import Response
 
 from hub.errors import NotFound
@@ -9,9 +7,7 @@ from office.kit.files.content import read_stored_file
 from office.publishing.look.public import look_of
 from portal.council.layout import render_page
 from portal.kit.page import Page
-
-if TYPE_CHECKING:
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 
 def emblem(request: PortalRequest) -> Response:

@@ -1,16 +1,12 @@
 """Offers the portal's own pages to the search, by their names in the menu and footer."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from office.kit.search.sources import joined
 from office.publishing.look.public import look_of
 from portal.council.entry import Entry
 from portal.council.layout import FOOTER, PERSONAL
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 KINDS = {"section": "finder.kind_section"}
 PAGES = FOOTER | PERSONAL | {"/meetings": "delegates.meet", "/live": "bulletin.follow"}

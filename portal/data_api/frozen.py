@@ -3,9 +3,9 @@
 A frozen report is a copy of a period's figures that the office has saved, and that never changes.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.clock import localtime
 from hub.errors import UserError
@@ -16,11 +16,7 @@ from office.kit.database.records import Record, fetch_all, fetch_first
 from office.kit.formats import parse_id
 from portal.data_api.queries import MOST, figure_of
 from portal.data_api.shapes import Owed, Report, ReportHead, ReportLine
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 _HEAD = ("id", "code", "title", "period", "scope")
 

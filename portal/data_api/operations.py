@@ -1,15 +1,12 @@
 """The API's operations, from which both its routes and its OpenAPI file are made."""
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Callable
+from typing import NamedTuple
+
+from sqlalchemy import Connection
 
 from portal.data_api import frozen, queries, shapes
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection
-
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 PATH = "/api/data/v1"
 

@@ -4,29 +4,23 @@ A work is a kind of work, such as petitions or tasks, and a case is one item of 
 count of cases, such as those received or overdue. The scope is the province, a commune or a body.
 """
 
+from collections.abc import Iterable, Mapping
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import func
+from sqlalchemy import Connection, func
 
 from hub.clock import localtime
 from hub.errors import UserError
 from office.centre.figures import Figures
-from office.centre.periods import parse_period, parse_scope
+from office.centre.periods import Period, parse_period, parse_scope
 from office.centre.rules import Category, Count, Work
 from office.centre.work_kinds import shape_of
 from office.kit.database.records import Record, fetch_all
 from office.kit.formats import parse_id
 from office.places.queries import commune_on, gazetteer
 from portal.data_api.shapes import Case, CaseList, Commune, Figure, FigureTable
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from sqlalchemy import Connection
-
-    from office.centre.periods import Period
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 GROUPS = ("month", "body", "commune")
 USUAL, MOST = 200, 1000

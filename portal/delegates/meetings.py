@@ -1,27 +1,23 @@
 """When and where delegates can be met."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
+
+from starlette.responses import Response
 
 from hub.web.download import file_response
 from office.kit.shortcuts import truthy_or_404
 from office.kit.tables.words import normalize_text
 from office.publishing.meetings import public
+from office.publishing.meetings.public import Meeting
+from office.publishing.sessions.public import Delegate
 from office.publishing.updates import attends
 from portal.council.paging import Paged
 from portal.feeds import calendars
+from portal.kit.requests import PortalRequest
 from portal.kit.spelling import matches_name
 from portal.opendata.published import PublicData
 from portal.sessions.context import render_with_helpers, requested_version
 from portal.sessions.delegate_search import LONGEST
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from starlette.responses import Response
-
-    from office.publishing.meetings.public import Meeting
-    from office.publishing.sessions.public import Delegate
-    from portal.kit.requests import PortalRequest
 
 
 def upcoming_meetings(request: PortalRequest) -> list[Meeting]:

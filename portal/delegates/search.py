@@ -1,17 +1,13 @@
 """What the search finds of delegates and meetings."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from office.kit.search.sources import joined
 from office.publishing.meetings.public import meetings
 from portal.council.entry import Entry
+from portal.kit.requests import PortalRequest
 from portal.sessions.context import published_delegates
 from portal.sessions.texts import group_title
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from portal.kit.requests import PortalRequest
 
 
 def entries(request: PortalRequest) -> Iterator[Entry]:

@@ -1,11 +1,7 @@
 """The next meetings with delegates, for the home page."""
 
-from typing import TYPE_CHECKING
-
 from portal.delegates.meetings import upcoming_meetings
-
-if TYPE_CHECKING:
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 SHOWN = 4
 

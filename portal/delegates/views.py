@@ -4,22 +4,17 @@ A term is the council's term of office. Its record has the term's published sess
 delegate's attendance, votes and speeches.
 """
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from office.delegate_messages.queries import takes_messages
 from office.kit.shortcuts import truthy_or_404
 from office.publishing.promises.public import promises
-from office.publishing.sessions.public import by_term, current_term, record_of, terms_of
+from office.publishing.sessions.public import Delegate, by_term, current_term, record_of, terms_of
 from portal.council.paging import Paged
 from portal.delegates.meetings import as_file, attended_by, upcoming_meetings
+from portal.kit.requests import PortalRequest
 from portal.sessions.context import published_delegates, published_sessions, render_with_helpers
 from portal.sessions.delegate_search import search_delegates
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from office.publishing.sessions.public import Delegate
-    from portal.kit.requests import PortalRequest
 
 
 def index(request: PortalRequest) -> Response:

@@ -1,13 +1,9 @@
 """Offers the drafts that were put out for comment to the search."""
 
-from typing import TYPE_CHECKING
-
 from office.consultations.public import listed
 from office.consultations.queries import pieces_of
 from portal.council.entry import Entry
-
-if TYPE_CHECKING:
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 KINDS = {"draft": "drafts.kind"}
 

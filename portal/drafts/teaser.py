@@ -1,12 +1,8 @@
 """The drafts that take comments now, for the home page."""
 
-from typing import TYPE_CHECKING
-
 from office.consultations.public import open_on
-
-if TYPE_CHECKING:
-    from office.consultations.queries import Consultation
-    from portal.kit.requests import PortalRequest
+from office.consultations.queries import Consultation
+from portal.kit.requests import PortalRequest
 
 
 def teaser(request: PortalRequest) -> list[Consultation]:

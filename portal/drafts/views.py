@@ -6,12 +6,16 @@ kept, renumbered, changed or dropped there.
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.web.download import file_response
 from office.consultations import comments, public, queries
 from office.consultations.outcomes import Outcomes, describe_fate
+from office.consultations.queries import Consultation
+from office.consultations.rules import Part
 from office.consultations.summary import FILE_NAME
 from office.consultations.track import TRACK
 from office.kit.files.content import stored_content
@@ -22,15 +26,8 @@ from portal.council.layout import render_page
 from portal.council.paging import Paged
 from portal.kit.forms import FieldError, form_key, read_content
 from portal.kit.rendering import status_of
+from portal.kit.requests import PortalRequest
 from portal.receipts.rendering import receipt
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from office.consultations.queries import Consultation
-    from office.consultations.rules import Part
-    from portal.kit.requests import PortalRequest
 
 
 def index(request: PortalRequest) -> Response:

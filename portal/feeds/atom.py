@@ -1,19 +1,15 @@
 """News as an Atom feed (RFC 4287)."""
 
+from collections.abc import Iterable
 from datetime import UTC, datetime, timedelta
 from html import escape
-from typing import TYPE_CHECKING
 from xml.etree.ElementTree import Element, tostring
 
 from msgspec.structs import replace
 
 from office.publishing.updates import News
 from office.record.archive.akoma import NOT_IN_XML, add
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from portal.opendata.published import PublicData
+from portal.opendata.published import PublicData
 
 __all__ = ["NEWEST", "News", "as_feed"]
 

@@ -3,6 +3,8 @@
 Publishing a new version of a session or meeting updates the same events.
 """
 
+from collections.abc import Iterable, Iterator
+from datetime import datetime
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
@@ -11,9 +13,6 @@ from hub.meeting.base import SECOND
 from office.kit.ical import Appointment, build_calendar
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-    from datetime import datetime
-
     from office.publishing.meetings.public import Meeting
     from office.publishing.sessions.public import Session, Sitting
     from portal.opendata.published import PublicData

@@ -3,8 +3,8 @@
 A promise is a commitment that a body has made to the council. A case is a citizen's report.
 """
 
+from collections.abc import Iterator
 from datetime import date
-from typing import TYPE_CHECKING
 
 from office.kit.tables.cells import format_value
 from office.publishing import updates
@@ -12,12 +12,8 @@ from office.publishing.sessions.public import word_result
 from office.publishing.updates import News, joined
 from office.session.paper.verifiable import notice
 from portal.feeds.atom import NEWEST
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from portal.feeds.place import Place
-    from portal.opendata.published import PublicData
+from portal.feeds.place import Place
+from portal.opendata.published import PublicData
 
 
 def resolutions(public: PublicData) -> Iterator[News]:

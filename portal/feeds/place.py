@@ -1,14 +1,11 @@
 """The commune that a feed is about. A subscription outlives the merger of its commune."""
 
 from functools import cache
-from typing import TYPE_CHECKING
 
 from office.kit.formats import parse_id
 from office.kit.shortcuts import truthy_or_404
 from office.places.queries import gazetteer
-
-if TYPE_CHECKING:
-    from portal.opendata.published import PublicData
+from portal.opendata.published import PublicData
 
 
 class Place:

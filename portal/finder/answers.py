@@ -8,27 +8,25 @@ them. An act is a legal act, and a provision is a passage of it with its legal s
 from collections import Counter
 from itertools import pairwise, takewhile
 from threading import BoundedSemaphore
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from hub.errors import UserError
 from hub.meeting.sitting.names import fold
+from office.kit.search.question import Question
+from office.kit.search.rules import Query
 from office.kit.search.scoring import TAIL
 from office.library.search.labels import MAX_REPEALED
 from office.library.search.provisions import Provision, amendments_first
 from office.publishing.resolutions.public import load_provisions
+from portal.council.entry import Entry
 from portal.finder.index import WAIT_SECONDS, index_of, search_entries
 from portal.finder.ranking import Match, Ranking
+from portal.kit.requests import PortalRequest
 from portal.kit.spelling import Search, terms_of
 from portal.resolutions.articles import place_name
 from portal.resolutions.statuses import describe_lapses
-
-if TYPE_CHECKING:
-    from office.kit.search.question import Question
-    from office.kit.search.rules import Query
-    from portal.council.entry import Entry
-    from portal.kit.requests import PortalRequest
 
 MAX_RANKED, MAX_PER_SOURCE = 30, 2
 # Anybody may ask, so questions must leave threads and a core to the other pages.

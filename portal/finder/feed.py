@@ -1,17 +1,13 @@
 """A search's results as an Atom feed, so that a reader hears of new ones."""
 
 from datetime import UTC, datetime, time
-from typing import TYPE_CHECKING
 from urllib.parse import quote
 
-from office.kit.search.rules import clean_query
+from office.kit.search.rules import Query, clean_query
 from portal.feeds.atom import NEVER, News, as_feed
 from portal.finder.index import search_entries
 from portal.kit.spelling import Search
-
-if TYPE_CHECKING:
-    from office.kit.search.rules import Query
-    from portal.opendata.published import PublicData
+from portal.opendata.published import PublicData
 
 PATH = "/feeds/search/{words}.atom"  # a feed's id is its path, so the words stand in that
 

@@ -9,25 +9,22 @@ import re
 from datetime import date
 from itertools import islice
 from threading import Lock
-from typing import TYPE_CHECKING, NamedTuple
+from types import ModuleType
+from typing import NamedTuple
 from weakref import WeakKeyDictionary
 
 from msgspec.structs import replace
 
 from hub.errors import UserError
 from hub.meeting.base import SECOND
+from office.kit.search.rules import Query
 from office.publishing.editions import stamp
+from portal.council.entry import Entry
 from portal.kit.modules import link_on
+from portal.kit.portal import Portal
+from portal.kit.requests import PortalRequest
 from portal.kit.spelling import terms_of
 from portal.parts import part_modules
-
-if TYPE_CHECKING:
-    from types import ModuleType
-
-    from office.kit.search.rules import Query
-    from portal.council.entry import Entry
-    from portal.kit.portal import Portal
-    from portal.kit.requests import PortalRequest
 
 Begun = list[tuple[date, str]]  # each term with its first day, the latest first
 

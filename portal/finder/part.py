@@ -3,25 +3,22 @@
 import re
 from collections import Counter
 from functools import partial
-from typing import TYPE_CHECKING
 from urllib.parse import urlencode
+
+from starlette.responses import Response
 
 from office.kit.search.rules import clean_query
 from office.similarity.questions import read_question
+from portal.council.entry import Entry
 from portal.council.layout import render_page
 from portal.council.paging import Paged, url_with
 from portal.finder import feed
 from portal.finder.answers import find_answers
 from portal.finder.index import MOST_OF_A_PART, kind_label
 from portal.kit.page import Page
+from portal.kit.requests import PortalRequest
 from portal.kit.spelling import Search
 from portal.opendata.responses import data_page
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from portal.council.entry import Entry
-    from portal.kit.requests import PortalRequest
 
 _CODE = re.compile(r"(?:(?:[ĐD]T|YK)\W*)?(?:[0-9][ .-]?){7,}", re.IGNORECASE)  # of anything sent
 

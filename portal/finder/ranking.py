@@ -5,13 +5,15 @@ terms are its indexed words. An act is a legal act, the library is the office's 
 texts, and a paper is a published document of a session.
 """
 
+from collections.abc import Iterator
 from functools import lru_cache
 from heapq import nlargest
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from office.kit.search.candidates import MAX_CANDIDATES, MAX_PHRASES, SAMPLE_SIZE
+from office.kit.search.question import Question
 from office.kit.search.rules import JOINT
 from office.kit.search.scoring import Scorer
 from office.kit.search.sources import joined
@@ -19,15 +21,10 @@ from office.library.search.passages import ENDED_ACT, Passage
 from office.publishing.resolutions.public import find_passages
 from office.publishing.sessions.public import find_pages
 from office.record.life.rules import OUTDATED
+from portal.council.entry import Entry
+from portal.kit.requests import PortalRequest
 from portal.kit.spelling import normalize_question, terms_of
 from portal.resolutions.search import passage_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from office.kit.search.question import Question
-    from portal.council.entry import Entry
-    from portal.kit.requests import PortalRequest
 
 MAX_SCANS = 24  # of all entries, so that a long question costs no more than a short one
 _cached_terms = lru_cache(maxsize=4096)(terms_of)

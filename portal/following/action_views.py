@@ -5,9 +5,10 @@ proves who they are. It is posted, so that it stands in no address and no cache.
 reporter `decides` whether the case is solved; others have only joined it.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 from sqlalchemy import select
+from starlette.responses import Response
 
 from db.engine import write
 from hub.errors import UserError
@@ -21,18 +22,11 @@ from office.feedback.photos.storage import store_photo
 from office.feedback.public import ViewerKind, public_case
 from office.feedback.rules import GROUNDS, RATINGS, State, Verdict, check_state
 from office.feedback.tables import FeedbackCase, Reporter, reporters
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.formats import parse_id
 from office.kit.zalo.consent import agree, stop
 from portal.following.rendering import case_page, draw, get_case, may_judge, reporter_page
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from starlette.responses import Response
-
-    from office.kit.changes import Change
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 ACTS_AN_HOUR = 120  # from one address
 

@@ -4,7 +4,8 @@ The page is not cached, because it holds a new secret key for that person.
 """
 
 import secrets
-from typing import TYPE_CHECKING
+
+from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.web.typed_text import within
@@ -14,12 +15,8 @@ from office.feedback.public import public_case
 from office.feedback.rules import OPEN
 from office.kit.forms.fields import normalize_email, normalize_phone
 from portal.following.rendering import draw, get_case, reporter_page
+from portal.kit.requests import PortalRequest
 from portal.receipts.cookies import remember_report
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from portal.kit.requests import PortalRequest
 
 
 def page(request: PortalRequest, refusal: UserError | None = None) -> Response:

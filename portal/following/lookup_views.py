@@ -3,15 +3,11 @@
 The form is posted, since a link holds the reporter's secret key.
 """
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from hub.errors import UserError
 from portal.following.rendering import draw, open_case
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 
 def page(request: PortalRequest) -> Response:

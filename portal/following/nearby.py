@@ -4,11 +4,11 @@ A case is a problem that a citizen has reported, and its mark is the status show
 """
 
 from collections import Counter
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 from urllib.parse import urlencode
 
-from sqlalchemy import select
-from starlette.responses import JSONResponse
+from sqlalchemy import Connection, select
+from starlette.responses import JSONResponse, Response
 
 from office.feedback import store
 from office.feedback.positions import public_near
@@ -18,20 +18,13 @@ from office.feedback.tables import FeedbackCase, cases
 from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.maps.queries import commune_at, has_map, middle_of
+from office.maps.shapes import Point
 from office.places.queries import commune_names
 from portal.following.rendering import draw
 from portal.following.rules import point_in
+from portal.kit.requests import PortalRequest
 
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from office.maps.shapes import Point
-    from portal.kit.requests import PortalRequest
-
-    Found = Sequence[tuple[int | None, FeedbackCase]]
+type Found = Sequence[tuple[int | None, FeedbackCase]]
 
 AROUND_METRES, A_PAGE, TO_JOIN = 1000, 20, 2
 GROUPS = ("done", "answered", "open", "late")

@@ -5,7 +5,10 @@ key is secret. Only the first reporter `decides` whether it is solved. A pass is
 short-lived token in a photo's address, which shows it before the case is public.
 """
 
-from typing import TYPE_CHECKING
+from datetime import date, datetime
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.clock import localtime
 from hub.errors import UserError
@@ -16,26 +19,17 @@ from office.feedback import identity, store, switches
 from office.feedback.additions import LONGEST_REMARK, MOST_ADDITIONS
 from office.feedback.links import find_key_holder, key_in
 from office.feedback.previews import new_pass
-from office.feedback.public import ViewerKind, main_case, public_case
-from office.feedback.public_history import public_history
+from office.feedback.public import PublicCase, ViewerKind, main_case, public_case
+from office.feedback.public_history import PublicEvent, public_history
 from office.feedback.rules import OPEN, RATINGS, State, Step, format_code
 from office.feedback.screening.deadlines import due_by
+from office.feedback.tables import FeedbackCase, Reporter
 from office.kit.formats import format_weekday
 from office.kit.zalo.consent import summarize
+from office.submissions.tracks import Status
 from portal.following.rules import code_of
 from portal.kit.rendering import render, status_of
-
-if TYPE_CHECKING:
-    from datetime import date, datetime
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from office.feedback.public import PublicCase
-    from office.feedback.public_history import PublicEvent
-    from office.feedback.tables import FeedbackCase, Reporter
-    from office.submissions.tracks import Status
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 
 def get_case(connection: Connection, raw_value: str) -> FeedbackCase:

@@ -2,13 +2,10 @@
 
 import re
 import unicodedata
-from typing import TYPE_CHECKING
 
 from hub.errors import UserError
 from office.feedback.rules import code_in
-
-if TYPE_CHECKING:
-    from office.maps.shapes import Point
+from office.maps.shapes import Point
 
 _LOOK_ALIKE = str.maketrans("OoIl", "0011")
 

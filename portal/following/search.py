@@ -6,35 +6,28 @@ A report is stored as a case. Its terms are its words as the search compares the
 erasure of personal data from a row and from the log.
 """
 
+from collections.abc import Collection, Iterator
+from datetime import date
 from threading import Lock
-from typing import TYPE_CHECKING
 from weakref import WeakKeyDictionary
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from db.engine import chunked
 from hub.catalogue import LANGUAGES, text
 from hub.errors import UserError
 from office.feedback import store
-from office.feedback.public import public_cases
+from office.feedback.public import PublicCase, public_cases
 from office.feedback.tables import FeedbackCase, answers, cases
 from office.kit.database.records import fetch_all
 from office.kit.database.tables import changed_rows, changes, redactions
+from office.kit.search.rules import Query
 from office.kit.search.sources import joined
 from portal.council.entry import Entry
 from portal.kit.modules import link_on
+from portal.kit.portal import Portal
+from portal.kit.requests import PortalRequest
 from portal.kit.spelling import terms_of
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.feedback.public import PublicCase
-    from office.kit.search.rules import Query
-    from portal.kit.portal import Portal
-    from portal.kit.requests import PortalRequest
 
 KINDS = {"report": "finder.kind_report"}
 WAIT_SECONDS = 10

@@ -4,9 +4,8 @@ A pass is a signed, short-lived token that shows a case to its reporter or a cle
 public.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
+from sqlalchemy import Connection
 from starlette.responses import RedirectResponse, Response
 
 from hub.errors import NotFound, UserError
@@ -14,16 +13,12 @@ from office.feedback import answers, identity, store
 from office.feedback.previews import get_viewer_kind
 from office.feedback.public import ViewerKind, public_case
 from office.feedback.rules import AnswerState, State
+from office.feedback.tables import FeedbackCase
 from office.kit.files.content import read_stored_file
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
 from portal.following.rendering import case_page, draw, get_case
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.feedback.tables import FeedbackCase
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 
 def case(request: PortalRequest) -> Response:

@@ -1,15 +1,11 @@
 """The home page. Each part of the portal that has a `teaser.py` adds a short section to it."""
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from portal.council.layout import render_page
 from portal.kit.page import Page
+from portal.kit.requests import PortalRequest
 from portal.parts import part_modules
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from portal.kit.requests import PortalRequest
 
 
 def home(request: PortalRequest) -> Response:

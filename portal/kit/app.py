@@ -1,13 +1,14 @@
 """The portal's ASGI application."""
 
 import asyncio
+from collections.abc import Awaitable, Iterable
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 from starlette.requests import ClientDisconnect, Request
 from starlette.responses import Response
 from starlette.routing import compile_path
+from starlette.types import Receive, Scope, Send
 
 from hub.auth.limits import address_key
 from hub.errors import NotFound, UserError
@@ -20,18 +21,12 @@ from portal.kit.handlers import (
     handle_post,
     with_client_details,
 )
+from portal.kit.page import ErrorHandler, Page
+from portal.kit.portal import Portal
 from portal.kit.preferences import read_preferences
 from portal.kit.rendering import error_response
+from portal.kit.requests import PortalRequest
 from portal.kit.streams import Streams
-
-if TYPE_CHECKING:
-    from collections.abc import Awaitable, Iterable
-
-    from starlette.types import Receive, Scope, Send
-
-    from portal.kit.page import ErrorHandler, Page
-    from portal.kit.portal import Portal
-    from portal.kit.requests import PortalRequest
 
 SECURITY_HEADERS = HEADERS | {
     "content-security-policy": POLICY.format(socket=""),

@@ -4,18 +4,15 @@ The hub is the server that runs the sitting in the hall. A bulletin is the compl
 sends to the portal. It is stale once the hub has been silent for `SILENT_SECONDS`.
 """
 
+from collections.abc import Callable
 from math import inf
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from hub.bulletin import Bulletin, Sitting
 from hub.feed import SILENT_SECONDS
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.media_frames import Caption
+from hub.media_frames import Caption
 
 MAX_CAPTIONS = 4
 

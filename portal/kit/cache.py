@@ -2,6 +2,7 @@
 
 import gzip
 from collections import OrderedDict, deque
+from collections.abc import Callable
 from hashlib import blake2b
 from itertools import islice
 from threading import Lock
@@ -10,8 +11,6 @@ from typing import TYPE_CHECKING, NamedTuple
 from msgspec import Struct
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-
     from starlette.responses import Response
 
 Headers = list[tuple[bytes, bytes]]

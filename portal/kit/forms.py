@@ -4,19 +4,16 @@ import io
 import re
 import secrets
 import unicodedata
-from typing import TYPE_CHECKING
 
 from hub.errors import UserError
 from hub.web.download import safe_name
+from hub.web.requests import Upload
 from office.feedback.photos.storage import prepare_photo
 from office.kit.files.file_types import detect_type
 from office.kit.forms.fields import normalize_email, normalize_phone
 from office.submissions.store import Content
 from portal.kit.proof_of_work import KEY
-
-if TYPE_CHECKING:
-    from hub.web.requests import Upload
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 MAX_TEXT = 5000
 MAX_LINE = 200

@@ -1,18 +1,16 @@
 """Group commit: writes from many threads share statements, a transaction and one disk sync."""
 
 import time
+from collections.abc import Callable, Sequence
 from concurrent.futures import Future, wait
 from threading import Lock, Thread
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
+
+from sqlalchemy import Connection, Engine
 
 from db.engine import write
 from hub.errors import UserError
 from office.kit.registry import secrecy_slices
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
-    from sqlalchemy import Connection, Engine
 
 Outcome = tuple[Any, Exception | None]
 WAIT_SECONDS = 30

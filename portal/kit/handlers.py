@@ -2,9 +2,9 @@
 
 import asyncio
 import logging
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
 from urllib.parse import quote
 
 from msgspec.structs import replace
@@ -13,6 +13,9 @@ from sqlalchemy.exc import InterfaceError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 from starlette.exceptions import HTTPException
 from starlette.formparsers import MultiPartException
+from starlette.requests import Request
+from starlette.responses import Response
+from starlette.types import Message, Receive
 
 from hub.errors import NotFound, UserError
 from hub.web.requests import parse_form
@@ -21,21 +24,12 @@ from hub.web.typed_text import normalized, with_unsent
 from office.kit.council.profile import call_with_profile
 from office.kit.council.serving import serving
 from office.kit.files import viruses
+from portal.kit.cache import CacheKey
 from portal.kit.modules import link_on
-from portal.kit.page import MAX_PHOTO_FORM_BYTES
+from portal.kit.page import MAX_PHOTO_FORM_BYTES, Handler, Page
+from portal.kit.portal import Portal
 from portal.kit.rendering import error_response
 from portal.kit.requests import PortalRequest
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from starlette.requests import Request
-    from starlette.responses import Response
-    from starlette.types import Message, Receive
-
-    from portal.kit.cache import CacheKey
-    from portal.kit.page import Handler, Page
-    from portal.kit.portal import Portal
 
 log = logging.getLogger(__name__)
 LONG_FIELDS = ("text", "words", "said")  # the names of all text areas

@@ -6,7 +6,8 @@ identifies one form, so that a repeat is stored once. Sealed means encrypted.
 """
 
 import io
-from contextlib import ExitStack
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import AbstractContextManager, ExitStack
 from contextvars import Context, copy_context
 from functools import cached_property
 from hashlib import sha256
@@ -15,35 +16,31 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import json
 from msgspec.structs import replace
+from sqlalchemy import Connection, Engine
 
+from hub.auth.keys import Key
 from hub.auth.limits import address_key
 from hub.errors import UserError
+from hub.settings import Settings
 from office.documents.pipeline.erasure import discard
 from office.feedback import identity, intake, store, switches
+from office.feedback.intake import Report
 from office.feedback.photos.storage import prepare_photo
-from office.kit.changes import change_within
+from office.feedback.switches import Switches
+from office.feedback.tables import FeedbackCase
+from office.kit.changes import Change, change_within
 from office.kit.files.content import FileInfo, inspect_file, mark_intact, put_file, register_files
 from office.submissions import store as submissions
 from office.submissions.files import save_sealed
+from office.submissions.store import Content, NewSubmission, SealedFile
 from portal.kit.group_commit import GroupWriter
 from portal.kit.proof_of_work import KEY, is_valid_proof
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Sequence
-    from contextlib import AbstractContextManager
-
-    from sqlalchemy import Connection, Engine
-
-    from hub.auth.keys import Key
-    from hub.settings import Settings
-    from office.feedback.intake import Report
-    from office.feedback.switches import Switches
-    from office.feedback.tables import FeedbackCase
-    from office.kit.changes import Change
-    from office.submissions.store import Content, NewSubmission, SealedFile
     from portal.kit.requests import PortalRequest
 
-    LimitRules = Sequence[tuple[str, int, str]]  # name, requests per hour, client
+
+type LimitRules = Sequence[tuple[str, int, str]]  # name, requests per hour, client
 
 REPORTS_PER_DEVICE = 12  # reports an hour
 UNPROVEN_TOTAL_FACTOR = 30  # the total limit without proof, as a multiple of one address's

@@ -3,18 +3,13 @@
 A module is a group of features that a council can switch off in its profile.
 """
 
+from collections.abc import Callable
 from threading import Lock
-from typing import TYPE_CHECKING
 
-from office.kit.council.profile import current_profile
+from sqlalchemy import Engine
+
+from office.kit.council.profile import Profile, current_profile
 from office.kit.council.store import last_profile, load_profile
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Engine
-
-    from office.kit.council.profile import Profile
 
 FRESH_SECONDS = 1.0
 # Paths with these beginnings are served while one of the modules is on.

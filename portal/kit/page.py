@@ -1,19 +1,20 @@
 """The route declaration of a portal page."""
 
+from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
-if TYPE_CHECKING:
-    from collections.abc import Callable
+from hub.errors import UserError
 
+if TYPE_CHECKING:
     from starlette.responses import Response
 
-    from hub.errors import UserError
     from portal.kit.requests import PortalRequest
 
-    Handler = Callable[[PortalRequest], Response]
-    ErrorHandler = Callable[[PortalRequest, UserError], Response]
+
+type Handler = Callable[[PortalRequest], Response]
+type ErrorHandler = Callable[[PortalRequest, UserError], Response]
 
 MAX_PHOTO_FORM_BYTES = 24 << 20  # three photos that the browser has not resized
 

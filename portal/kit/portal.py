@@ -1,21 +1,17 @@
 """The state that all requests to one portal process share."""
 
+from collections.abc import Callable
 from time import monotonic
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Engine
 
 from hub.clock import machine_time
+from hub.settings import Settings
 from portal.kit.bulletins import BulletinStore
 from portal.kit.cache import Cache
 from portal.kit.intake import Intake
 from portal.kit.limits import RateLimits
 from portal.kit.modules import ProfileCache
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
 
 
 class Portal:

@@ -5,17 +5,12 @@ own, and passes a handler only those of `Page.cookies`.
 """
 
 import re
-from typing import TYPE_CHECKING
 
-from starlette.responses import RedirectResponse
+from starlette.responses import RedirectResponse, Response
 
 from hub.catalogue import LANGUAGES
 from hub.web.security import YEAR
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 COOKIE = "nt-portal"
 _COOKIE_VALUE = re.compile(rf"(?:^|; *){COOKIE}=({'|'.join(LANGUAGES)})(-large)?".encode())

@@ -1,12 +1,11 @@
 """Render templates and error responses."""
 
 from functools import cache, partial
-from typing import TYPE_CHECKING
 
 from jinja2 import Environment, FileSystemLoader, PackageLoader, PrefixLoader
-from starlette.responses import HTMLResponse, JSONResponse
+from starlette.responses import HTMLResponse, JSONResponse, Response
 
-from hub.errors import NOT_FOUND
+from hub.errors import NOT_FOUND, UserError
 from hub.web.rendering import create_environment, error_message
 from office import library
 from office.kit.council.profile import module_on
@@ -15,13 +14,8 @@ from office.kit.jobs import Retry
 from portal.kit.forms import MAX_ATTACHMENTS
 from portal.kit.modules import link_on
 from portal.kit.page import MAX_PHOTO_FORM_BYTES
+from portal.kit.requests import PortalRequest
 from portal.kit.staticfiles import part_folders, static_url
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.errors import UserError
-    from portal.kit.requests import PortalRequest
 
 STATUS = {
     NOT_FOUND: 404,

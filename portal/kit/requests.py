@@ -1,24 +1,19 @@
 """The request object that portal handlers receive."""
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING
+from datetime import date
 
 from msgspec import Struct
+from sqlalchemy import Engine
 from starlette.responses import RedirectResponse, Response
 
 from hub.auth.limits import address_key
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.settings import Settings
 from hub.web.requests import Upload
 from portal.kit.portal import Portal
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
 
 
 class PortalRequest(Struct, frozen=True, kw_only=True):

@@ -8,17 +8,14 @@ A text's terms are its words as the index stores them. A question is a parsed se
 
 import re
 from functools import lru_cache
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
 from hub.meeting.sitting import names
 from office.kit.search import rules
+from office.kit.search.question import Question
 from office.kit.search.rules import Piece, Query
 from office.kit.search.spelling import ABBREVIATIONS, i_to_y, normalize_terms, y_to_i
-
-if TYPE_CHECKING:
-    from office.kit.search.question import Question
 
 
 def matches_name(raw_query: str, name: str) -> bool:

@@ -5,16 +5,13 @@ import re
 from functools import cache
 from hashlib import sha256
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from starlette.responses import Response
 
 from hub.errors import NotFound
 from hub.web.rendering import STATIC, STYLE
 from hub.web.security import YEAR
-
-if TYPE_CHECKING:
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 ROOT = Path(__file__).parents[1]
 # Each is served as one file, after the design tokens, to save requests on a slow connection.

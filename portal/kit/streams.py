@@ -8,6 +8,7 @@ import asyncio
 import logging
 import random
 from collections import Counter
+from collections.abc import Awaitable, Callable, Hashable, Iterator
 from contextlib import contextmanager, suppress
 from time import monotonic
 from typing import TYPE_CHECKING
@@ -15,16 +16,14 @@ from typing import TYPE_CHECKING
 from msgspec import json
 
 from hub.errors import UserError
+from portal.kit.bulletins import BulletinStore
 
 if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable, Hashable, Iterator
-
     from starlette.responses import Response
     from starlette.types import Receive, Send
 
-    from portal.kit.bulletins import BulletinStore
 
-    Render = Callable[[], Awaitable[Response]]
+type Render = Callable[[], Awaitable[Response]]
 
 log = logging.getLogger(__name__)
 POLL_SECONDS = 0.05

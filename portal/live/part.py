@@ -4,18 +4,15 @@ A region is a piece of either that changes, such as the speaker or the last resu
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
 
 from starlette.responses import JSONResponse, Response
 
 from portal.broadcast.player import mode_of
 from portal.council.layout import render_page
 from portal.kit.page import Page
+from portal.kit.requests import PortalRequest
 from portal.live.public_state import get_live_view, takes_questions
 from portal.live.regions import BAND, PAGE, regions
-
-if TYPE_CHECKING:
-    from portal.kit.requests import PortalRequest
 
 
 def live(request: PortalRequest) -> Response:

@@ -5,8 +5,6 @@ business is what is going on: the item, the speaker, the vote and the results. `
 suspended, closed (to the public) or none. `under` lists the agenda items that something belongs to.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct
 from msgspec.structs import replace
 
@@ -17,9 +15,7 @@ from hub.meeting.base import SECOND
 from office.convening.queries import on_paper
 from office.publishing.sessions import public
 from office.voter_questions.queries import open_session
-
-if TYPE_CHECKING:
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 MINUTE = 60 * SECOND
 RESULT_STAYS = 30 * SECOND  # in the speaker's place

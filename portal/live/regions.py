@@ -1,14 +1,11 @@
 """The pieces of a page that change, each drawn by its macro in `regions.html`."""
 
 from functools import partial
-from typing import TYPE_CHECKING
 
 from office.publishing.sessions.public import word_kind, word_result, word_subjects
 from portal.kit.rendering import templates
-
-if TYPE_CHECKING:
-    from portal.kit.requests import PortalRequest
-    from portal.live.public_state import LiveView
+from portal.kit.requests import PortalRequest
+from portal.live.public_state import LiveView
 
 BAND = ("status", "now", "result", "strip")
 PAGE = ("status", "heading", "floor", "captions", "note", "results", "coming")

@@ -1,13 +1,9 @@
 """The live section (the band) on the home page while the council sits. It has the page's h1."""
 
-from typing import TYPE_CHECKING
-
 from portal.broadcast.player import mode_of
+from portal.kit.requests import PortalRequest
 from portal.live.public_state import get_live_view, takes_questions
 from portal.live.regions import BAND, regions
-
-if TYPE_CHECKING:
-    from portal.kit.requests import PortalRequest
 
 
 def teaser(request: PortalRequest) -> dict[str, object]:

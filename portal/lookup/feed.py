@@ -1,19 +1,15 @@
 """One petition's events as an Atom feed."""
 
+from collections.abc import Iterator
 from datetime import UTC, datetime, time, timedelta
 from hashlib import sha256
-from typing import TYPE_CHECKING
 
 from office.kit.shortcuts import truthy_or_404
 from office.publishing.petitions.public import PetitionProgress, course
 from portal.feeds.atom import News, as_feed
+from portal.kit.requests import PortalRequest
 from portal.lookup.history import Event, events_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from portal.kit.requests import PortalRequest
-    from portal.opendata.published import PublicData
+from portal.opendata.published import PublicData
 
 
 def feed(public: PublicData) -> bytes:

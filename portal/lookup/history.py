@@ -4,12 +4,11 @@
 comes with an answer.
 """
 
+from collections.abc import Iterator, Sequence
 from datetime import date
 from typing import TYPE_CHECKING, NamedTuple
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
     from office.publishing.outcomes.proofs import Proof
     from office.publishing.petitions.public import PetitionProgress
     from office.publishing.promises.public import PublishedPromise

@@ -4,8 +4,6 @@ A letter is a citizen's complaint or denunciation, a submission is something sen
 portal, and a case is a reported problem on site. A petition's course is its current progress.
 """
 
-from typing import TYPE_CHECKING
-
 from starlette.responses import RedirectResponse, Response
 
 from hub.auth.limits import address_key
@@ -24,15 +22,13 @@ from portal.council.paging import Paged
 from portal.following.rendering import open_case
 from portal.kit.page import Page
 from portal.kit.rendering import status_of
+from portal.kit.requests import PortalRequest
 from portal.lookup.codes import read_code
 from portal.lookup.feed import feed
 from portal.lookup.history import events_of
 from portal.opendata.responses import data_page
 from portal.receipts.rendering import status_page
 from portal.sessions.texts import day_of
-
-if TYPE_CHECKING:
-    from portal.kit.requests import PortalRequest
 
 LETTERS_AN_HOUR = 60  # from one address; a code has twelve secret digits
 UNKNOWN = ("lookup.no_petition", "lookup.no_letter", "following.unknown")

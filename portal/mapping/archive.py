@@ -4,18 +4,13 @@ If files are stored in a bucket or a database, the archive is copied to the disk
 """
 
 import secrets
+from pathlib import Path
 from threading import Lock
-from typing import TYPE_CHECKING
 
 from hub.errors import UserError
+from hub.settings import Settings
 from office.kit.files.content import storage_key
-from office.kit.files.store import FolderStore, open_store, store_errors
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from hub.settings import Settings
-    from office.kit.files.store import Store
+from office.kit.files.store import FolderStore, Store, open_store, store_errors
 
 _copying = Lock()
 

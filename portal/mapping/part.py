@@ -3,8 +3,6 @@
 The inset is the small drawing of Vietnam's archipelagos. The archive is the file of map tiles.
 """
 
-from typing import TYPE_CHECKING
-
 from starlette.responses import FileResponse, JSONResponse, Response
 
 from hub.errors import NotFound
@@ -13,14 +11,12 @@ from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
 from office.maps.islands import INSET_HEIGHT, INSET_WIDTH, inset
 from office.maps.queries import TILES, middle_of, source_of
+from office.maps.tables import MapSource
 from portal.kit.page import Page
+from portal.kit.requests import PortalRequest
 from portal.kit.staticfiles import static_url
 from portal.mapping.archive import path_of
 from portal.mapping.style import style_of
-
-if TYPE_CHECKING:
-    from office.maps.tables import MapSource
-    from portal.kit.requests import PortalRequest
 
 INSET = "/map/islands.svg"
 WORDS = ("title", "title_to_choose", "islands", "closer", "farther")

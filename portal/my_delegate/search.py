@@ -1,12 +1,8 @@
 """Puts the form for writing to a delegate in the portal's search, while it takes messages."""
 
-from typing import TYPE_CHECKING
-
 from office.delegate_messages.queries import takes_messages
 from portal.council.entry import Entry
-
-if TYPE_CHECKING:
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 
 def entries(request: PortalRequest) -> list[Entry]:

@@ -1,7 +1,8 @@
 """A voter finds their delegate and writes to them."""
 
 from itertools import groupby
-from typing import TYPE_CHECKING
+
+from starlette.responses import Response
 
 from hub.errors import UserError
 from office.delegate_messages import operations, queries
@@ -9,14 +10,10 @@ from office.delegate_messages.track import TRACK
 from portal.council.layout import render_page
 from portal.kit.forms import form_key, read_content, read_files, read_line
 from portal.kit.rendering import status_of
+from portal.kit.requests import PortalRequest
 from portal.receipts.rendering import receipt
 from portal.sessions.delegate_search import search_delegates
 from portal.sessions.texts import FOR_TEMPLATES
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from portal.kit.requests import PortalRequest
 
 
 def start(request: PortalRequest) -> Response:

@@ -1,8 +1,8 @@
 """One answer as JSON or XML, and errors as the standard has them."""
 
 import re
+from collections.abc import Callable
 from itertools import starmap
-from typing import TYPE_CHECKING
 from xml.sax.saxutils import escape
 
 import msgspec
@@ -12,11 +12,7 @@ from starlette.responses import Response
 from hub.catalogue import LANGUAGES
 from hub.errors import UserError
 from portal.kit.rendering import status_of
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 TYPES = {"json": "application/json", "xml": "text/xml"}
 # What XML calls the items of each list.

@@ -1,11 +1,12 @@
 """Builds the SQL for the reports (cases) that an Open311 request asks for."""
 
 import re
+from collections.abc import Iterator
 from datetime import datetime, timedelta
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import parse_qsl
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Select, select
 
 from hub.clock import localtime
 from hub.errors import UserError
@@ -15,14 +16,8 @@ from office.feedback.rules import code_in
 from office.feedback.store import IS_OPEN
 from office.feedback.tables import cases
 from office.kit.formats import parse_id
+from portal.kit.requests import PortalRequest
 from portal.open311.services import require_kind
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import ColumnElement, Select
-
-    from portal.kit.requests import PortalRequest
 
 SPAN, MOST = timedelta(days=90), 1000
 RECEIVED, UPDATED = ("start_date", "end_date"), ("updated_after", "updated_before")

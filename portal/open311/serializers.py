@@ -4,8 +4,10 @@ Everything shown comes from `office.feedback.public`. A case's mark is its displ
 main case is the one that it was merged into.
 """
 
-from datetime import datetime, time
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Sequence
+from datetime import date, datetime, time
+
+from sqlalchemy import Connection
 
 from hub.clock import localtime
 from hub.errors import UserError
@@ -16,15 +18,8 @@ from office.feedback.rules import OPEN
 from office.feedback.tables import FeedbackCase
 from office.kit.database.records import fetch_all
 from office.kit.tables.cells import format_value
+from portal.kit.requests import PortalRequest
 from portal.open311.queries import build_query
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from portal.kit.requests import PortalRequest
 
 LONGEST = 4000  # characters of a description, by the standard
 

@@ -1,14 +1,10 @@
 """Discovery, and the kinds of report as services."""
 
-from typing import TYPE_CHECKING
-
 from hub.errors import UserError
 from office.feedback.intake import KINDS
 from office.places.queries import gazetteer
+from portal.kit.requests import PortalRequest
 from portal.open311.formats import TYPES
-
-if TYPE_CHECKING:
-    from portal.kit.requests import PortalRequest
 
 PATH = "/open311/v2"
 CHANGESET = "2026-12-26T00:00:00Z"  # change it with what discovery says

@@ -1,9 +1,9 @@
 """Takes a report from an app. A `media_url` is kept as text and never fetched."""
 
-from typing import TYPE_CHECKING
 from zlib import crc32
 
 import msgspec
+from sqlalchemy import Connection
 
 from hub.auth.limits import address_key
 from hub.errors import UserError
@@ -17,16 +17,12 @@ from office.kit.forms.fields import normalize_phone
 from office.kit.tables.cells import tidy
 from office.maps.geojson import VIETNAM
 from office.maps.queries import commune_at
+from office.maps.shapes import Point
 from office.places.queries import commune_on, gazetteer
+from office.places.rules import Commune
+from portal.kit.requests import PortalRequest
 from portal.open311.serializers import LONGEST, notice
 from portal.open311.services import PATH, require_kind
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.maps.shapes import Point
-    from office.places.rules import Commune
-    from portal.kit.requests import PortalRequest
 
 LONGEST_LINE = 900
 

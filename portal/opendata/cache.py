@@ -1,7 +1,6 @@
 """Keeps whole datasets ready to send. They are too large for the cache of pages."""
 
 from threading import Lock
-from typing import TYPE_CHECKING
 from weakref import WeakKeyDictionary
 
 from sqlalchemy import func, select
@@ -12,13 +11,11 @@ from hub.meeting.base import SECOND
 from office.kit.database.tables import redactions
 from office.publishing.editions import stamp
 from portal.kit.cache import EncodedResponse, encode_response
+from portal.kit.portal import Portal
+from portal.kit.requests import PortalRequest
+from portal.opendata.datasets import Write
 from portal.opendata.formats import answer
 from portal.opendata.published import PublicData, open_public_data
-
-if TYPE_CHECKING:
-    from portal.kit.portal import Portal
-    from portal.kit.requests import PortalRequest
-    from portal.opendata.datasets import Write
 
 AN_HOUR = 600  # downloads from one address
 FRESH = 60 * SECOND  # progress and deadlines move without a new edition

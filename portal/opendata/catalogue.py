@@ -3,7 +3,6 @@
 Each term of another vocabulary is given its class, so that a validator needs no network.
 """
 
-from typing import TYPE_CHECKING
 from urllib.parse import quote
 
 from rdflib import DCAT, DCTERMS, FOAF, RDF, RDFS, SKOS, Graph, Literal, Namespace, URIRef
@@ -13,11 +12,9 @@ from office.publishing.editions import kind_on
 from office.record.archive import akoma
 from portal.opendata.datasets import DATASETS, Download
 from portal.opendata.formats import TYPES, ending
+from portal.opendata.published import PublicData
 
-if TYPE_CHECKING:
-    from portal.opendata.published import PublicData
-
-    Properties = dict[URIRef, URIRef | Literal | list[URIRef] | list[Literal]]
+type Properties = dict[URIRef, URIRef | Literal | list[URIRef] | list[Literal]]
 
 AUTHORITY = "http://publications.europa.eu/resource/authority"
 MEDIA_TYPES = "http://www.iana.org/assignments/media-types"

@@ -1,6 +1,6 @@
 """The one list of datasets and their files. Routes, page and catalogue are all made from it."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Iterable
 
 from msgspec import Struct, json
 
@@ -9,16 +9,11 @@ from portal.open311.services import PATH as OPEN311
 from portal.opendata import outcome_records as outcomes
 from portal.opendata import popolo, texts
 from portal.opendata import session_records as records
-from portal.opendata.formats import build_zip, table
+from portal.opendata.formats import DataRecord, Files, build_zip, table
+from portal.opendata.published import PublicData
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-
-    from portal.opendata.formats import DataRecord, Files
-    from portal.opendata.published import PublicData
-
-    Read = Callable[[PublicData], Iterable[DataRecord]]
-    Write = Callable[[PublicData], bytes]
+type Read = Callable[[PublicData], Iterable[DataRecord]]
+type Write = Callable[[PublicData], bytes]
 
 
 class Download(Struct, frozen=True):

@@ -1,17 +1,15 @@
 """Records as CSV, files as one archive, and the type of each file."""
 
+from collections.abc import Iterable
 from datetime import date
 from hashlib import sha256
 from io import BytesIO
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 from starlette.responses import Response
 
 from hub.record.question_tables import as_csv
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
 
 DataRecord = dict[str, Any]
 Files = dict[str, bytes]

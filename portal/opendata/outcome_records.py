@@ -5,19 +5,14 @@ the council. Feedback is citizens' reports of problems on site, each of which is
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Iterator
 
-from office.official.document import Paragraph, Table
+from office.official.document import Block, Paragraph, Table
 from office.official.inline_styles import display_block
 from office.publishing.petitions.public import statuses_by_key
+from office.publishing.resolutions.public import PublishedResolution
 from portal.opendata.formats import DataRecord, pick_fields
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from office.official.document import Block
-    from office.publishing.resolutions.public import PublishedResolution
-    from portal.opendata.published import PublicData
+from portal.opendata.published import PublicData
 
 _RESOLUTION = "key notation title day normative effective expires force session item version"
 _PROMISE = "key session body text day due kept_on disputed fields places version"

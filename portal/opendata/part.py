@@ -1,18 +1,14 @@
 """The addresses of open data."""
 
 from functools import partial
-from typing import TYPE_CHECKING
 
 from portal.kit.page import Page
 from portal.opendata.cache import download
-from portal.opendata.datasets import WRITERS, everything
+from portal.opendata.datasets import WRITERS, Write, everything
+from portal.opendata.published import PublicData
 from portal.opendata.responses import FRESH, data_page
 from portal.opendata.single import SINGLES
 from portal.opendata.views import page
-
-if TYPE_CHECKING:
-    from portal.opendata.datasets import Write
-    from portal.opendata.published import PublicData
 
 
 def catalogue(syntax: str, public: PublicData) -> bytes:

@@ -1,16 +1,12 @@
 """Persons, posts and votes in Popolo, which parliamentary monitoring sites read."""
 
+from collections.abc import Iterator
 from hashlib import sha256
-from typing import TYPE_CHECKING
 
+from office.publishing.sessions.public import Delegate, Session, Vote
 from portal.opendata.formats import DataRecord, pick_fields
+from portal.opendata.published import PublicData
 from portal.opendata.session_records import box_of, candidates_of, described
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from office.publishing.sessions.public import Delegate, Session, Vote
-    from portal.opendata.published import PublicData
 
 COUNCIL = "council"
 ROLE = "Đại biểu"

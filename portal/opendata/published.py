@@ -1,11 +1,12 @@
 """What is public at the moment of one request. Each kind is read once, when it is first needed."""
 
+from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import cached_property
-from typing import TYPE_CHECKING, Protocol
+from typing import Protocol
 from urllib.parse import quote
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from hub.catalogue import text
 from office.feedback.public import PublicCase, ViewerKind, public_head
@@ -29,14 +30,8 @@ from office.publishing.sessions.public import (
     record_of,
     sessions,
 )
+from portal.kit.requests import PortalRequest
 from portal.opendata.formats import DataRecord, pick_fields
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from portal.kit.requests import PortalRequest
 
 _PUBLIC_CASE = cases.c.public & cases.c.state.not_in(UNCOUNTED)
 

@@ -1,16 +1,12 @@
 """Serves a small file from the cache of pages, to programs on any site."""
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from portal.kit.page import Page
+from portal.kit.requests import PortalRequest
+from portal.opendata.datasets import Write
 from portal.opendata.formats import answer
 from portal.opendata.published import open_public_data
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from portal.kit.requests import PortalRequest
-    from portal.opendata.datasets import Write
 
 FRESH = 10  # seconds
 

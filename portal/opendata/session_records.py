@@ -5,19 +5,22 @@ present delegate's vote is missing, such as a lost connection. The `_ADDED` colu
 releases, and follow `url`.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from hub.catalogue import LANGUAGES
 from hub.meeting.kinds import Unreached
 from hub.verifiable.record import NOTICE
-from office.publishing.sessions.public import CHOICES, round_of, terms_of, word_result
+from office.publishing.sessions.public import (
+    CHOICES,
+    Session,
+    TermRecord,
+    Vote,
+    round_of,
+    terms_of,
+    word_result,
+)
 from portal.opendata.formats import DataRecord, pick_fields
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from office.publishing.sessions.public import Session, TermRecord, Vote
-    from portal.opendata.published import PublicData
+from portal.opendata.published import PublicData
 
 SESSION = "id name council term number kind venue starts ends stage mark version published"
 ITEM = "session id place title kind sitting parent stage presenter minutes started_at vote"

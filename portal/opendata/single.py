@@ -3,8 +3,6 @@
 Each has its page's path with `/data` before it and a file ending after it.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import json
 from msgspec.structs import replace
 
@@ -14,11 +12,9 @@ from office.kit.tables.words import normalize_text
 from office.publishing.resolutions.public import PublishedResolution, resolution
 from office.publishing.sessions.public import Session, Vote, session
 from portal.opendata import outcome_records, popolo, session_records, texts
+from portal.opendata.datasets import Write
 from portal.opendata.formats import table
-
-if TYPE_CHECKING:
-    from portal.opendata.datasets import Write
-    from portal.opendata.published import PublicData
+from portal.opendata.published import PublicData
 
 
 def _version(public: PublicData) -> int:

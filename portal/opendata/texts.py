@@ -3,19 +3,16 @@
 from datetime import timedelta
 from html import escape
 from itertools import groupby
-from typing import TYPE_CHECKING
 from xml.etree.ElementTree import Element
 
 from hub.catalogue import LANGUAGES
+from office.official.document import Official
 from office.publishing.sessions.public import Session, Sitting, Speech, Vote, word_result
 from office.record.archive import akoma
 from office.record.archive.akoma import add
 from office.record.archive.holdings import slug
-
-if TYPE_CHECKING:
-    from office.official.document import Official
-    from portal.opendata.formats import Files
-    from portal.opendata.published import PublicData
+from portal.opendata.formats import Files
+from portal.opendata.published import PublicData
 
 
 def acts(public: PublicData) -> Files:

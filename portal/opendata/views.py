@@ -1,22 +1,17 @@
 """The page that lists the datasets and the feeds."""
 
-from typing import TYPE_CHECKING
-
 from msgspec import json
+from starlette.responses import Response
 
 from office.kit.formats import format_number
 from office.places.queries import commune_names
 from office.publishing.editions import kind_on
 from portal.council.layout import render_page
+from portal.kit.requests import PortalRequest
 from portal.opendata.cache import AN_HOUR
 from portal.opendata.datasets import DATASETS
 from portal.opendata.popolo import vote_event
 from portal.opendata.published import PublicData, open_public_data
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from portal.kit.requests import PortalRequest
 
 
 def page(request: PortalRequest) -> Response:

@@ -5,9 +5,8 @@ secret that identifies the report, so that a repeat is stored once. Only a case'
 `decides` whether it is solved.
 """
 
-from typing import TYPE_CHECKING
-
-from starlette.responses import JSONResponse
+from sqlalchemy import Connection
+from starlette.responses import JSONResponse, Response
 
 from hub.clock import localtime
 from hub.errors import UserError
@@ -16,6 +15,7 @@ from office.feedback import identity, store
 from office.feedback.intake import KINDS, LONGEST_WORDS, Report
 from office.feedback.public import ViewerKind, main_case, public_head
 from office.feedback.rules import OPEN, State, format_code
+from office.feedback.tables import FeedbackCase
 from office.kit.formats import format_weekday, parse_id
 from office.kit.forms.fields import normalize_phone
 from office.maps.queries import commune_at, villages_of
@@ -23,15 +23,9 @@ from office.places.queries import commune_on
 from portal.following.rules import point_in
 from portal.kit.intake import KeyStatus, PreviousReport, read_key_status
 from portal.kit.rendering import render
+from portal.kit.requests import PortalRequest
 from portal.phone.views import form_without_script
 from portal.receipts.cookies import remember_report
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from office.feedback.tables import FeedbackCase
-    from portal.kit.requests import PortalRequest
 
 
 def send(request: PortalRequest) -> Response:

@@ -6,11 +6,11 @@ cached, because it holds the secret key of the new report.
 
 import json
 import secrets
-from typing import TYPE_CHECKING
 
-from starlette.responses import JSONResponse
+from starlette.responses import JSONResponse, Response
 
 from hub.catalogue import catalogue
+from hub.errors import UserError
 from office.citizen_inbox.queries import takes_submissions
 from office.feedback import switches
 from office.feedback.intake import KINDS, LONGEST_WORDS
@@ -20,12 +20,7 @@ from office.places.queries import commune_names
 from portal.following.rules import point_in
 from portal.kit.proof_of_work import KEY
 from portal.kit.rendering import render, status_of
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.errors import UserError
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 SCRIPTS = ("importing", "view", "photo", "pictures", "place", "outbox", "sent", "report")
 SPOKEN = (  # by the scripts

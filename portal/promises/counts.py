@@ -4,13 +4,10 @@ A verdict says whether a promise was kept. An outcome is more detailed, and says
 """
 
 from collections import Counter
+from collections.abc import Iterable
 from datetime import date
-from typing import TYPE_CHECKING
 
 from office.publishing.promises.public import Outcome, PublishedPromise, Verdict, count_verdicts
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
 
 _URGENCY = {Verdict.NOT_KEPT: 0, Verdict.OPEN: 1, Verdict.KEPT_LATE: 2, Verdict.KEPT: 2}
 

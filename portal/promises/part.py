@@ -1,6 +1,6 @@
 """The list of promises that bodies have made to the council, and one with its evidence."""
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from hub.errors import NotFound
 from office.kit.formats import parse_id
@@ -12,12 +12,8 @@ from office.publishing.sessions.public import sessions
 from portal.council.layout import render_page
 from portal.council.paging import Paged, url_with
 from portal.kit.page import Page
+from portal.kit.requests import PortalRequest
 from portal.promises.counts import count_failures, count_promises, urgent_first
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from portal.kit.requests import PortalRequest
 
 FACETS = ("body", "field", "place")
 

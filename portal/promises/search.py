@@ -1,14 +1,10 @@
 """Offers the public promises to the search."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from office.publishing.promises.public import promises
 from portal.council.entry import Entry, with_tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 
 def entries(request: PortalRequest) -> Iterator[Entry]:

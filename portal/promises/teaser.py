@@ -1,12 +1,8 @@
 """The promises that need watching most, for the home page."""
 
-from typing import TYPE_CHECKING
-
 from office.publishing.promises.public import promises
+from portal.kit.requests import PortalRequest
 from portal.promises.counts import count_promises, urgent_first
-
-if TYPE_CHECKING:
-    from portal.kit.requests import PortalRequest
 
 
 def teaser(request: PortalRequest) -> dict[str, object]:

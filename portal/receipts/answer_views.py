@@ -4,10 +4,9 @@ The code is a secret that a citizen got for something they sent. The subject is 
 a submission, or one reporter's share in a reported problem (a case).
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.web.download import file_response
@@ -27,16 +26,11 @@ from office.petitions.evaluation import voters
 from office.petitions.evaluation.places import places_of
 from office.petitions.rules import Confirmation
 from office.submissions import store, subjects
+from office.submissions.subjects import RequestSubject
+from office.submissions.tracks import Status
 from portal.following.rendering import reporter_page
+from portal.kit.requests import PortalRequest
 from portal.receipts.rendering import status_page
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from office.submissions.subjects import RequestSubject
-    from office.submissions.tracks import Status
-    from portal.kit.requests import PortalRequest
 
 REQUESTS_AN_HOUR = 120  # from one address
 

@@ -7,15 +7,13 @@ form's key is the random value that identifies it.
 """
 
 import re
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
+
+from starlette.responses import Response
 
 from hub.web.security import YEAR
 from portal.kit.proof_of_work import KEY
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 PATH = "/sent"
 PREFIX = "nt-sent-"

@@ -4,7 +4,7 @@ A citizen proves who they are with the code of something they sent. The subject 
 or report. A track is a kind of submission, with its own retention period.
 """
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.web.download import file_response
@@ -14,17 +14,13 @@ from office.kit.changes import change
 from office.sender_data.queries import copy_of, copy_open_until, find_sender
 from office.submissions import data_requests, subjects
 from office.submissions.data_requests import LIMITS, REPLY_LIMIT, Kind, State
+from office.submissions.subjects import RequestSubject
 from office.submissions.tracks import tracks
 from portal.council.layout import render_page
 from portal.kit.forms import FieldError, clean_text
 from portal.kit.modules import link_on
 from portal.kit.rendering import status_of
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from office.submissions.subjects import RequestSubject
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 REQUESTS_AN_HOUR = 60  # from one address
 MAX_NOTE = 1000

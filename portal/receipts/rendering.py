@@ -3,9 +3,8 @@
 A submission is something that a citizen sent through the portal, and its track is its kind.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
+from starlette.responses import Response
 
 from hub.clock import localtime
 from hub.errors import UserError
@@ -18,12 +17,8 @@ from office.submissions.codes import current_code
 from office.submissions.tracks import tracks
 from portal.council.layout import render_page
 from portal.kit.preferences import save_preferences
+from portal.kit.requests import PortalRequest
 from portal.receipts import cookies
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from portal.kit.requests import PortalRequest
 
 
 def receipt(request: PortalRequest, submission: int) -> Response:

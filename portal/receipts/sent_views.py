@@ -5,11 +5,10 @@ submission is anything else, and its track is its kind. Confidential ones, such 
 became a complaint (a letter), are left out unless the sender chose to list the submission.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct
 from msgspec.structs import replace
-from starlette.responses import JSONResponse
+from sqlalchemy import Connection
+from starlette.responses import JSONResponse, Response
 
 from office.citizen_inbox import receipts
 from office.citizen_inbox.queries import is_protected
@@ -28,14 +27,9 @@ from office.submissions.data_requests import DataRequest, Kind
 from office.submissions.tracks import tracks
 from portal.council.layout import render_page
 from portal.kit.modules import link_on
+from portal.kit.requests import PortalRequest
 from portal.receipts import cookies
 from portal.receipts.cookies import Remembered
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from portal.kit.requests import PortalRequest
 
 VIEWS_AN_HOUR = 600  # from one address; each checks codes
 MAX_LISTED = 100

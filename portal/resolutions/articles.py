@@ -6,21 +6,16 @@ is the number that begins one. A relation is a link to an act that amends this o
 amends.
 """
 
+from collections.abc import Sequence
 from itertools import groupby
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from office.documents.compare.clauses import Place
-from office.official.document import Paragraph, Style
+from office.official.document import Block, Paragraph, Style
 from office.publishing.resolutions.comparison import Passage, passages, text_of
-from office.publishing.resolutions.shapes import ANNEX
+from office.publishing.resolutions.shapes import ANNEX, PublishedResolution, Relation, Wording
 from office.record.archive.outline import id_of
 from office.record.resolutions.text.pieces import mark_in
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from office.official.document import Block
-    from office.publishing.resolutions.shapes import PublishedResolution, Relation, Wording
 
 
 class Part(NamedTuple):

@@ -4,23 +4,20 @@ A facet is one group of checkboxes: the legal status (`force`), the field or the
 """
 
 from collections import Counter
+from collections.abc import Sequence
 from functools import lru_cache
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 from urllib.parse import parse_qsl, urlencode
 
 from office.kit.search.rules import clean_query
+from office.publishing.resolutions.public import PublishedResolution
 from office.record.life.rules import PARTLY as PARTLY
 from office.similarity.questions import read_question
+from portal.council.entry import Entry
 from portal.finder.answers import find_answers
+from portal.kit.requests import PortalRequest
 from portal.kit.spelling import Search, terms_of
 from portal.resolutions.search import cited_as
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from office.publishing.resolutions.public import PublishedResolution
-    from portal.council.entry import Entry
-    from portal.kit.requests import PortalRequest
 
 FORCES = ("in_force", "amended", "uncertain", "not_yet", "suspended", "period_ended", "ended")
 FACETS = ("force", "field", "year")

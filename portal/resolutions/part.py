@@ -5,13 +5,15 @@ portal's publications of it. Its force is its legal status, and the grounds are 
 that. The act is its entry in the office's library of legal acts.
 """
 
-from typing import TYPE_CHECKING
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.errors import NotFound
 from hub.web.download import file_response
 from office.documents.compare.rules import merged_words
 from office.kit.files.content import stored_content
 from office.kit.formats import parse_id
+from office.library.acts import Act
 from office.publishing.conclusions.public import conclusions
 from office.publishing.petitions.public import find_by_keys
 from office.publishing.promises.public import promises
@@ -21,16 +23,10 @@ from office.publishing.sessions.public import session
 from portal.council.layout import render_page
 from portal.council.paging import Paged
 from portal.kit.page import Page
+from portal.kit.requests import PortalRequest
 from portal.resolutions.articles import changed_places, parts_of, place_name, section_id
 from portal.resolutions.filters import FACETS, FORCES, PARTLY, Filters
 from portal.resolutions.statuses import Statuses, describe_lapses
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from office.library.acts import Act
-    from portal.kit.requests import PortalRequest
 
 DRAWING = {
     entry.__name__: entry

@@ -5,25 +5,20 @@ found.
 """
 
 import re
+from collections.abc import Iterator
 from functools import lru_cache
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
 from hub.catalogue import text as translate
 from office.kit.search.sources import joined
+from office.library.search.passages import Passage
 from office.publishing.resolutions.comparison import text_of
-from office.publishing.resolutions.public import resolutions, searchable_act
+from office.publishing.resolutions.public import PublishedResolution, resolutions, searchable_act
+from office.publishing.resolutions.shapes import Wording
 from portal.council.entry import Entry, with_tasks
+from portal.kit.requests import PortalRequest
 from portal.resolutions.articles import parts_of, whole_text
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from office.library.search.passages import Passage
-    from office.publishing.resolutions.public import PublishedResolution
-    from office.publishing.resolutions.shapes import Wording
-    from portal.kit.requests import PortalRequest
 
 
 def entries(request: PortalRequest) -> Iterator[Entry]:

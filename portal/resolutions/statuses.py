@@ -4,21 +4,16 @@ Each is shown in place, because a link may open the text far below the whole act
 is an article, clause or point. A part is an article or annex, and a passage one of its paragraphs.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping, Sequence
+from datetime import date
 
 from office.documents.compare.clauses import Place
-from office.library.acts import grounds_key
+from office.library.acts import Act, grounds_key
+from office.publishing.resolutions.shapes import Wording
+from office.record.life.force import Force
+from office.record.life.relation import Limit
 from office.record.life.rules import IN_FORCE
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-    from datetime import date
-
-    from office.library.acts import Act
-    from office.publishing.resolutions.shapes import Wording
-    from office.record.life.force import Force
-    from office.record.life.relation import Limit
-    from portal.resolutions.articles import Part
+from portal.resolutions.articles import Part
 
 
 class Statuses:

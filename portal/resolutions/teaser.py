@@ -1,11 +1,7 @@
 """The newest resolutions, for the home page."""
 
-from typing import TYPE_CHECKING
-
 from office.publishing.resolutions.public import resolutions
-
-if TYPE_CHECKING:
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 
 def teaser(request: PortalRequest) -> dict[str, object]:

@@ -1,17 +1,13 @@
 """Serves a file of evidence for reported work, for as long as something public refers to it."""
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from hub.errors import NotFound
 from hub.web.download import file_response
 from office.kit.files.content import stored_content
 from office.publishing.outcomes.public import proof
 from portal.kit.page import Page
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 
 def evidence(request: PortalRequest) -> Response:

@@ -4,19 +4,16 @@ A version is one publication of the session. Earlier ones stay readable with `?v
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
 from urllib.parse import urlencode
+
+from starlette.responses import Response
 
 from office.kit.formats import parse_id
 from office.kit.shortcuts import truthy_or_404
 from office.publishing.sessions import public
 from portal.council.layout import render_page
+from portal.kit.requests import PortalRequest
 from portal.sessions.texts import FOR_TEMPLATES
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from portal.kit.requests import PortalRequest
 
 
 def requested_version(request: PortalRequest) -> int:

@@ -1,19 +1,15 @@
 """Finds delegates by the commune or the name that a visitor types."""
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from msgspec import Struct
 
 from office.kit.tables.words import normalize_text
 from office.publishing.meetings.public import communes_meant
 from office.publishing.sessions.public import Delegate
+from portal.kit.requests import PortalRequest
 from portal.kit.spelling import matches_name
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from portal.kit.requests import PortalRequest
 
 LONGEST = 120
 _UNIT = re.compile("^(?:xa|phuong|dac khu) ")

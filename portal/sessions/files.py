@@ -1,24 +1,20 @@
 """Hands out the documents and recordings that a published session names, and no others."""
 
+from collections.abc import Iterator
 from io import BytesIO
-from typing import IO, TYPE_CHECKING
+from typing import IO
 from zipfile import ZipFile, ZipInfo
+
+from starlette.responses import Response
 
 from hub.web.download import file_response, safe_name
 from office.kit.files.content import storage_key, stored_content
-from office.kit.files.store import open_store
+from office.kit.files.store import Store, open_store
 from office.kit.formats import parse_id
 from office.kit.shortcuts import truthy_or_404
+from office.publishing.sessions.public import Session
+from portal.kit.requests import PortalRequest
 from portal.sessions.context import get_session
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from starlette.responses import Response
-
-    from office.kit.files.store import Store
-    from office.publishing.sessions.public import Session
-    from portal.kit.requests import PortalRequest
 
 BUNDLES_AN_HOUR = 20
 TITLE_LETTERS = 100  # Windows cannot unpack long paths

@@ -1,13 +1,12 @@
 """Estimates when the agenda items that have not begun will begin."""
 
+from collections.abc import Iterator
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import ItemStage, Stage
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-
     from office.publishing.sessions.public import Session, Sitting
     from portal.live.public_state import LiveView
 

@@ -4,24 +4,18 @@ In a questioning session, delegates put questions to officials, who may promise 
 one group of issues.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct
+from starlette.responses import Response
 
 from hub.meeting.state.question_state import OfficeHolder
 from office.kit.shortcuts import truthy_or_404
 from office.kit.tables.words import search_words
 from office.publishing.promises.public import promises
 from office.publishing.resolutions.public import resolutions
-from office.publishing.sessions.public import Question, SpokenPromise, Topic
+from office.publishing.sessions.public import Question, Session, SpokenPromise, Topic
+from portal.kit.requests import PortalRequest
 from portal.promises.counts import count_promises
 from portal.sessions.context import get_session, show_session
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from office.publishing.sessions.public import Session
-    from portal.kit.requests import PortalRequest
 
 PAGE_LETTERS = 40_000  # of all quotations together, which keeps the page light
 QUOTE_LETTERS = 400

@@ -1,23 +1,18 @@
 """What the search finds of sessions."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from msgspec.structs import replace
 
 from hub.catalogue import LANGUAGES
 from hub.catalogue import text as translate
 from office.kit.search.sources import joined
-from office.publishing.sessions.public import word_result
+from office.publishing.sessions.public import Session, word_result
 from portal.council.entry import Entry
+from portal.kit.requests import PortalRequest
 from portal.sessions.context import published_sessions
 from portal.sessions.questioning import respondent
 from portal.sessions.texts import day_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from office.publishing.sessions.public import Session
-    from portal.kit.requests import PortalRequest
 
 
 def entries(request: PortalRequest) -> Iterator[Entry]:

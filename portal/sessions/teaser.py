@@ -1,18 +1,15 @@
 """The next and the last session, for the home page while the council is not sitting."""
 
 from collections import Counter
-from typing import TYPE_CHECKING
 
 from hub.clock import localtime
 from hub.meeting.kinds import Stage
 from hub.meeting.votes.descriptions import INCIDENTAL
+from office.publishing.sessions.public import Session
+from portal.kit.requests import PortalRequest
 from portal.live.public_state import public_sitting
 from portal.sessions.context import published_sessions
 from portal.sessions.texts import day_of, days
-
-if TYPE_CHECKING:
-    from office.publishing.sessions.public import Session
-    from portal.kit.requests import PortalRequest
 
 
 def teaser(request: PortalRequest) -> dict[str, object]:

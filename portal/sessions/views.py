@@ -5,15 +5,26 @@ the hub, the server that runs the sitting.
 """
 
 from collections import Counter
+from collections.abc import Sequence
 from itertools import groupby
-from typing import TYPE_CHECKING
+
+from starlette.responses import Response
 
 from hub.meeting.kinds import ItemStage, Stage
 from hub.meeting.votes.descriptions import INCIDENTAL
 from office.kit.shortcuts import truthy_or_404
-from office.publishing.sessions.public import overturned_votes
+from office.publishing.sessions.public import (
+    Item,
+    PublishedDocument,
+    Session,
+    Sitting,
+    Speech,
+    Vote,
+    overturned_votes,
+)
 from portal.council.paging import Paged
-from portal.live.public_state import get_live_view, public_sitting
+from portal.kit.requests import PortalRequest
+from portal.live.public_state import LiveView, get_live_view, public_sitting
 from portal.sessions.context import (
     get_session,
     published_sessions,
@@ -22,22 +33,6 @@ from portal.sessions.context import (
 )
 from portal.sessions.forecast import estimate_times
 from portal.sessions.questioning import issues
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from starlette.responses import Response
-
-    from office.publishing.sessions.public import (
-        Item,
-        PublishedDocument,
-        Session,
-        Sitting,
-        Speech,
-        Vote,
-    )
-    from portal.kit.requests import PortalRequest
-    from portal.live.public_state import LiveView
 
 BEFORE, AFTER = 1, 3  # items that stay unfolded around the one under way
 

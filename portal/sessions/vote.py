@@ -1,24 +1,18 @@
 """One vote: its verdict, its figures and, where they are public, its names."""
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from hub.meeting.kinds import Form
 from hub.meeting.rules.thresholds import percent
 from office.kit.rendering import format_percent as as_percent
 from office.kit.shortcuts import truthy_or_404
 from office.official.citations import format_citation
-from office.publishing.resolutions.public import resolutions
-from office.publishing.sessions.public import was_annulled
+from office.publishing.resolutions.public import PublishedResolution, resolutions
+from office.publishing.sessions.public import Session, Vote, was_annulled
 from portal.council.layout import render_page
+from portal.kit.requests import PortalRequest
 from portal.sessions.context import get_session, show_session
 from portal.sessions.delegate_search import search_delegates
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from office.publishing.resolutions.public import PublishedResolution
-    from office.publishing.sessions.public import Session, Vote
-    from portal.kit.requests import PortalRequest
 
 SILENT = {Form.NAMED: "words.silent", Form.HANDS: "words.silent_hands"}
 

@@ -5,7 +5,7 @@ subjects up. An address is an e-mail address or a phone number. The answer is th
 address, so it does not reveal who has subscribed.
 """
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from db.engine import write
 from hub.errors import UserError
@@ -18,11 +18,7 @@ from portal.kit.forms import FieldError, form_key, read_line
 from portal.kit.intake import UNPROVEN_TOTAL_FACTOR
 from portal.kit.proof_of_work import is_valid_proof
 from portal.kit.rendering import status_of
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 CHOICES = (Kind.COMMUNE, Kind.DELEGATE, TOPIC, Kind.WORDS)  # the fields of the form without a link
 FEEDS: dict[str, str] = {

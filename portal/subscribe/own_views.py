@@ -4,10 +4,10 @@ A GET changes nothing, because mail scanners open links. A digest is one message
 news about what the subscriber follows.
 """
 
-from typing import TYPE_CHECKING
 from weakref import WeakKeyDictionary
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from db.engine import write
 from hub.errors import UserError
@@ -21,13 +21,8 @@ from office.subscriptions.tables import Digest, Subscriber, digests
 from office.subscriptions.timeline import Timelines
 from portal.council.layout import render_page
 from portal.council.paging import Paged
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from portal.kit.portal import Portal
-    from portal.kit.requests import PortalRequest
+from portal.kit.portal import Portal
+from portal.kit.requests import PortalRequest
 
 FRESH = 10 * SECOND  # as long as other public pages are cached
 OUTCOMES = ("confirmed", "stopped_one")

@@ -1,15 +1,11 @@
 """Offers the lines of the published weekly schedules to the search."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from office.kit.search.sources import joined
 from office.publishing.weeks.public import weeks
 from portal.council.entry import Entry
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from portal.kit.requests import PortalRequest
+from portal.kit.requests import PortalRequest
 
 KINDS = {"schedule": "calendars.weekly"}
 

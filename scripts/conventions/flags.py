@@ -1,11 +1,8 @@
 """No browser is started with a flag that relaxes its rules: users' browsers keep them."""
 
 import re
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
+from collections.abc import Iterator
+from pathlib import Path
 
 RELAXING = re.compile(
     r"--(use-fake-ui|autoplay-policy|auto-(accept|grant)|unsafely-|ignore-certificate"

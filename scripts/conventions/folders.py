@@ -2,11 +2,8 @@
 
 import re
 import tomllib
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
+from collections.abc import Iterator
+from pathlib import Path
 
 # Folders of code that nothing of the product imports.
 OUTSIDE = {"tests", "bench", "scripts", "docs"}

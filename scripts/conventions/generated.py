@@ -1,12 +1,9 @@
 """Files made from the code are what the code makes of them today."""
 
 import tomllib
+from collections.abc import Iterator
 from importlib import import_module
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
+from pathlib import Path
 
 
 def problems(root: Path) -> Iterator[str]:

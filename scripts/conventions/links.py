@@ -2,17 +2,13 @@
 
 import os
 import re
-from pathlib import PurePath
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Sequence
+from pathlib import Path, PurePath
 from urllib.parse import unquote, urlsplit
 
+from markdown_it.token import Token
+
 from hub.web.markdown import MARKDOWN, headings, links
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-    from pathlib import Path
-
-    from markdown_it.token import Token
 
 # A page among the sources is the mould of a generated one.
 PAGE = re.compile(r"(docs/.*|[^/]*)\.md")

@@ -1,14 +1,11 @@
 """The manual says the same in both languages, and what it prints in bold stands on a screen."""
 
 import re
+from collections.abc import Iterator, Sequence
 from functools import cache
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from hub.catalogue import PLURAL_FORMS, catalogue
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-    from pathlib import Path
 
 USER_FOLDERS = ("docs/take-part/", "docs/run-a-meeting/", "docs/office/")
 REFERENCE = {"rules", "file-formats", "legal-limits", "procedures"}  # about no task or screen

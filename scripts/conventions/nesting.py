@@ -1,11 +1,8 @@
 """No Python function nests its blocks more than three deep."""
 
 import ast
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
+from collections.abc import Iterator
+from pathlib import Path
 
 NESTING = 3
 

@@ -2,11 +2,8 @@
 
 import ast
 import re
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
+from collections.abc import Iterator
+from pathlib import Path
 
 CALLS = re.compile(r"AsyncClient|httpx2?\.(AsyncClient|Client|get|head|post|put|request|stream)")
 

@@ -1,12 +1,9 @@
 """Find English texts that would say "1 items", "1 are" or "item(s)"."""
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from hub.catalogue import PLURAL_FORMS
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 # After these placeholders a word in -s is a verb ("{name} asks"). Any other may be a count.
 NOT_COUNTS = re.compile(

@@ -1,11 +1,8 @@
 """The office and the portal pass typed records. The number of raw rows may fall, and never rise."""
 
 import re
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
+from collections.abc import Iterator
+from pathlib import Path
 
 LIMIT = 174  # lines; lower it when you have converted some
 RAW_ROW = re.compile(r"\bRow\[\*?(?:Any|tuple\[Any)|\bRowMapping\b|\bAnyRow\b")

@@ -1,10 +1,7 @@
 """Which files belong to the project."""
 
 import subprocess
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from pathlib import Path
+from pathlib import Path
 
 ASK_GIT = ("git", "ls-files", "-z", "--cached", "--others", "--exclude-standard")
 

@@ -5,14 +5,11 @@ import json
 import re
 import string
 import unicodedata
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Iterator
+from pathlib import Path
 
 from hub.catalogue import choose_plurals
 from scripts.conventions import plurals
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-    from pathlib import Path
 
 FOLDER = "hub/catalogue"
 LANGUAGES = ("vi", "en")

@@ -2,9 +2,9 @@
 
 import os
 import re
-from argparse import SUPPRESS, _AppendAction, _HelpAction, _SubParsersAction
+from argparse import SUPPRESS, Action, ArgumentParser, _AppendAction, _HelpAction, _SubParsersAction
+from collections.abc import Iterable, Iterator
 from pkgutil import resolve_name
-from typing import TYPE_CHECKING
 from unittest import mock
 
 from nghitruong.__main__ import parser
@@ -17,10 +17,6 @@ from scripts.reference.pages import (
     sentence,
     written,
 )
-
-if TYPE_CHECKING:
-    from argparse import Action, ArgumentParser
-    from collections.abc import Iterable, Iterator
 
 # The command whose shared options stand for all; others repeat only those that differ.
 USUAL, SHARED = "verify", ("data", "json")

@@ -1,12 +1,9 @@
 """A reference page in one language. Vietnamese that no catalogue has is in vietnamese.toml."""
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Mapping, Sequence
 
 from scripts.reference.pages import Row, Undocumented, filled, table, written
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
 
 CODE_OR_PLACE = re.compile(r"`[^`\n]+`|\{\{\w+\}\}")
 

@@ -1,11 +1,9 @@
 """What the reference pages share: a mould to fill, tables, and meanings that must be complete."""
 
 import tomllib
+from collections.abc import Callable, Iterable, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Sequence
+from typing import Any
 
 HERE = Path(__file__).parent
 ROOT = HERE.parents[1]

@@ -1,7 +1,7 @@
 """Makes docs/operate/settings.md from the types of the settings and the council's table."""
 
 import json
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Mapping
 
 from msgspec import inspect, structs
 
@@ -13,9 +13,6 @@ from hub.settings_env import UNPREFIXED
 from office.kit.stored_settings.allowed import DEFAULTS
 from scripts.reference.edition import Edition
 from scripts.reference.pages import Row, Undocumented, require_same, written
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
 
 NO_SETTINGS = ("data_dir", *INTERNAL_FIELDS)  # the folder is given by --data alone
 UNITS = {"seconds": "s", "minutes": "min"}

@@ -1,7 +1,9 @@
 """Each bench runs, in small, against a real hub, and its figures are those of what happened."""
 
 import json
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -25,14 +27,9 @@ from bench.rounds import Invalid, Round
 from bench.viewers import Known
 from hub.meeting.kinds import VoteStage
 from tests.hub.meeting.sentences import Sitting85
+from tests.pace import Pace
 
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from tests.pace import Pace
-
-    Figures = dict[str, Any]
+type Figures = dict[str, Any]
 
 pytestmark = [
     pytest.mark.slow,

@@ -1,13 +1,10 @@
 """The bench of what is made of a recording, on sittings of a few minutes."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 from bench import clips
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
 

@@ -1,14 +1,11 @@
 """The bench of imports reaches the preview with both files; its times are not judged here."""
 
 import math
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 from bench import importing
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(180)]
 

@@ -1,17 +1,13 @@
 """The bench of sound and picture runs, in small, against a real process and a real relay."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
+from types import ModuleType
 
 import pytest
 
 from bench import media, media_beside, media_janus, media_many, media_sitting, media_watching
 from tests.machine import needs
-
-if TYPE_CHECKING:
-    from pathlib import Path
-    from types import ModuleType
-
-    from tests.pace import Pace
+from tests.pace import Pace
 
 pytestmark = [
     pytest.mark.timeout(120),

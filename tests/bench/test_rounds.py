@@ -1,15 +1,12 @@
 """The arithmetic of rounds: who comes first, what is left out, when figures say nothing."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 import pytest
 
 from bench.growing import Cost
 from bench.growth import compared, total
 from bench.rounds import Invalid, Round, as_figures, check, in_turn, middle, steadiness
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
 
 pytestmark = pytest.mark.slow
 

@@ -1,16 +1,13 @@
 """The simulation of very many viewers follows from what it is fed with, and is repeatable."""
 
 import random
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 from bench import scale
 from bench.rounds import Unable
 from bench.viewers import Known, Plan, Server, World, simulated, storming, told
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = pytest.mark.slow
 

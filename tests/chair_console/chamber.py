@@ -1,29 +1,23 @@
 """A council of 85 served by a real process, and desks of it in a real browser."""
 
 import asyncio
+from contextlib import AsyncExitStack
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from playwright.async_api import ViewportSize
+from playwright.async_api import Browser, Page, ViewportSize
 
 from hub.auth.service import Door
 from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.base import Command
 from hub.meeting.kinds import AttendanceKind
 from hub.meeting.sitting.attendance import RecordAttendance
-from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.sitting.session import OpenSitting, Plan
+from nghitruong.demo.screen import SocketScreen
 from tests.delegate_ui.sitting import CHAIR, CLERK, DELEGATES, DISCUSSION, SITTING, council
 from tests.delegate_ui.wire import Wire
+from tests.hub.served import Hub, Told
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from contextlib import AsyncExitStack
-
-    from playwright.async_api import Browser, Page
-
-    from hub.meeting.base import Command
-    from hub.meeting.sitting.session import Plan
-    from nghitruong.demo.screen import SocketScreen
-    from tests.hub.served import Hub, Told
 
 SMALL, LARGE = (1366, 768), (1920, 1080)
 ARTEFACTS = Path(__file__).resolve().parents[2] / "artefacts/console"

@@ -1,19 +1,14 @@
 """A chamber with its hub and browser for each test; what the pages complain of fails it."""
 
+from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import pytest_asyncio
+from playwright.async_api import Browser
 
 from tests.chair_console.chamber import Chamber
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-
-    from playwright.async_api import Browser
-
-    from tests.hub.served import Hub
+from tests.hub.served import Hub
 
 ROOT = Path(__file__).resolve().parents[2]
 

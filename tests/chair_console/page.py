@@ -1,12 +1,9 @@
 """The desk as its user sees it: its gold key, its edge, its panels, and what nobody should see."""
 
-from typing import TYPE_CHECKING
+from playwright.async_api import Locator, Page
 
 from tests.browsing import grave, pictured
 from tests.chair_console.chamber import ARTEFACTS
-
-if TYPE_CHECKING:
-    from playwright.async_api import Locator, Page
 
 # Text smaller than 14 px and keys smaller than 48 px; the hall's picture in small is a picture.
 TOO_SMALL = """() => {

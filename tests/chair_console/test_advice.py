@@ -1,9 +1,8 @@
 """Advice in a real browser: another matter, an annulment, a step back, persons, the closing."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 from msgspec.structs import replace
+from playwright.async_api import Page
 
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Form, ItemKind
@@ -13,7 +12,7 @@ from hub.meeting.personnel.sheets import SheetLine
 from hub.meeting.state.meeting import Item
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote
-from tests.chair_console.chamber import OPENED, PRESENT, present
+from tests.chair_console.chamber import OPENED, PRESENT, Chamber, present
 from tests.chair_console.page import (
     end_sitting,
     gold,
@@ -24,11 +23,6 @@ from tests.chair_console.page import (
     sound,
 )
 from tests.delegate_ui.sitting import CHAIR, RESOLUTION_TITLE, SITTING, council
-
-if TYPE_CHECKING:
-    from playwright.async_api import Page
-
-    from tests.chair_console.chamber import Chamber
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

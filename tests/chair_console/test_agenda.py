@@ -1,21 +1,15 @@
 """The agenda at the desk: reordered by keyboard and pointer, items put in and dropped."""
 
-from typing import TYPE_CHECKING
-
 import pytest
+from playwright.async_api import Page
 
 from hub.meeting.speaking.registration import OpenRegistration
-from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, present
+from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, Chamber, present
 from tests.chair_console.page import sound
 from tests.delegate_ui.sitting import (
     CHAIR,
     SECRETARY,
 )
-
-if TYPE_CHECKING:
-    from playwright.async_api import Page
-
-    from tests.chair_console.chamber import Chamber
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 REGISTERED = (CHAIR, OpenRegistration())

@@ -1,10 +1,8 @@
 """The desk stays calm in every phase: low bars that never wrap, few controls, a long agenda."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 from msgspec.structs import replace
-from playwright.async_api import expect
+from playwright.async_api import Browser, Page, expect
 
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import AttendanceKind, Form, ItemKind
@@ -14,6 +12,7 @@ from hub.meeting.questioning.question_groups import AdoptGroups, ProposeGroup
 from hub.meeting.questioning.question_requests import RegisterQuestion
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.sitting.session import Plan
 from hub.meeting.sitting.sittings import SuspendSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor, GiveFloorTo
 from hub.meeting.speaking.registration import OpenRegistration
@@ -23,11 +22,12 @@ from hub.meeting.verifiable.key_ceremony import BeginSealing
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
+from nghitruong.demo.screen import SocketScreen
 from tests.browsing import pictured
 from tests.budgets import DESKS, Budget, measure, over_budget
 from tests.chair_console import test_groups
 from tests.chair_console.box.hall import a_council, a_hall
-from tests.chair_console.chamber import ARTEFACTS, DISCUSSED, OPENED, PRESENT, present
+from tests.chair_console.chamber import ARTEFACTS, DISCUSSED, OPENED, PRESENT, Chamber, present
 from tests.chair_console.test_room import LONGEST_TITLE
 from tests.delegate_ui import test_elections as elections
 from tests.delegate_ui.boxing import close_vote, open_vote, with_election
@@ -47,16 +47,9 @@ from tests.delegate_ui.sitting import (
     name_of,
 )
 from tests.delegate_ui.test_sheet import persons
+from tests.hub.served import Hub
 from tests.hub.verifiable.council import MEMBERS
 from tests.layout import Size, layout_faults
-
-if TYPE_CHECKING:
-    from playwright.async_api import Browser, Page
-
-    from hub.meeting.sitting.session import Plan
-    from nghitruong.demo.screen import SocketScreen
-    from tests.chair_console.chamber import Chamber
-    from tests.hub.served import Hub
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(240)]
 

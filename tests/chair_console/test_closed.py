@@ -1,7 +1,5 @@
 """In and after a closed time the desk shows the wall as it is, and warns before it tells more."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 
 from hub.meeting.agenda.agenda import StartItem
@@ -12,12 +10,9 @@ from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
-from tests.chair_console.chamber import OPENED, PRESENT, present
+from tests.chair_console.chamber import OPENED, PRESENT, Chamber, present
 from tests.chair_console.page import says, sound, unfold_hall
 from tests.delegate_ui.sitting import CHAIR, SITTING, YEN
-
-if TYPE_CHECKING:
-    from tests.chair_console.chamber import Chamber
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 SECRET = "Xem xét kỷ luật cán bộ"

@@ -1,18 +1,13 @@
 """What the desk says is left before a sitting ends."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 from msgspec.structs import replace
 from playwright.async_api import expect
 
 from hub.meeting.votes.vote_start import PrepareVote
-from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, present
+from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, Chamber, present
 from tests.chair_console.page import end_sitting, sound
 from tests.delegate_ui.sitting import CHAIR, DISCUSSION, council
-
-if TYPE_CHECKING:
-    from tests.chair_console.chamber import Chamber
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 

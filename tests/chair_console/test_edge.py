@@ -1,23 +1,17 @@
 """The desk's frame: keys that stay put, Enter, other acts, and what it says of people."""
 
-from typing import TYPE_CHECKING
-
 import pytest
+from playwright.async_api import Page
 
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.votes.vote_start import PrepareVote
-from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, present
+from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, Chamber, present
 from tests.chair_console.page import from_menu, gold, other, press_gold, says, settled, sound
 from tests.chair_console.test_sitting import REGISTERED, asks
 from tests.delegate_ui.sitting import CHAIR, PHONG, SECRETARY, SITTING, SON, YEN
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from playwright.async_api import Page
-
-    from tests.chair_console.chamber import Chamber
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 TALKING = (present(*PRESENT), OPENED, DISCUSSED, REGISTERED, *asks(PHONG, YEN))

@@ -1,8 +1,9 @@
 """The technician's panel starts sending on one press, and says truly who gets the hall."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
+from playwright.async_api import Browser
 
 from hub.auth.service import Door
 from hub.meeting.sitting.closed import DecidePrivacy
@@ -13,11 +14,6 @@ from tests.media.at_home import key
 from tests.media.screens.test_afar import Screens
 from tests.media.screens.test_afar import talking as talking
 from tests.media.through_hub import a_hall
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from playwright.async_api import Browser
 
 pytestmark = [
     pytest.mark.slow,

@@ -1,28 +1,23 @@
 """Group discussions: the desk of a group's room, the overview in the hall, and what comes back."""
 
 import asyncio
-from typing import TYPE_CHECKING
 
 import pytest
 from msgspec.structs import replace
+from playwright.async_api import Page
 
 from hub.auth.service import Door
 from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.kinds import ItemKind
+from hub.meeting.sitting.session import Plan
 from hub.meeting.sitting.summaries import SendSummary
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
 from hub.meeting.state.meeting import Item, Room
-from tests.chair_console.chamber import OPENED, PRESENT, present
+from tests.chair_console.chamber import OPENED, PRESENT, Chamber, present
 from tests.chair_console.page import from_menu, gold, other, press_gold, sound, unfold_hall
 from tests.delegate_ui.sitting import CHAIR, SITTING, council, name_of
-
-if TYPE_CHECKING:
-    from playwright.async_api import Page
-
-    from hub.meeting.sitting.session import Plan
-    from tests.chair_console.chamber import Chamber
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 LEADS, KEEPS, SPEAKS, OTHER = "D09", "D17", "D25", "D10"

@@ -1,19 +1,13 @@
 """The menu in the desk's header opens the manual over it."""
 
-from typing import TYPE_CHECKING
-
 import pytest
+from playwright.async_api import Page
 
 from hub.web.manual import render_file
 from hub.web.manual_contents import page_files
-from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, present
+from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, Chamber, present
 from tests.chair_console.page import from_menu, sound
 from tests.delegate_ui.sitting import CLERK
-
-if TYPE_CHECKING:
-    from playwright.async_api import Page
-
-    from tests.chair_console.chamber import Chamber
 
 pytestmark = pytest.mark.slow
 

@@ -2,7 +2,6 @@
 
 import asyncio
 import re
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -11,12 +10,9 @@ from hub.meeting.speaking.floor import EndSpeech, GiveFloor
 from hub.meeting.speaking.microphones import OpenMicrophone
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
-from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, present
+from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, Chamber, present
 from tests.chair_console.page import from_menu, other, picture, sound
 from tests.delegate_ui.sitting import CHAIR, PHONG, SECRETARY, SITTING, YEN
-
-if TYPE_CHECKING:
-    from tests.chair_console.chamber import Chamber
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 

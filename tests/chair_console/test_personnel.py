@@ -1,22 +1,16 @@
 """Personnel ballots from the desk: a rating from list to result, an election from its posts."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 from msgspec.structs import replace
+from playwright.async_api import Page
 
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.personnel.elections import PlanElection
 from hub.meeting.personnel.sheet_ballots import DropSheet
-from tests.chair_console.chamber import LARGE, OPENED, PRESENT, present
+from tests.chair_console.chamber import LARGE, OPENED, PRESENT, Chamber, present
 from tests.chair_console.page import gold, other, press_gold, settled, sound
 from tests.delegate_ui.sitting import CHAIR, HA, RESOLUTION, SON, council, name_of
 from tests.hub.meeting.electing import CHIEF
-
-if TYPE_CHECKING:
-    from playwright.async_api import Page
-
-    from tests.chair_console.chamber import Chamber
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 BEGUN = (CHAIR, StartItem(item=RESOLUTION))

@@ -1,28 +1,23 @@
 """There is room for everything: the longest titles and names, and 125 delegates."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 from msgspec.structs import replace
 
 from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.base import Command
 from hub.meeting.kinds import AttendanceKind, ItemKind, RequestKind
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.attendance import RecordAttendance
+from hub.meeting.sitting.session import Plan
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
 from hub.meeting.state.meeting import Item, Seat, SeatPlan
 from hub.meeting.votes.vote_start import PrepareVote
 from tests.browsing import grave, looks
-from tests.chair_console.chamber import LARGE, OPENED, SMALL
+from tests.chair_console.chamber import LARGE, OPENED, SMALL, Chamber
 from tests.chair_console.page import SCROLLS, says, sound
 from tests.delegate_ui.sitting import CHAIR, CLERK, SITTING, council
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Command
-    from hub.meeting.sitting.session import Plan
-    from tests.chair_console.chamber import Chamber
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 LONGEST_NAME = "Nguyễn Phương Thường Quỳnh"

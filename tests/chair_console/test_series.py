@@ -1,8 +1,7 @@
 """Votes that belong together, from the desk: issues, the whole, a common list, amendments."""
 
-from typing import TYPE_CHECKING
-
 import pytest
+from playwright.async_api import Page
 
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Choice, SeriesKind, SubjectKind
@@ -13,14 +12,9 @@ from hub.meeting.votes.series import Part, PrepareSeries
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from tests.chair_console.chamber import OPENED, PRESENT, present
+from tests.chair_console.chamber import OPENED, PRESENT, Chamber, present
 from tests.chair_console.page import gold, other, press_gold, says, sound
 from tests.delegate_ui.sitting import CHAIR, RESOLUTION, YEN
-
-if TYPE_CHECKING:
-    from playwright.async_api import Page
-
-    from tests.chair_console.chamber import Chamber
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 BEGUN = (CHAIR, StartItem(item=RESOLUTION))

@@ -1,9 +1,10 @@
 """A sitting chaired from the desk, from the opening to the close, over the real hub."""
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pytest
+from playwright.async_api import Page
 
 from hub.meeting.kinds import AttendanceKind, RequestKind
 from hub.meeting.sitting.attendance import RecordAttendance
@@ -11,7 +12,7 @@ from hub.meeting.sitting.notices import CallTechnician
 from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
-from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, present
+from tests.chair_console.chamber import DISCUSSED, OPENED, PRESENT, Chamber, present
 from tests.chair_console.page import (
     end_sitting,
     from_menu,
@@ -35,11 +36,6 @@ from tests.delegate_ui.sitting import (
     TECHNICIAN,
     YEN,
 )
-
-if TYPE_CHECKING:
-    from playwright.async_api import Page
-
-    from tests.chair_console.chamber import Chamber
 
 pytestmark = pytest.mark.timeout(60)
 REGISTERED = (CHAIR, OpenRegistration())

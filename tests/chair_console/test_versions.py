@@ -1,8 +1,7 @@
 """The programme is adopted by vote, changed by another one, and every version can be looked at."""
 
-from typing import TYPE_CHECKING
-
 import pytest
+from playwright.async_api import Page
 
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.agenda.programme import ChangeItem
@@ -12,14 +11,9 @@ from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from tests.chair_console.chamber import OPENED, PRESENT, present
+from tests.chair_console.chamber import OPENED, PRESENT, Chamber, present
 from tests.chair_console.page import other, press_gold, sound
 from tests.delegate_ui.sitting import CHAIR, RESOLUTION
-
-if TYPE_CHECKING:
-    from playwright.async_api import Page
-
-    from tests.chair_console.chamber import Chamber
 
 pytestmark = pytest.mark.timeout(90)
 BEGUN = (CHAIR, StartItem(item=RESOLUTION))

@@ -1,9 +1,9 @@
 """A vote at the chair's desk: its list, its lost quorum, its paper figures, its sentence."""
 
 import asyncio
-from typing import TYPE_CHECKING
 
 import pytest
+from playwright.async_api import Page
 
 from hub.auth import accounts
 from hub.auth.audit import ActingUser
@@ -12,21 +12,16 @@ from hub.meeting.kinds import Form, SubjectKind
 from hub.meeting.personnel.sheet_setup import PrepareRating
 from hub.meeting.sitting.attendance import LeaveEarly
 from hub.meeting.sitting.sittings import SuspendSitting
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.vote_start import PrepareVote
-from tests.chair_console.chamber import OPENED, PRESENT, present
+from tests.chair_console.chamber import OPENED, PRESENT, Chamber, present
 from tests.chair_console.page import gold, press_gold, says, skip_printing, sound, unfold_hall
 from tests.chair_console.test_series import LIST
 from tests.chair_console.test_voting import BEGUN, VOTERS, prepared, press, vote_of
 from tests.delegate_ui.sitting import CHAIR, CLERK, CLERK_2, RESOLUTION, SITTING, YEN
 from tests.hub.meeting.personnel.ratings import RATED, office_holders
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from playwright.async_api import Page
-
-    from hub.meeting.state.meeting import Meeting
-    from tests.chair_console.chamber import Chamber
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 ENTER = "Nhập kết quả kiểm phiếu"

@@ -1,16 +1,16 @@
 """Votes taken from the desk: ready roll, ballots, result; hands, secret ballots, failures."""
 
 import asyncio
-from typing import TYPE_CHECKING
 
 import pytest
+from playwright.async_api import Page
 
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Choice, Form
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.secret_ballots import DropSecretBallot
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote, ReadyToVote
-from tests.chair_console.chamber import LARGE, OPENED, PRESENT, present
+from tests.chair_console.chamber import LARGE, OPENED, PRESENT, Chamber, present
 from tests.chair_console.page import (
     find_other,
     gold,
@@ -23,11 +23,6 @@ from tests.chair_console.page import (
     sound,
 )
 from tests.delegate_ui.sitting import CHAIR, CLERK, CLERK_2, RESOLUTION, RESOLUTION_TITLE, YEN
-
-if TYPE_CHECKING:
-    from playwright.async_api import Page
-
-    from tests.chair_console.chamber import Chamber
 
 pytestmark = pytest.mark.timeout(90)
 BEGUN = (CHAIR, StartItem(item=RESOLUTION))

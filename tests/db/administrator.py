@@ -4,18 +4,15 @@ import secrets
 import shutil
 import sqlite3
 from contextlib import closing
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
+
+from sqlalchemy import Connection
 
 from db.box import SecretBox
 from db.engine import LIVE_FILE
+from hub.meeting.base import SealedBallot
 from tests.db.secret_vote import KEYS
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from sqlalchemy import Connection
-
-    from hub.meeting.base import SealedBallot
 
 
 class Row(NamedTuple):

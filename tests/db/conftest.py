@@ -1,12 +1,9 @@
 """Records that tests open are closed after them: from 3.13 on Python warns of one left open."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 import pytest
 from sqlalchemy import Connection, Engine, event
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 
 @pytest.fixture(scope="module", autouse=True)

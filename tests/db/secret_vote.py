@@ -1,25 +1,21 @@
 """The vocabulary of the box's tests: 85 delegates, what each chose, and the record it makes."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
+from pathlib import Path
+
+from sqlalchemy import Engine
 
 from db import journal
+from db.box import Box
 from db.box_keys import BoxName
 from db.engine import live_engine, write
 from db.migrate import upgrade
+from hub.meeting.base import SealedBallot
 from hub.meeting.kinds import Choice, Form
 from hub.meeting.registry import encode_event
 from hub.meeting.votes.secret_ballots import DropSecretBallot
 from tests.hub.meeting.sentences import DELEGATES
 from tests.hub.meeting.voting import Voting
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from pathlib import Path
-
-    from sqlalchemy import Engine
-
-    from db.box import Box
-    from hub.meeting.base import SealedBallot
 
 NUMBER = 1
 KEYS = "keys"

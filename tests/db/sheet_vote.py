@@ -2,26 +2,20 @@
 
 import random
 import secrets
-from typing import TYPE_CHECKING
 
-from sqlalchemy import insert
+from sqlalchemy import Connection, Engine, insert
 
 from db import journal
-from db.box import SecretBox, _delete_sealed
+from db.box import Box, MissingKeys, SecretBox, _delete_sealed
+from db.box_keys import BoxName
 from db.box_lines import RANDOM_BYTES, SheetCount, count_lines, counted_line, read_lines
 from db.engine import write
 from hub.meeting.personnel.sheet_ballots import DropSheet, marks_on
+from hub.meeting.personnel.sheets import Sheet
 from hub.meeting.registry import encode_event
 from tests.db.secret_vote import NUMBER
 from tests.hub.meeting.personnel.ratings import Personnel
 from tests.hub.meeting.sentences import DELEGATES
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Engine
-
-    from db.box import Box, MissingKeys
-    from db.box_keys import BoxName
-    from hub.meeting.personnel.sheets import Sheet
 
 PERSONS = 30
 _CHANCE = random.Random(85)

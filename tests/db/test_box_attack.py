@@ -5,7 +5,9 @@ Every attack is tried on a careless box too, which writes choices as they come: 
 """
 
 import logging
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from typing import NamedTuple
 
 import pytest
 
@@ -18,11 +20,6 @@ from hub.meeting.votes.secret_ballots import choice_on, paper_of
 from tests.db.administrator import Administrator, CarelessBox, Row
 from tests.db.secret_vote import KEYS, NUMBER, Record, chosen, new_record
 from tests.hub.meeting.sentences import DELEGATES
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-    from pathlib import Path
-
 
 # 85 people and three choices evenly spread: guessing hits 28 of them, give or take four or five.
 NO_BETTER_THAN_GUESSING = 55

@@ -5,8 +5,10 @@ reads everything on the disk finds no whole ballot anywhere, and can rebuild non
 """
 
 import sqlite3
+from collections.abc import Callable
 from contextlib import closing
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
 import pytest
 from sqlalchemy import delete, select, update
@@ -25,10 +27,6 @@ from tests.db.administrator import Administrator
 from tests.db.secret_vote import KEYS, NUMBER, new_record
 from tests.db.sheet_vote import MARKED, PERSONS, CarelessLines, RatingRecord
 from tests.hub.meeting.sentences import DELEGATES
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
 
 pytestmark = pytest.mark.no_cover  # slow when traced, and other tests pass the same lines
 

@@ -3,16 +3,13 @@
 import errno
 import os
 import sqlite3
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 from sqlalchemy import create_engine
 from sqlalchemy.exc import OperationalError
 
 from db.faults import StorageFault, classify_error, disk_fault
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 
 def test_a_disk_that_is_full_is_one_for_the_system_and_for_sqlite(tmp_path: Path) -> None:

@@ -1,18 +1,22 @@
 """A sitting served by a real process, its desk over a socket, and tablets in a real browser."""
 
 import asyncio
+from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pytest_asyncio
+from playwright.async_api import Browser, BrowserContext, Locator, Page
 
 from hub.auth.service import Door
 from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.base import Command
 from hub.meeting.kinds import AttendanceKind
 from hub.meeting.sitting.attendance import RecordAttendance
-from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.sitting.session import OpenSitting, Plan
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
+from nghitruong.demo.screen import SocketScreen
 from tests.delegate_ui.sitting import (
     CHAIR,
     CLERK,
@@ -25,18 +29,9 @@ from tests.delegate_ui.sitting import (
     council,
 )
 from tests.delegate_ui.wire import Wire
+from tests.hub.served import Hub, Told
 from tests.menus import choose
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-
-    from playwright.async_api import Browser, BrowserContext, Locator, Page
-
-    from hub.meeting.base import Command
-    from hub.meeting.sitting.session import Plan
-    from nghitruong.demo.screen import SocketScreen
-    from tests.hub.served import Hub, Told
 
 ROOT = Path(__file__).resolve().parents[2]
 LANDSCAPE, PORTRAIT, PHONE = (1280, 800), (800, 1280), (390, 844)

@@ -3,18 +3,14 @@
 import asyncio
 import json
 import time
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 from tests.browsing import QUICK
-from tests.delegate_ui.conftest import LANDSCAPE, Tablet
+from tests.delegate_ui.conftest import LANDSCAPE, Hall, Tablet
 from tests.pace import PATIENCE, PATIENCE_MS
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
-    from tests.delegate_ui.conftest import Hall
 
 # Opening a database that is not there would make it, also one deleted a moment after the listing.
 RECORDS = """async () => {

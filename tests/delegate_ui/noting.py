@@ -1,19 +1,13 @@
 """What a delegate does with their notes."""
 
-from typing import TYPE_CHECKING, Any
+import re
+from typing import Any
 
-from playwright.async_api import expect
+from playwright.async_api import Locator, expect
 
-from tests.delegate_ui.reading import reads, touch
+from tests.delegate_ui.conftest import Hall, Tablet
+from tests.delegate_ui.reading import Point, reads, touch
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    import re
-
-    from playwright.async_api import Locator
-
-    from tests.delegate_ui.conftest import Hall, Tablet
-    from tests.delegate_ui.reading import Point
 
 OUTBOX = "Object.keys(localStorage).filter((key) => key.startsWith('nghitruong.notes.')).length"
 

@@ -1,24 +1,19 @@
 """A sitting with documents, and what a reader does with its fingers."""
 
 import asyncio
+from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from playwright.async_api import FloatRect, Locator
 
 from hub.meeting.speaking.registration import OpenRegistration
 from office.documents.compare.summary import COUNT_CHANGES
 from office.documents.rules import Kind
 from office.kit.jobs.worker import Worker
-from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, present
+from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, Hall, Tablet, present
 from tests.delegate_ui.sitting import CHAIR, DISCUSSION, HA, RESOLUTION
-from tests.office.documents.papers import TEXT, papers_in
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Sequence
-
-    from playwright.async_api import FloatRect, Locator
-
-    from tests.delegate_ui.conftest import Hall, Tablet
-    from tests.office.documents.papers import Papers
+from tests.office.documents.papers import TEXT, Papers, papers_in
 
 TALKING = (OPENED, present(*OTHERS, HA), DISCUSSED, (CHAIR, OpenRegistration()))
 DRAFT = (

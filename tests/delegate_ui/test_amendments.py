@@ -1,24 +1,21 @@
 """A delegate proposes an amendment at the tablet; it is kept while written, and taken back."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pytest
 
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Form, SubjectKind
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.amendments import ProposeAmendment, WithdrawAmendment
 from hub.meeting.votes.hands import ConfirmCount, EnterHands
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.browsing import looks
-from tests.delegate_ui.conftest import OPENED, OTHERS, RESTED, present
+from tests.delegate_ui.conftest import OPENED, OTHERS, RESTED, Hall, Tablet, present
 from tests.delegate_ui.sitting import CHAIR, CLERK, CLERK_2, HA, INVITEE, RESOLUTION, YEN
 from tests.delegate_ui.test_look import dressed, looked_over
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from tests.delegate_ui.conftest import Hall, Tablet
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 

@@ -1,11 +1,12 @@
 """An item's brief on the tablet: its page, its opening beside the debate, and its copy."""
 
 import asyncio
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
-from playwright.async_api import expect
+from playwright.async_api import Locator, Route, expect
 
 from db.engine import write
 from office.documents.rules import Kind
@@ -13,22 +14,14 @@ from office.documents.tables import paper_items
 from office.item_briefs.extracts import PREPARE, request_extracts
 from office.kit.jobs.worker import Worker
 from tests.budgets import PHONE, TABLETS
+from tests.delegate_ui.conftest import Hall, Tablet
 from tests.delegate_ui.keeping import RECORDS, keeps_all, reloaded_without_hub, switched_on, until
 from tests.delegate_ui.reading import SCROLLED, TALKING, at_page, box_of, row
 from tests.delegate_ui.sitting import DISCUSSION, HA
 from tests.delegate_ui.test_look import looked_over
 from tests.delegate_ui.test_offline import readable_in
-from tests.office.documents.papers import papers_in
+from tests.office.documents.papers import Papers, papers_in
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
-    from playwright.async_api import Locator, Route
-
-    from tests.delegate_ui.conftest import Hall, Tablet
-    from tests.office.documents.papers import Papers
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
 

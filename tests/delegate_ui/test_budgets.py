@@ -1,13 +1,15 @@
 """In every phase the tablet has one header line and one bottom row: in the hall and from afar."""
 
 import asyncio
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
+from playwright.async_api import Page
 
 from hub.auth.service import Door
 from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.base import Command
 from hub.meeting.kinds import Form
 from hub.meeting.media.admission import Admit
 from hub.meeting.media.gates import Track
@@ -44,24 +46,15 @@ from tests.delegate_ui.sitting import (
 )
 from tests.delegate_ui.test_elections import PLANNED
 from tests.delegate_ui.test_sheet import persons
-from tests.layout import layout_faults
+from tests.layout import Size, layout_faults
 from tests.media.devices import Tone
 from tests.media.engines.test_browsers import a_tone
 from tests.media.pages import talking_browser
 from tests.media.screens.test_afar import Screens
-from tests.media.through_hub import a_hall, reached
+from tests.media.through_hub import Hall, HybridScreen, a_hall, reached
 from tests.menus import choose
 from tests.office.documents.papers import TEXT, papers_in
 from tests.test_layout import QUESTIONING, TITLE, plan
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from playwright.async_api import Page
-
-    from hub.meeting.base import Command
-    from tests.layout import Size
-    from tests.media.through_hub import Hall, HybridScreen
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(280)]
 

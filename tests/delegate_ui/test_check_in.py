@@ -1,16 +1,11 @@
 """A delegate comes: one gold key, and from then on the edge always says how they are recorded."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 from msgspec.structs import replace
 
 from hub.auth.service import Door
-from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, RESTED, present
+from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, RESTED, Hall, present
 from tests.delegate_ui.sitting import BEHALF, HA, INVITEE, OBSERVER, OPERATOR, REMOTE, council
-
-if TYPE_CHECKING:
-    from tests.delegate_ui.conftest import Hall
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 

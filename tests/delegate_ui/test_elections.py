@@ -1,6 +1,6 @@
 """A delegate nominates at the tablet and takes it back; a closed list is only read."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pytest
 from msgspec.structs import replace
@@ -9,17 +9,14 @@ from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Form, ItemKind
 from hub.meeting.personnel.elections import CloseCandidates, Nominate, PlanElection
 from hub.meeting.sitting.membership import ChangePerson
+from hub.meeting.sitting.session import Plan
 from hub.meeting.state.election_state import Nomination, Post
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.hands import ConfirmCount, EnterHands
 from hub.meeting.votes.vote_results import DeclareResult
-from tests.delegate_ui.conftest import OPENED, OTHERS, present
+from tests.delegate_ui.conftest import OPENED, OTHERS, Hall, Tablet, present
 from tests.delegate_ui.sitting import CHAIR, CLERK, CLERK_2, HA, INVITEE, PHONG, SON, YEN, council
 from tests.delegate_ui.test_look import looked_over
-
-if TYPE_CHECKING:
-    from hub.meeting.sitting.session import Plan
-    from hub.meeting.state.meeting import Meeting
-    from tests.delegate_ui.conftest import Hall, Tablet
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 

@@ -1,7 +1,5 @@
 """Asking to speak, waiting, speaking, and what the chair says to it; opinions in writing."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 from playwright.async_api import expect
 
@@ -16,12 +14,9 @@ from hub.meeting.speaking.queue import RejectRequest, SkipRequest
 from hub.meeting.speaking.registration import OpenDebate, OpenRegistration
 from hub.meeting.speaking.speakers import AskFor
 from hub.meeting.votes.vote_end import CloseVote
-from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, PHONE, present
+from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, PHONE, Hall, present
 from tests.delegate_ui.sitting import CHAIR, CLERK, HA, INVITEE, SECRETARY, SITTING, SON, YEN
 from tests.delegate_ui.test_look import looked_over
-
-if TYPE_CHECKING:
-    from tests.delegate_ui.conftest import Hall
 
 pytestmark = pytest.mark.timeout(60)
 

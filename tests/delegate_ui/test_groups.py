@@ -1,22 +1,17 @@
 """A tablet goes into its group's room while that discusses, comes back, and reads the summaries."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 from msgspec.structs import replace
 
 from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.kinds import ItemKind
+from hub.meeting.sitting.session import Plan
 from hub.meeting.sitting.summaries import SendSummary
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.state.meeting import Item, Room
-from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, PHONE, present
+from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, PHONE, Hall, present
 from tests.delegate_ui.sitting import DISCUSSION, HA, SITTING, council
 from tests.delegate_ui.test_look import looked_over
-
-if TYPE_CHECKING:
-    from hub.meeting.sitting.session import Plan
-    from tests.delegate_ui.conftest import Hall
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 LEADS = "D15"  # of the same delegate group as HA

@@ -1,9 +1,10 @@
 """As in a real hall: over HTTPS, with the hub's own certificate, a secret ballot and all."""
 
 import asyncio
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
+from playwright.async_api import Browser, Page
 
 from db import journal
 from hub.auth.service import Door
@@ -15,11 +16,6 @@ from tests.delegate_ui.sitting import CHAIR, HA, RESOLUTION, RESOLUTION_TITLE, c
 from tests.hub.forked import ForkedHub
 from tests.hub.served import Hub, a_hub
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from playwright.async_api import Browser, Page
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 

@@ -2,7 +2,6 @@
 
 import asyncio
 import re
-from typing import TYPE_CHECKING
 
 import pytest
 from msgspec.structs import replace
@@ -16,7 +15,7 @@ from hub.meeting.votes.vote_end import CloseVote, ContinueVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.browsing import pictured
-from tests.delegate_ui.conftest import LANDSCAPE, PHONE
+from tests.delegate_ui.conftest import LANDSCAPE, PHONE, Hall, Tablet
 from tests.delegate_ui.sitting import (
     CHAIR,
     DISCUSSION,
@@ -29,9 +28,6 @@ from tests.delegate_ui.sitting import (
 )
 from tests.delegate_ui.test_look import ARTEFACTS, TALKING, VOTING, looked_over
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from tests.delegate_ui.conftest import Hall, Tablet
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

@@ -1,7 +1,5 @@
 """The link breaks, the page loads anew, another device signs in: no screen lies about my ballot."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 
 from hub.auth import sessions
@@ -13,13 +11,19 @@ from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
-from tests.delegate_ui.conftest import DISCUSSED, OPENED, OTHERS, PHONE, RESTED, present
+from tests.delegate_ui.conftest import (
+    DISCUSSED,
+    OPENED,
+    OTHERS,
+    PHONE,
+    RESTED,
+    Hall,
+    Tablet,
+    present,
+)
 from tests.delegate_ui.sitting import CHAIR, HA, INVITEE, RESOLUTION, RESOLUTION_TITLE, SITTING
 from tests.delegate_ui.test_look import looked_over
-
-if TYPE_CHECKING:
-    from tests.delegate_ui.conftest import Hall, Tablet
-    from tests.pace import Pace
+from tests.pace import Pace
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 

@@ -1,7 +1,5 @@
 """The tablet fits every size, both languages and themes, and axe finds nothing grave."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 from msgspec.structs import replace
 
@@ -22,14 +20,13 @@ from tests.delegate_ui.conftest import (
     OTHERS,
     PHONE,
     PORTRAIT,
+    Hall,
+    Tablet,
     present,
 )
 from tests.delegate_ui.sitting import CHAIR, HA, RESOLUTION, SECRETARY, SITTING, SON, YEN, council
 from tests.layout import layout_faults
 from tests.machine import needs
-
-if TYPE_CHECKING:
-    from tests.delegate_ui.conftest import Hall, Tablet
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

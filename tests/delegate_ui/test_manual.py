@@ -1,14 +1,10 @@
 """A tablet's menu opens the manual within the sitting."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 
 from tests.chair_console.test_manual import reads, searches
+from tests.delegate_ui.conftest import Hall
 from tests.delegate_ui.test_look import VOTING, dressed, looked_over
-
-if TYPE_CHECKING:
-    from tests.delegate_ui.conftest import Hall
 
 pytestmark = pytest.mark.slow
 

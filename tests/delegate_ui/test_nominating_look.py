@@ -1,16 +1,11 @@
 """Nominating fits every tablet, in both themes and languages, and axe finds nothing grave."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 
 from tests.browsing import looks
-from tests.delegate_ui.conftest import RESTED
+from tests.delegate_ui.conftest import RESTED, Hall
 from tests.delegate_ui.test_elections import opened
 from tests.delegate_ui.test_look import dressed, looked_over
-
-if TYPE_CHECKING:
-    from tests.delegate_ui.conftest import Hall
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 

@@ -2,8 +2,8 @@
 
 import asyncio
 import re
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-from typing import TYPE_CHECKING
 
 import docx
 import pytest
@@ -16,7 +16,7 @@ from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from office.documents.notes.tables import notes
-from tests.delegate_ui.conftest import PHONE, PORTRAIT
+from tests.delegate_ui.conftest import PHONE, PORTRAIT, Hall, Tablet
 from tests.delegate_ui.noting import (
     OUTBOX,
     counts,
@@ -33,11 +33,6 @@ from tests.delegate_ui.reading import DRAFT, at_page, from_contents, paperless, 
 from tests.delegate_ui.sitting import CHAIR, HA, SITTING, SON
 from tests.delegate_ui.test_look import looked_over
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-
-    from tests.delegate_ui.conftest import Hall, Tablet
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

@@ -6,7 +6,7 @@ import os
 import re
 import shutil
 import subprocess
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -14,6 +14,7 @@ from hatch_build import SCREENS
 from hub.auth.certificates import authority_file
 from hub.meeting.votes.vote_end import CloseVote
 from tests.browsing import ROOT, WHOLE, looks
+from tests.delegate_ui.conftest import Hall, Tablet
 from tests.delegate_ui.keeping import (
     CACHED,
     RECORDS,
@@ -30,11 +31,6 @@ from tests.delegate_ui.test_look import dressed, looked_over
 from tests.delegate_ui.test_notes import OUTBOX, types
 from tests.hub.served import by_command
 from tests.machine import needs
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from tests.delegate_ui.conftest import Hall, Tablet
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
 

@@ -1,7 +1,7 @@
 """Each way in which copies of documents leave a tablet."""
 
 import asyncio
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -11,6 +11,7 @@ from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from tests.browsing import CHROMIUM, ROOT, WHOLE
 from tests.days import day_ahead
+from tests.delegate_ui.conftest import Hall, Tablet
 from tests.delegate_ui.keeping import (
     counts,
     keeps_all,
@@ -21,11 +22,6 @@ from tests.delegate_ui.keeping import (
 from tests.delegate_ui.reading import at_page, paperless, reads, row
 from tests.delegate_ui.sitting import HA, SITTING, SON
 from tests.machine import require
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from tests.delegate_ui.conftest import Hall, Tablet
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(180)]
 

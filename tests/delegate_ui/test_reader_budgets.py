@@ -2,10 +2,9 @@
 
 import asyncio
 import re
-from typing import TYPE_CHECKING
 
 import pytest
-from playwright.async_api import expect
+from playwright.async_api import Page, expect
 
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Form, SubjectKind
@@ -20,15 +19,10 @@ from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from office.documents.rules import Kind
 from tests.browsing import ROOT, pictured
 from tests.budgets import PHONE, TABLETS, Budget, over_budget
-from tests.delegate_ui.conftest import RESTED
+from tests.delegate_ui.conftest import RESTED, Hall
 from tests.delegate_ui.reading import LONG_PAGES, paperless, revise_and_compare
 from tests.delegate_ui.sitting import HA, RESOLUTION, SECRETARY
 from tests.layout import Size, faults_at, layout_faults
-
-if TYPE_CHECKING:
-    from playwright.async_api import Page
-
-    from tests.delegate_ui.conftest import Hall
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(280)]
 

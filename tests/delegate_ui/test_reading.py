@@ -2,17 +2,16 @@
 
 import asyncio
 import re
-from typing import TYPE_CHECKING
 
 import pytest
-from playwright.async_api import expect
+from playwright.async_api import Locator, expect
 
 from db.engine import write
 from hub.meeting.votes.vote_end import CloseVote
 from office.documents.content import GRID
 from office.documents.tables import paper_items
 from tests.browsing import looks
-from tests.delegate_ui.conftest import PHONE, RESTED
+from tests.delegate_ui.conftest import PHONE, RESTED, Hall, Tablet
 from tests.delegate_ui.reading import (
     DRAFT,
     SCROLLED,
@@ -29,11 +28,6 @@ from tests.delegate_ui.reading import (
 from tests.delegate_ui.sitting import DISCUSSION, HA
 from tests.delegate_ui.test_look import dressed, looked_over
 from tests.office.documents.papers import drawn
-
-if TYPE_CHECKING:
-    from playwright.async_api import Locator
-
-    from tests.delegate_ui.conftest import Hall, Tablet
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

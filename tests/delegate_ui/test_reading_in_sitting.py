@@ -1,7 +1,6 @@
 """What the reader does when something happens in the sitting."""
 
 import asyncio
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -11,7 +10,7 @@ from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
-from tests.delegate_ui.conftest import RESTED
+from tests.delegate_ui.conftest import RESTED, Hall, Tablet
 from tests.delegate_ui.reading import (
     DRAFT,
     at_page,
@@ -25,9 +24,6 @@ from tests.delegate_ui.reading import (
 )
 from tests.delegate_ui.sitting import HA, INVITEE, RESOLUTION, SITTING
 from tests.delegate_ui.test_look import looked_over
-
-if TYPE_CHECKING:
-    from tests.delegate_ui.conftest import Hall, Tablet
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(120)]
 

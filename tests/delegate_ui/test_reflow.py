@@ -1,15 +1,14 @@
 """A paper's text is reflowed on a phone and on request; what is no text keeps its picture."""
 
 import asyncio
-from typing import TYPE_CHECKING
 
 import pytest
-from playwright.async_api import expect
+from playwright.async_api import Locator, expect
 
 from db.engine import write
 from hub.meeting.sitting.closed import DecidePrivacy
 from office.documents.tables import pages
-from tests.delegate_ui.conftest import PHONE
+from tests.delegate_ui.conftest import PHONE, Hall, Tablet
 from tests.delegate_ui.keeping import keeps_all
 from tests.delegate_ui.noting import marks, types
 from tests.delegate_ui.reading import (
@@ -24,11 +23,6 @@ from tests.delegate_ui.reading import (
 )
 from tests.delegate_ui.sitting import DISCUSSION, SITTING
 from tests.delegate_ui.test_look import looked_over
-
-if TYPE_CHECKING:
-    from playwright.async_api import Locator
-
-    from tests.delegate_ui.conftest import Hall, Tablet
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

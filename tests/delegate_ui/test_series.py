@@ -1,7 +1,5 @@
 """A delegate has a draft taken out of a common list, and sees what the vote is on."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 
 from hub.meeting.agenda.agenda import StartItem
@@ -11,12 +9,9 @@ from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.amendments import ProposeAmendment
 from hub.meeting.votes.series import Part, PrepareSeries
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from tests.delegate_ui.conftest import OPENED, OTHERS, PHONE, PORTRAIT, present
+from tests.delegate_ui.conftest import OPENED, OTHERS, PHONE, PORTRAIT, Hall, present
 from tests.delegate_ui.sitting import CHAIR, HA, RESOLUTION, YEN
 from tests.delegate_ui.test_look import looked_over
-
-if TYPE_CHECKING:
-    from tests.delegate_ui.conftest import Hall
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 LIST = PrepareSeries(

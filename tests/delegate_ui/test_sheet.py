@@ -1,7 +1,6 @@
 """Thirty persons on one ballot: marked, looked back on, sent once, then nowhere on the tablet."""
 
 import re
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -13,12 +12,9 @@ from hub.meeting.personnel.sheets import SheetLine
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote
-from tests.delegate_ui.conftest import OPENED, OTHERS, RESTED, present
+from tests.delegate_ui.conftest import OPENED, OTHERS, RESTED, Hall, Tablet, present
 from tests.delegate_ui.sitting import HA, RESOLUTION, SON, name_of
 from tests.delegate_ui.test_look import looked_over
-
-if TYPE_CHECKING:
-    from tests.delegate_ui.conftest import Hall, Tablet
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 

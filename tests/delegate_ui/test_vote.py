@@ -2,7 +2,6 @@
 
 import asyncio
 import re
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -13,7 +12,7 @@ from hub.meeting.votes.vote_end import CloseVote, ContinueVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.browsing import ROOT, pictured
-from tests.delegate_ui.conftest import LANDSCAPE, OPENED, OTHERS, PORTRAIT, present
+from tests.delegate_ui.conftest import LANDSCAPE, OPENED, OTHERS, PORTRAIT, Hall, Tablet, present
 from tests.delegate_ui.sitting import (
     CHAIR,
     CLERK,
@@ -24,9 +23,6 @@ from tests.delegate_ui.sitting import (
     RESOLUTION_TITLE,
 )
 from tests.delegate_ui.test_look import looked_over
-
-if TYPE_CHECKING:
-    from tests.delegate_ui.conftest import Hall, Tablet
 
 pytestmark = pytest.mark.timeout(60)
 

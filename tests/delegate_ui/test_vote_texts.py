@@ -1,10 +1,9 @@
 """Desk, ballot and wall name the version voted on, and the ballot leads to its changes."""
 
 import asyncio
-from typing import TYPE_CHECKING
 
 import pytest
-from playwright.async_api import expect
+from playwright.async_api import Page, expect
 
 from hub.auth.service import Door
 from hub.meeting.kinds import Form, SubjectKind
@@ -17,7 +16,7 @@ from hub.meeting.votes.vote_start import OpenVote
 from office.documents.compare.summary import COUNT_CHANGES
 from office.documents.rules import Kind
 from tests.browsing import ROOT, grave, pictured
-from tests.delegate_ui.conftest import RESTED
+from tests.delegate_ui.conftest import RESTED, Hall, Tablet
 from tests.delegate_ui.reading import (
     DRAFT,
     at_page,
@@ -27,11 +26,6 @@ from tests.delegate_ui.reading import (
 from tests.delegate_ui.sitting import CHAIR, RESOLUTION, SECRETARY, TECHNICIAN
 from tests.office.documents.dossiers.sittings import work_off
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from playwright.async_api import Page
-
-    from tests.delegate_ui.conftest import Hall, Tablet
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

@@ -4,10 +4,8 @@ import json
 import sqlite3
 from contextlib import closing
 from hashlib import sha256
-from typing import TYPE_CHECKING, Any
-
-if TYPE_CHECKING:
-    from pathlib import Path
+from pathlib import Path
+from typing import Any
 
 Records = dict[str, list[dict[str, Any]]]  # rows, by council and table
 KEPT_BY_THE_SERVER = ("number", "level", "place", "organ_id", "state", "quota_mb", "token_digest")

@@ -8,7 +8,6 @@ import subprocess
 import sys
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import psycopg
 import pytest
@@ -20,15 +19,12 @@ from db.engine import live_engine
 from hub.meeting.kinds import Choice, Form
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.secret_ballots import DropSecretBallot
-from nghitruong.demo.screen import Refusal
+from nghitruong.demo.screen import Refusal, SocketScreen
 from tests.cluster import a_cluster
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
 from tests.servers import Postgres, programmes
-
-if TYPE_CHECKING:
-    from nghitruong.demo.screen import SocketScreen
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 

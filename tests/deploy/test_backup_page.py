@@ -1,14 +1,11 @@
 """docs/operate/backup.md, typed on a PC whose hub is a service, by root as by mistake."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 import pytest
 
 from tests.pcs import PC, some_pcs, typed_in
 from tests.servers import wait_until
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(400)]
 

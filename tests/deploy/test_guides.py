@@ -6,9 +6,9 @@ import socket
 import ssl
 import subprocess
 import time
+from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import httpx
 import msgspec
@@ -18,6 +18,7 @@ from aioice.turn import TurnClientTcpProtocol
 
 from hub.app.relays import TurnCredentials
 from hub.auth.service import Door
+from hub.media_frames import Relays
 from hub.settings import Settings
 from nghitruong.demo.screen import SocketScreen
 from office.kit.tables.limits import FILE_LIMIT
@@ -29,14 +30,8 @@ from tests.hub.placed import PlacedHub
 from tests.machine import needs
 from tests.office.secretariat import Visitor
 from tests.office.session.importing.test_views import IMPORT, session_file
-from tests.places import at, places
+from tests.places import Place, at, places
 from tests.servers import open_to_other_users, wait_until
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.media_frames import Relays
-    from tests.places import Place
 
 DEPLOY = Path(__file__).parents[2] / "deploy"
 ORIGIN, NAME = "https://hoidong.example", "hoidong.example"

@@ -2,7 +2,7 @@
 
 import re
 import subprocess
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import httpx
 import pytest
@@ -17,9 +17,6 @@ from tests.pace import PATIENCE
 from tests.portal.test_process import is_free
 from tests.ports import free_port
 from tests.servers import wait_until
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = [pytest.mark.slow, needs("nginx")]
 

@@ -5,9 +5,9 @@ import json
 import re
 import shutil
 import tempfile
+from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import pytest
 from playwright.async_api import async_playwright
@@ -19,12 +19,7 @@ from tests.docs.table import CONVERTERS, DATA, ONE_READY
 from tests.machine import require
 from tests.office.documents.pipeline.samples import PROSE, docx_of
 from tests.office.setup.journey import first_ballot
-from tests.places import places
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from tests.places import Place
+from tests.places import Place, places
 
 pytestmark = [pytest.mark.long, pytest.mark.no_cover, pytest.mark.timeout(3600)]
 

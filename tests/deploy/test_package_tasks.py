@@ -1,6 +1,6 @@
 """What the package asks of the installed program: who is in a sitting, and backups."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -15,9 +15,6 @@ from tests.hub.served import a_hub
 from tests.machine import needs
 from tests.nghitruong.province.served import a_province
 from tests.releases.test_opening import unpack
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = pytest.mark.slow
 

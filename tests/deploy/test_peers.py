@@ -1,14 +1,11 @@
 """Root comes to a database as the hubs' user only where that user can reach it."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 from db.peer_auth import peer_user
 from tests.machine import needs
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = pytest.mark.slow
 

@@ -8,13 +8,14 @@ import socket
 import ssl
 import subprocess
 import sys
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack, contextmanager
 from functools import cache
 from pathlib import Path
 from pprint import pformat
 from threading import Event
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 import httpx
 import msgspec
@@ -30,10 +31,11 @@ from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from nghitruong.demo.communes import OVERDUE
 from scripts import package
-from tests.deploy.records import differences, read_records
+from tests.deploy.records import Records, differences, read_records
 from tests.deploy.test_package import (  # noqa: F401, fixtures
     INSTALL,
     SECONDS,
+    Layers,
     booted,
     deb,
     debian,
@@ -47,14 +49,8 @@ from tests.docs.table import DATA, ONE_READY
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, plan
 from tests.hub.served import PatientScreen
 from tests.office.documents.pipeline.samples import PROSE, pdf_of
+from tests.places import Place
 from tests.servers import wait_until
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from tests.deploy.records import Records
-    from tests.deploy.test_package import Layers
-    from tests.places import Place
 
 pytestmark = [pytest.mark.long, pytest.mark.no_cover, pytest.mark.timeout(3600)]
 

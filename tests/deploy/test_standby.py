@@ -1,10 +1,13 @@
 """Two small PCs: every step of docs/operate/standby.md by its scripts, on two real servers."""
 
 import asyncio
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from typing import TYPE_CHECKING, Any, NamedTuple
+from pathlib import Path
+from typing import Any, NamedTuple
 
 import pytest
+from sqlalchemy import Connection
 from sqlalchemy.exc import SQLAlchemyError
 
 from db import replication
@@ -16,7 +19,7 @@ from db.postgres import create_pooled_engine, open_connection
 from hub.meeting.kinds import Choice
 from hub.meeting.sitting.standby import GoOnWithOneCopy
 from hub.meeting.votes.ballots import CastBallot
-from nghitruong.demo.screen import ANSWER_SECONDS, Refusal, Unanswered
+from nghitruong.demo.screen import ANSWER_SECONDS, Refusal, SocketScreen, Unanswered
 from office.kit.database.backup import verify_office
 from office.kit.files.store import open_store
 from tests.cluster import a_cluster
@@ -24,18 +27,10 @@ from tests.failures import expects_error
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN
+from tests.hub.served import Hub
 from tests.nghitruong.cli.test_office_backup import work
 from tests.servers import wait_until
 from tests.standby import Machine, both, two_machines
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from sqlalchemy import Connection
-
-    from nghitruong.demo.screen import SocketScreen
-    from tests.hub.served import Hub
 
 pytestmark = [
     pytest.mark.slow,

@@ -1,9 +1,10 @@
 """The desk while a machine of the record is missing: what it says, and the key that goes on."""
 
 import asyncio
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
+from playwright.async_api import Browser, Page
 
 from hub.auth.service import Door
 from tests.browsing import ROOT, grave, pictured
@@ -13,14 +14,8 @@ from tests.failures import expects_error
 from tests.hub.crowd import prepare_vote
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN
+from tests.hub.served import Hub
 from tests.standby import Machine, both
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from playwright.async_api import Browser, Page
-
-    from tests.hub.served import Hub
 
 __all__ = ["machines"]
 pytestmark = [

@@ -1,7 +1,7 @@
 """docs/operate/standby.md, typed word by word on two PCs as Debian sets them up."""
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 import pytest
 
@@ -9,9 +9,6 @@ from tests.docs.pages import commands
 from tests.docs.table import ON_TWO_PCS, answer
 from tests.pcs import PC, some_pcs, typed_in
 from tests.servers import wait_until
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(600)]
 

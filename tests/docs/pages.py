@@ -6,14 +6,12 @@ follows the name of a file of configuration is written into that file.
 """
 
 import re
+from collections.abc import Iterator
 from textwrap import dedent
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from tests.browsing import ROOT
 from tests.deploy.guides import NAMED, SHOWN
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 MAKEFILE = "Makefile"
 DOCS = sorted(one.relative_to(ROOT).as_posix() for one in (ROOT / "docs").rglob("*.md"))

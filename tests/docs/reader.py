@@ -7,17 +7,12 @@ import signal
 import tempfile
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING
+from subprocess import Popen
 
 from tests.docs import debian, table
 from tests.docs.debian import Machine
-from tests.docs.pages import Written, commands, steps
+from tests.docs.pages import Typed, Written, commands, steps
 from tests.servers import wait_until
-
-if TYPE_CHECKING:
-    from subprocess import Popen
-
-    from tests.docs.pages import Typed
 
 LAST = 1500  # characters of what a command said that went wrong
 READY_SECONDS, SERVICE_SECONDS, END_SECONDS = 300.0, 90.0, 60.0

@@ -5,8 +5,8 @@
 
 import re
 import tempfile
+from collections.abc import Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -17,9 +17,6 @@ from tests.docs.pages import FENCE, NOT_TYPED, PAGES, SESSION, TYPED, commands, 
 from tests.docs.reader import Reader
 from tests.docs.table import BEFORE, BEGINS, ENDS, LEFT_OUT, ON_TWO_PCS, SECTIONS, THEN
 from tests.pcs import some_pcs
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 LIKE_A_COMMAND = re.compile(
     r"^ *(\$ |(sudo|apt-get|systemctl|make|nghitruong|python3?|pip) "

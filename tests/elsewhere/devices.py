@@ -3,13 +3,14 @@
 import os
 import re
 import ssl
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from functools import partial
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pyotp
 from httpx import AsyncClient
-from playwright.async_api import async_playwright
+from playwright.async_api import Browser, Page, async_playwright
 
 from nghitruong.demo.screen import SocketScreen
 from tests.browsing import CHROMIUM, ORDINARY
@@ -17,12 +18,6 @@ from tests.elsewhere.machine import PATIENCE, URL
 from tests.hub.web.guests import forms_of
 from tests.machine import require
 from tests.places import tool
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
-    from playwright.async_api import Browser, Page
 
 PASSWORD = "sông Hương chảy qua hội trường"
 # A camera and a microphone, not leave to use them.

@@ -3,18 +3,13 @@
 import os
 import re
 import subprocess
+from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from tests.clocks import Clock
-from tests.places import lines
+from tests.places import Place, lines
 from tests.servers import wait_until
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from tests.places import Place
 
 ADDRESS = "10.77.0.2"
 URL = f"https://{ADDRESS}:8000"

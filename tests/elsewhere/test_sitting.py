@@ -6,12 +6,14 @@ import re
 import tomllib
 from contextlib import AsyncExitStack
 from datetime import datetime, timedelta
-from typing import TYPE_CHECKING
+from pathlib import Path
 from zoneinfo import ZoneInfo
 
 import pytest
+from playwright.async_api import Page
 
 from hub.meeting.sitting.attendance import CheckIn
+from nghitruong.demo.screen import SocketScreen
 from tests.browsing import ROOT
 from tests.chair_console.page import TAKEN, end_sitting, gold, other, press_gold, settled
 from tests.days import day_ahead
@@ -30,13 +32,6 @@ from tests.office.session.people.test_cards import pin_on
 from tests.places import places
 from tests.servers import wait_until
 from tests.test_whole_sitting import cast
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from playwright.async_api import Page
-
-    from nghitruong.demo.screen import SocketScreen
 
 LONGEST = 1800  # seconds
 # Alone, because beside other tests the installation and the sitting exceed CI's limit.

@@ -1,14 +1,11 @@
 """The wheel holds what pages load, and neither their sources nor a word of where those are."""
 
 import zipfile
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 from hatch_build import SCREENS
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(300)]
 

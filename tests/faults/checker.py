@@ -6,13 +6,11 @@ It knows the published protocol (docs/integrate/protocol.md) and the journal's t
 import hashlib
 import json
 from collections import Counter, defaultdict
-from typing import TYPE_CHECKING, Any, NamedTuple
+from collections.abc import Iterable, Iterator
+from pathlib import Path
+from typing import Any, NamedTuple
 
 import psycopg
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-    from pathlib import Path
 
 Json = dict[str, Any]
 APART = 2.0  # seconds the journal's clock and that of whoever asked may be apart

@@ -5,30 +5,24 @@ good order before, and once more afterwards.
 """
 
 import asyncio
+import random
 import time
 import urllib.request
+from collections.abc import Callable
 from contextlib import suppress
 from email.utils import parsedate_to_datetime
-from typing import TYPE_CHECKING
 
 import psycopg
 
 from tests.clocks import Clock
 from tests.faults.reigns import follows
-from tests.faults.span import a_while
+from tests.faults.span import Deed, a_while
+from tests.faults.stage import Stage
 from tests.hub.forked import ForkedHub
-from tests.hub.served import by_command
+from tests.hub.served import Hub, by_command
+from tests.standby import Machine
 
-if TYPE_CHECKING:
-    import random
-    from collections.abc import Callable
-
-    from tests.faults.span import Deed
-    from tests.faults.stage import Stage
-    from tests.hub.served import Hub
-    from tests.standby import Machine
-
-    Told = Callable[[], float | None]
+type Told = Callable[[], float | None]
 
 FAR = (60, 3600, 86_400)  # seconds
 SEEN_SECONDS = 60.0

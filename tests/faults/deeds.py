@@ -1,23 +1,18 @@
 """The faults: each does its worst for a while, then heals what it did."""
 
 import asyncio
+import random
 import signal
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 from tests.faults.clocks import OF_CLOCKS
 from tests.faults.reigns import OF_TWO_MACHINES, follows
-from tests.faults.span import a_while
+from tests.faults.span import Deed, a_while
+from tests.faults.stage import Link, Stage
+from tests.faults.wires import Wire
+from tests.servers import Server
 
-if TYPE_CHECKING:
-    import random
-    from collections.abc import Callable
-
-    from tests.faults.span import Deed
-    from tests.faults.stage import Link, Stage
-    from tests.faults.wires import Wire
-    from tests.servers import Server
-
-    Which = Callable[[Stage, Link], Wire]
+type Which = Callable[[Stage, Link], Wire]
 
 LATE = 0.1  # seconds everything arrives later on a slow wire
 BREAK_SECONDS = 10.0

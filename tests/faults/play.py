@@ -3,13 +3,16 @@
 import asyncio
 import random
 import time
+from collections.abc import AsyncIterator, Callable, Iterable, Sequence
 from contextlib import asynccontextmanager
-from typing import TYPE_CHECKING, Any, NamedTuple
+from pathlib import Path
+from typing import Any, NamedTuple
 
 from hub.meeting.kinds import Form
 from hub.meeting.votes.vote_end import CloseVote, ContinueVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
+from nghitruong.demo.screen import SocketScreen
 from tests.faults.checker import Tally, Wrong, check
 from tests.faults.deeds import DEEDS
 from tests.faults.players import GONE, Chair, Delegate, Player
@@ -17,12 +20,6 @@ from tests.faults.stage import COUNCIL, Stage
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.served import DOORS
 from tests.machine import require
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Callable, Iterable, Sequence
-    from pathlib import Path
-
-    from nghitruong.demo.screen import SocketScreen
 
 MEETING = 1
 VOTE_SECONDS = 600

@@ -2,28 +2,24 @@
 
 import asyncio
 import json
+import random
 import secrets
 import time
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any, TextIO
 
 import msgspec
 from websockets.exceptions import InvalidHandshake, InvalidMessage
 
 from db.faults import STORAGE_FAULTS
+from hub.meeting.base import Command
 from hub.meeting.kinds import Choice, Form
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.secret_ballots import DropSecretBallot
 from nghitruong.demo.screen import Refusal, SocketScreen, Unanswered
-
-if TYPE_CHECKING:
-    import random
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-    from typing import TextIO
-
-    from hub.meeting.base import Command
-    from tests.faults.stage import Stage
+from tests.faults.stage import Stage
 
 GONE = (OSError, TimeoutError, EOFError, InvalidMessage, InvalidHandshake)
 AGAIN_SECONDS = 0.1

@@ -1,17 +1,12 @@
 """Faults of the two machines that keep the record: either is lost, cut off, or comes back."""
 
 import asyncio
-from typing import TYPE_CHECKING
+import random
 
 from hub.meeting.sitting.standby import GoOnWithOneCopy
-from tests.faults.span import a_while
+from tests.faults.span import Deed, a_while
+from tests.faults.stage import Stage
 from tests.servers import START_SECONDS, wait_until
-
-if TYPE_CHECKING:
-    import random
-
-    from tests.faults.span import Deed
-    from tests.faults.stage import Stage
 
 BOTH = """
     SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming' AND sync_state = 'sync'

@@ -1,15 +1,12 @@
 """What all faults have in common: what one is, and how long it lasts."""
 
 import asyncio
-from typing import TYPE_CHECKING
+import random
+from collections.abc import Awaitable, Callable
 
-if TYPE_CHECKING:
-    import random
-    from collections.abc import Awaitable, Callable
+from tests.faults.stage import Stage
 
-    from tests.faults.stage import Stage
-
-    Deed = Callable[[Stage, random.Random], Awaitable[None]]
+type Deed = Callable[[Stage, random.Random], Awaitable[None]]
 
 SHORT, LONG = 0.2, 2.5  # seconds
 

@@ -2,9 +2,13 @@
 
 import asyncio
 import secrets
-from typing import TYPE_CHECKING, Self
+import signal
+from collections.abc import Awaitable, Callable
+from pathlib import Path
+from typing import Self
 
 from db.failover import FILE
+from hub.meeting.base import Command
 from hub.meeting.kinds import AttendanceKind
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.attendance import RecordAttendance
@@ -16,13 +20,6 @@ from tests.hub.served import Hub
 from tests.machine import has
 from tests.servers import RedisServer
 from tests.standby import Machine, two_machines
-
-if TYPE_CHECKING:
-    import signal
-    from collections.abc import Awaitable, Callable
-    from pathlib import Path
-
-    from hub.meeting.base import Command
 
 HUBS = 3
 TRIES = 3

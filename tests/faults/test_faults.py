@@ -4,8 +4,8 @@ The short form plays what happens most; `make soak` plays every kind again and a
 """
 
 import os
+from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -13,11 +13,7 @@ from tests.failures import expects_error
 from tests.faults.clocks import OF_CLOCKS
 from tests.faults.play import HEALED_SECONDS, Act, chosen, play
 from tests.machine import require
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from tests.pace import Pace
+from tests.pace import Pace
 
 pytestmark = [
     pytest.mark.slow,

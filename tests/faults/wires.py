@@ -1,11 +1,8 @@
 """A wire between two processes that can be cut, go silent, grow slow, or break at one word."""
 
 import asyncio
+from asyncio import StreamReader, StreamWriter
 from contextlib import suppress
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from asyncio import StreamReader, StreamWriter
 
 CHUNK = 1 << 16
 BROKEN = (ConnectionError, OSError)

@@ -1,10 +1,12 @@
 """Many people at once: a hub with a vote prepared or open, and a screen for everybody."""
 
 import asyncio
+from collections.abc import AsyncIterator, Iterable, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 from itertools import batched
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from hub.meeting.base import Command
 from hub.meeting.kinds import AttendanceKind, Form
 from hub.meeting.people import Person, Role
 from hub.meeting.rules.settings import Settings
@@ -13,13 +15,7 @@ from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from nghitruong.demo.screen import SocketScreen
 from tests.hub.meeting.sentences import CHAIR, CLERK, people, plan
-from tests.hub.served import DOORS
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Iterable, Sequence
-
-    from hub.meeting.base import Command
-    from tests.hub.served import Hub
+from tests.hub.served import DOORS, Hub
 
 LONG = 300  # seconds no test lasts
 AT_ONCE = 50

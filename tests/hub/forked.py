@@ -10,10 +10,10 @@ import pickle
 import signal
 import subprocess
 import sys
+from collections.abc import Mapping, Sequence
 from multiprocessing import forkserver
 from multiprocessing.connection import Connection
 from tempfile import TemporaryFile
-from typing import TYPE_CHECKING
 
 from nghitruong.__main__ import main
 from nghitruong.app import worker_process
@@ -21,9 +21,6 @@ from office.kit.child_main import serve_calls
 from office.kit.processes import FunctionChild
 from tests.hub.measuring import measured
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
 
 _forking = multiprocessing.get_context("forkserver")
 _forking.set_forkserver_preload(["tests.rule_coverage", "tests.hub.warmed"])

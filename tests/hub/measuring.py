@@ -4,16 +4,13 @@ It replaces three private names of coverage.
 """
 
 import sys
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
 
 import coverage
 import coverage.collector
 import coverage.control
 import coverage.files
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
 
 
 def prepare(templates: Iterable[str]) -> None:

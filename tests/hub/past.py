@@ -1,16 +1,12 @@
 """Sessions a council has held, by the hundred: made once by real commands, then copied."""
 
-from typing import TYPE_CHECKING
-
 from sqlalchemy import text
 
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from hub.meeting.state.meeting import Session
 from tests.hub.meeting.sentences import CHAIR, plan
-
-if TYPE_CHECKING:
-    from tests.hub.served import Hub
+from tests.hub.served import Hub
 
 COPIED = text(
     "INSERT INTO event SELECT :copy, number, at, actor, command_id, name, body, salt, digest "

@@ -3,15 +3,10 @@
 import os
 import subprocess
 import sys
-from typing import TYPE_CHECKING
+from pathlib import Path
 
-from tests.hub.served import Hub
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from tests.hub.served import Process
-    from tests.places import Place
+from tests.hub.served import Hub, Process
+from tests.places import Place
 
 
 class PlacedHub(Hub):

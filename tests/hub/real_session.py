@@ -2,10 +2,13 @@
 
 import asyncio
 import json
+from collections.abc import Iterable
 from contextlib import AsyncExitStack
-from typing import TYPE_CHECKING, Any, Self
+from types import TracebackType
+from typing import Any, Self
 
 from hub.auth.service import Door
+from hub.meeting.base import Command
 from hub.meeting.kinds import AttendanceKind, Choice, Form
 from hub.meeting.sitting.attendance import CheckIn, RecordAttendance
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor
@@ -18,18 +21,11 @@ from hub.meeting.votes.hands import ConfirmCount, EnterHands, EnterPaper
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote, ReadyToVote
-from nghitruong.demo.screen import Refusal
+from nghitruong.demo.screen import Refusal, SocketScreen
+from tests.hub.served import Hub
 from tests.office.session.reading.office_files import real
 
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-    from types import TracebackType
-
-    from hub.meeting.base import Command
-    from nghitruong.demo.screen import SocketScreen
-    from tests.hub.served import Hub
-
-    Json = dict[str, Any]
+type Json = dict[str, Any]
 
 PAUSE_SECONDS = 0.1
 SECONDS = 60.0  # the machine may be busy; nobody waits that long when it is not

@@ -3,14 +3,12 @@
 import asyncio
 import json
 import socket
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Self
 
 from websockets.frames import Frame, Opcode
 
+from tests.hub.served import Hub
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from tests.hub.served import Hub
 
 KEY = "dGhlIHNhbXBsZSBub25jZQ=="
 HALL_SECONDS = PATIENCE

@@ -8,9 +8,10 @@ import subprocess
 import sys
 import time
 import urllib.request
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
-from typing import TYPE_CHECKING, Any, Protocol
+from pathlib import Path
+from typing import Any, Protocol
 from urllib.error import HTTPError
 
 from sqlalchemy.exc import InternalError, OperationalError
@@ -25,7 +26,7 @@ from hub.auth.keys import load_key
 from hub.auth.service import AuthService, ClientInfo, Door
 from hub.clock import Clock
 from hub.meeting.base import HUB_ACTOR, Command, CommandContext
-from hub.meeting.sitting.session import PlanSession
+from hub.meeting.sitting.session import Plan, PlanSession
 from hub.meeting.state.meeting import Meeting
 from nghitruong.app import portal_lease
 from nghitruong.demo.screen import SocketScreen
@@ -36,13 +37,7 @@ from tests.pace import PATIENCE
 from tests.ports import free_port
 from tests.tracing import without_coverage
 
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-    from pathlib import Path
-
-    from hub.meeting.sitting.session import Plan
-
-    Told = Command | Callable[[Meeting], Command]
+type Told = Command | Callable[[Meeting], Command]
 
 Launch = Callable[[list[str], dict[str, str]], "Process"]
 

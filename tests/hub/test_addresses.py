@@ -1,16 +1,11 @@
 """Links lead to what tablets reach, and what was known once goes on being answered."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 
 from hub.addresses import Origins, _connected_adapters, lan_addresses
 from tests.pace import PATIENCE
-from tests.places import lines, places
+from tests.places import Place, lines, places
 from tests.servers import wait_until
-
-if TYPE_CHECKING:
-    from tests.places import Place
 
 
 @pytest.mark.parametrize(

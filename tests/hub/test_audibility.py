@@ -1,6 +1,6 @@
 """The verdict on a voice from afar, second by second, and what it does to floor and clock."""
 
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Self
 
 import pytest
 from msgspec.structs import replace
@@ -14,7 +14,7 @@ from hub.app.audibility import (
     floor_releases,
     needs_sound,
 )
-from hub.meeting.base import HUB_ACTOR, SECOND
+from hub.meeting.base import HUB_ACTOR, SECOND, Command
 from hub.meeting.media.admission import Admit, SendOut
 from hub.meeting.sitting.attendance import CheckIn, LeaveEarly
 from hub.meeting.sitting.home import AttendFromHome
@@ -23,14 +23,10 @@ from hub.meeting.speaking.clocks import ResumeClock, spoken
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.speaking.microphones import CutMicrophone
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from hub.sound_frames import Capture, MuteDisplay
+from hub.sound_frames import Capture, MicrophoneState, MuteDisplay
 from tests.hub.meeting.discussions import ORDER, room, speech
 from tests.hub.meeting.media.test_gates import without_operator
 from tests.hub.meeting.sentences import CHAIR, DELEGATES, START, Sitting85
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Command
-    from hub.sound_frames import MicrophoneState
 
 WHO, PARTY = "A82", "person/A82"
 ONE, NONE = frozenset({PARTY}), frozenset[str]()

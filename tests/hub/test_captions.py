@@ -3,7 +3,8 @@
 import asyncio
 import shutil
 from array import array
-from typing import TYPE_CHECKING
+from collections.abc import Callable
+from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
@@ -16,6 +17,7 @@ from hub.meeting.people import Party
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import GiveFloorTo
+from hub.meeting.state.meeting import Meeting
 from nghitruong.app.caption_child import Window, samples_in
 from nghitruong.app.captions import current_turn
 from office.documents.tables import paper_items
@@ -24,25 +26,17 @@ from office.kit.database.engine import open_office
 from office.ml_models import store
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.meeting.sentences import CHAIR, CLERK
-from tests.hub.served import by_command
+from tests.hub.served import Hub, by_command
 from tests.media.clips.tones import BEGAN, Recording, tone
 from tests.media.devices import Tone
 from tests.media.through_hub import HybridScreen
 from tests.nghitruong.edge.conftest import Halls, halls
-from tests.nghitruong.edge.edges import wall
+from tests.nghitruong.edge.edges import Edge, wall
 from tests.office.record.recordings.recorded import HERE
 from tests.office.record.transcripts.conftest import model
 from tests.office.record.transcripts.reciting import SENTENCE, spoken
 from tests.pace import PATIENCE
 from tests.ports import free_port
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from hub.meeting.state.meeting import Meeting
-    from tests.hub.served import Hub
-    from tests.nghitruong.edge.edges import Edge
 
 __all__ = ["halls", "model"]
 pytestmark = pytest.mark.timeout(180)

@@ -5,7 +5,7 @@ import ssl
 import subprocess
 import time
 from http.client import HTTPSConnection
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -15,9 +15,6 @@ from tests.hub.served import START_SECONDS, Hub, a_hub
 from tests.machine import needs
 from tests.pace import PATIENCE
 from tests.servers import wait_until
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = [
     pytest.mark.slow,

@@ -4,8 +4,10 @@ import asyncio
 import subprocess
 import sys
 import time
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 import pytest
 from httpx import AsyncClient
@@ -18,20 +20,14 @@ from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
+from nghitruong.demo.screen import SocketScreen
 from tests.clocks import Clock, Sleeper
 from tests.hub.meeting.sentences import CHAIR, CLERK, plan
-from tests.hub.served import Hub, by_command
+from tests.hub.served import Hub, Launch, Process, by_command
 from tests.machine import needs
 from tests.nghitruong.cli.running import running
 from tests.pace import PATIENCE
 from tests.ports import free_port
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-    from pathlib import Path
-
-    from nghitruong.demo.screen import SocketScreen
-    from tests.hub.served import Launch, Process
 
 pytestmark = [pytest.mark.slow, needs("libfaketime"), pytest.mark.no_cover]
 

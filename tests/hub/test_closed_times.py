@@ -3,7 +3,6 @@
 import random
 from collections import Counter
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 import pytest
 from msgspec.structs import replace
@@ -12,7 +11,7 @@ from db.journal import Head
 from hub.errors import UserError
 from hub.meeting import views
 from hub.meeting.agenda.insertion import InsertItem
-from hub.meeting.base import HALL, SECOND, CommandContext
+from hub.meeting.base import HALL, SECOND, Command, CommandContext, Event
 from hub.meeting.kinds import VoteStage
 from hub.meeting.sitting.closed import DecidePrivacy, sits_in_private
 from hub.meeting.state.privacy_state import Privacy
@@ -25,9 +24,6 @@ from hub.record.replay import Step
 from tests.hub.meeting.anybody import Crowd, is_over
 from tests.hub.meeting.confidences import Confidences
 from tests.hub.test_everything import Glass, House
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Command, Event
 
 RUNS, ASKS, LOOK_EVERY = 8, 400, 25
 TURNS = 0.04  # how likely the chair closes or opens the doors at each step

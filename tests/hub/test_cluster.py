@@ -4,8 +4,9 @@ import asyncio
 import os
 import subprocess
 import sys
+from collections.abc import Iterator
 from contextlib import AsyncExitStack
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -23,6 +24,7 @@ from hub.meeting.votes.secret_ballots import DropSecretBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_start import LEAST_SECONDS, PrepareVote
 from hub.settings import Settings
+from nghitruong.demo.screen import SocketScreen
 from office.documents.rules import Kind
 from office.kit.database.engine import open_office
 from tests.cluster import a_cluster
@@ -30,16 +32,10 @@ from tests.hub.crowd import all_ask, all_see, council, open_vote, prepare_vote, 
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.past import hold
+from tests.hub.served import Hub
 from tests.office.documents.papers import Papers
 from tests.pace import PATIENCE, Pace
 from tests.servers import Postgres, RedisServer, running
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from nghitruong.demo.screen import SocketScreen
-    from tests.hub.served import Hub
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
 

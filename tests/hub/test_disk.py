@@ -4,8 +4,9 @@ import asyncio
 import os
 import secrets
 import subprocess
+from collections.abc import Callable, Iterator
 from contextlib import closing
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import httpx
 import pytest
@@ -14,24 +15,16 @@ from hub.auth.service import Door
 from hub.conversation import MAX_COMMANDS_PER_SECOND
 from hub.meeting.kinds import SceneKind
 from hub.meeting.sitting.hall import ShowScene
-from nghitruong.demo.screen import Refusal
+from nghitruong.demo.screen import Refusal, SocketScreen
 from tests.cluster import a_cluster
 from tests.failures import expects_error
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import ADMIN, CHAIR
-from tests.hub.served import a_hub
+from tests.hub.served import Hub, a_hub
 from tests.hub.web.guests import Guest
 from tests.machine import needs, require
-from tests.pace import PATIENCE
+from tests.pace import PATIENCE, Pace
 from tests.servers import Disk, Postgres, running, wait_until
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-    from pathlib import Path
-
-    from nghitruong.demo.screen import SocketScreen
-    from tests.hub.served import Hub
-    from tests.pace import Pace
 
 pytestmark = [
     pytest.mark.slow,

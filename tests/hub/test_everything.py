@@ -3,7 +3,8 @@
 import json
 import random
 from collections import Counter
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable
+from typing import Any
 
 import msgspec
 import pytest
@@ -11,7 +12,7 @@ from msgspec.structs import replace
 
 from hub.fanout import Fanout
 from hub.meeting import views
-from hub.meeting.base import HALL, SECOND, Stamp
+from hub.meeting.base import HALL, SECOND, Event, Stamp
 from hub.meeting.kinds import AttendanceKind, Choice, Mark, Visibility
 from hub.meeting.merge import merge
 from hub.meeting.registry import decode_event, encode_event
@@ -20,6 +21,7 @@ from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.rooms import AddRoom
 from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import apply_event
 from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes.ballots import CastBallot
@@ -31,12 +33,6 @@ from tests.hub.meeting.personnel_crowd import under_way
 from tests.hub.meeting.secrecy import betrayals
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, Sitting85
 from tests.hub.meeting.voting import PRESENT_80, Voting
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.meeting.base import Event
-    from hub.meeting.state.meeting import Meeting
 
 RUNS, ASKS = 14, 500
 LOOK_EVERY = 40

@@ -5,8 +5,9 @@ import json
 import re
 import time
 from collections import Counter
+from collections.abc import Callable, Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pytest
 from httpx import AsyncClient
@@ -24,9 +25,6 @@ from tests.hub.meeting.sentences import ADMIN, CHAIR, CLERK, TECHNICIAN
 from tests.hub.rude import Rude, never_reading, text
 from tests.hub.served import DOORS, Hub, a_hub
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
 
 TOKEN = "a-token-that-a-scraper-brings-with-it"
 GUIDE = Path(__file__).parents[2] / "docs/operate/watching.md"

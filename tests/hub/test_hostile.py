@@ -2,7 +2,8 @@
 
 import json
 import secrets
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from typing import Any
 
 import pytest
 from websockets.frames import Opcode
@@ -17,9 +18,6 @@ from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, SECRETARY
 from tests.hub.rude import Rude, frame, text
 from tests.hub.served import DOORS, Hub, a_hub
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 WRONG_DATA, TOO_BIG, WRONG_PROTOCOL, TRY_LATER = 1007, 1009, 1002, 1013
 MEGABYTE = 1 << 20

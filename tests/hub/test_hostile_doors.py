@@ -2,7 +2,7 @@
 
 import asyncio
 import time
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 import pytest
 
@@ -17,9 +17,6 @@ from tests.hub.meeting.sentences import CHAIR, DELEGATES
 from tests.hub.rude import connected, knock, never_reading
 from tests.hub.served import Hub, a_hub
 from tests.pace import PATIENCE, Pace
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 SHOWN_OUT_SECONDS = 1.0
 HEAD_SECONDS = 10.0

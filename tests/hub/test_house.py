@@ -1,7 +1,7 @@
 """Which sessions a hub serves."""
 
 import asyncio
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from hub import settings
 from hub.app.operations import create_session
@@ -9,9 +9,6 @@ from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.sitting.session import PlanSession
 from nghitruong.app.application import Application
 from tests.hub.meeting.sentences import plan
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 
 async def test_a_session_that_is_found_twice_at_once_is_served_once(tmp_path: Path) -> None:

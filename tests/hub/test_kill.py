@@ -5,8 +5,10 @@ import random
 import secrets
 import time
 from collections import Counter
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 import pytest
 from websockets.exceptions import InvalidMessage
@@ -22,10 +24,6 @@ from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import DOORS, Hub, a_hub
 from tests.pace import PATIENCE, Pace
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(600)]
 

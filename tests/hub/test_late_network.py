@@ -2,9 +2,10 @@
 
 import socket
 import ssl
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from http.client import HTTPConnection
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -12,14 +13,8 @@ from hub.auth.certificates import authority_file
 from tests.hub.placed import PlacedHub
 from tests.hub.served import START_SECONDS
 from tests.pace import PATIENCE
-from tests.places import places, tool
+from tests.places import Place, places, tool
 from tests.servers import wait_until
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from tests.places import Place
 
 FIRST, SECOND, MODERN = "10.77.0.2", "10.78.0.2", "fd77::2"
 TABLETS = "10.77.0.9", "10.78.0.9", "fd77::9"

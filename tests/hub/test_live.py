@@ -1,7 +1,8 @@
 """Live screens over real sockets: snapshots, patches, refusals, and a hub killed in mid-sitting."""
 
 import asyncio
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 from httpx import AsyncClient
@@ -19,10 +20,6 @@ from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, people
 from tests.hub.served import Hub, a_hub
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 
 @pytest.fixture

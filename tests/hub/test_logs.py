@@ -6,8 +6,10 @@ import logging
 import os
 import subprocess
 import sys
+from collections.abc import Iterator
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -21,10 +23,6 @@ from tests.hub.meeting.sentences import CHAIR, DELEGATES, SECRETARY
 from tests.hub.rude import Rude, text
 from tests.hub.served import DOORS, Hub
 from tests.machine import needs
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 CHOICE = "against"
 PIN, WORDS, SECRET_ID = "739154", "Kính gửi chủ tọa, tôi xin nói", "fade" * 8

@@ -1,20 +1,17 @@
 """The mark of a recording stands on the screens while the media process says that it records."""
 
 import json
-from typing import TYPE_CHECKING
 
 import pytest
 
 from hub.app.media_recording import RecordingIndicator
 from hub.fanout import Fanout
+from hub.media_frames import RecordingState
 from hub.meeting.media.recording import Recorded
 from hub.meeting.people import Party
 from hub.metrics import HubMetrics
 from media.control.messages import InForce
 from tests.hub.meeting.sentences import Sitting85
-
-if TYPE_CHECKING:
-    from hub.media_frames import RecordingState
 
 RECORDED = Recorded("B1", (Party(room="hall"),))
 

@@ -4,9 +4,10 @@ import asyncio
 import gc
 import threading
 import weakref
+from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import asynccontextmanager
+from pathlib import Path
 from types import SimpleNamespace
-from typing import TYPE_CHECKING
 
 import pytest
 from httpx import ASGITransport, AsyncClient
@@ -27,6 +28,7 @@ from hub.web.sessions import SessionLoading
 from nghitruong.app import session_cache
 from nghitruong.app.application import Application
 from nghitruong.app.asgi import ASGIApplication
+from nghitruong.app.live import LiveMeeting
 from nghitruong.app.session_cache import TooManyOpen
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, plan
@@ -34,12 +36,6 @@ from tests.hub.past import hold
 from tests.hub.served import Hub, a_hub
 from tests.pace import PATIENCE
 from tests.servers import wait_until
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Callable, Iterator
-    from pathlib import Path
-
-    from nghitruong.app.live import LiveMeeting
 
 HELD = 6
 NOW = HELD + 1  # the number of the session that is under way

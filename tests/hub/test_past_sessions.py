@@ -1,8 +1,8 @@
 """What a council has held in decades costs a hub nothing, and is there when somebody opens it."""
 
+from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import httpx
 import pytest
@@ -19,9 +19,6 @@ from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.past import hold
 from tests.hub.served import Hub, a_hub
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 pytestmark = pytest.mark.slow
 

@@ -2,10 +2,13 @@
 
 import asyncio
 import sqlite3
+from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
-from typing import TYPE_CHECKING, ClassVar
+from pathlib import Path
+from typing import ClassVar
 
 import pytest
+from sqlalchemy import Engine
 from sqlalchemy import event as sqlalchemy_event
 from sqlalchemy.exc import OperationalError
 
@@ -17,17 +20,10 @@ from hub.clock import Clock
 from hub.errors import UserError
 from hub.meeting.base import Command, CommandContext, Event
 from hub.meeting.sitting.session import OpenSitting, PlanSession
+from hub.meeting.state.meeting import Meeting
 from hub.processor import MeetingProcessor
 from tests.failures import expects_error
 from tests.hub.meeting.sentences import ADMIN, CHAIR, plan
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Sequence
-    from pathlib import Path
-
-    from sqlalchemy import Engine
-
-    from hub.meeting.state.meeting import Meeting
 
 
 class Faulty(Command, frozen=True):

@@ -2,7 +2,8 @@
 
 import asyncio
 from contextlib import AsyncExitStack
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -16,15 +17,11 @@ from hub.meeting.questioning.question_rounds import CallRound, FinishRound
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
+from nghitruong.demo.screen import SocketScreen
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.askings import FARMING, QUESTIONING, questioning_plan
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, SECRETARY
 from tests.hub.served import Hub
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from nghitruong.demo.screen import SocketScreen
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 ASKING = DELEGATES[1:]

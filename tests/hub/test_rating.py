@@ -1,7 +1,9 @@
 """A whole council rates thirty persons over real sockets, and nothing but counts comes out."""
 
 import random
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -17,18 +19,12 @@ from hub.meeting.votes.vote_end import CloseVote, ContinueVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.votes import sheet_of
 from hub.record.folder import RecordLocation, verify_session
-from nghitruong.demo.screen import Refusal
+from nghitruong.demo.screen import Refusal, SocketScreen
 from tests.hub.crowd import all_ask, all_see, council, open_vote, screens
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.personnel.ratings import RATED, office_holders
 from tests.hub.meeting.sentences import CHAIR, CLERK, plan
 from tests.hub.served import Hub, a_hub
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from nghitruong.demo.screen import SocketScreen
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 

@@ -3,8 +3,10 @@
 import asyncio
 import json
 from collections import Counter
+from collections.abc import Iterator
 from itertools import batched
-from typing import TYPE_CHECKING
+from pathlib import Path
+from typing import Any
 
 import msgspec
 import pytest
@@ -25,11 +27,6 @@ from tests.hub.real_session import SECONDS, People
 from tests.hub.served import Hub, a_hub
 from tests.nghitruong.cli.typed import asked, done, typed
 from tests.office.session.reading.office_files import real
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-    from typing import Any
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(600)]
 

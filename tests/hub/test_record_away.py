@@ -2,7 +2,8 @@
 
 import asyncio
 import time
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+from pathlib import Path
 
 import httpx
 import pytest
@@ -12,22 +13,15 @@ from hub.meeting.kinds import Choice, SceneKind
 from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.votes.ballots import CastBallot
 from nghitruong.app.server import END_SECONDS
-from nghitruong.demo.screen import Refusal
+from nghitruong.demo.screen import Refusal, SocketScreen
 from tests.cluster import a_cluster
 from tests.failures import expects_error
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
-from tests.pace import PATIENCE
+from tests.hub.served import Hub
+from tests.pace import PATIENCE, Pace
 from tests.servers import Postgres, running, wait_until
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from nghitruong.demo.screen import SocketScreen
-    from tests.hub.served import Hub
-    from tests.pace import Pace
 
 pytestmark = [
     pytest.mark.slow,

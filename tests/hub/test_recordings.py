@@ -2,7 +2,8 @@
 
 import asyncio
 import fcntl
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Iterator
+from pathlib import Path
 
 import pytest
 
@@ -10,6 +11,7 @@ from hub import settings
 from hub.app import recordings
 from hub.app.recordings import RecordingCutter
 from hub.meeting.media.clips import ASKED, Step
+from hub.meeting.state.meeting import Meeting
 from hub.processor import MeetingProcessor
 from media.clips.workspace import LOCK, Workspace
 from tests.hub.forked import ForkedHub
@@ -17,12 +19,6 @@ from tests.hub.served import Hub, a_hub
 from tests.media.clips.tones import Recording, tone
 from tests.office.record.recordings.recorded import held
 from tests.servers import wait_until
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-    from pathlib import Path
-
-    from hub.meeting.state.meeting import Meeting
 
 pytestmark = [pytest.mark.timeout(120), pytest.mark.no_cover]
 

@@ -1,26 +1,23 @@
 """Screens that never read: they are left behind and dropped, and the room goes on as before."""
 
 import time
+from collections.abc import AsyncIterator, Iterator
 from contextlib import AsyncExitStack, ExitStack, asynccontextmanager
+from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pytest
 
 from hub.meeting.kinds import SceneKind
 from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.sitting.session import OpenSitting
+from nghitruong.demo.screen import SocketScreen
 from tests.hub.crowd import all_see, screens
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.rude import never_reading
 from tests.hub.served import DOORS, Hub, a_hub
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Iterator
-    from pathlib import Path
-
-    from nghitruong.demo.screen import SocketScreen
-    from tests.pace import Pace
+from tests.pace import Pace
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(180)]
 

@@ -6,8 +6,9 @@ import socket
 import ssl
 import subprocess
 import sys
+from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 from websockets.frames import Opcode
@@ -18,10 +19,6 @@ from tests.hub.served import DOORS, Hub, Process, a_hub
 from tests.pace import PATIENCE
 from tests.ports import free_port
 from tests.servers import wait_until
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover]
 

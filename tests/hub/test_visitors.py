@@ -1,19 +1,15 @@
 """Whoever is inside stays inside until the doors say otherwise, and of nobody else."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from db.engine import write
 from hub.app.socket_users import SocketUser, SocketUsers
 from hub.auth import sessions
 from hub.auth.service import ClientInfo, Door
+from hub.auth.sessions import ActiveSessions
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, SECRETARY
 from tests.hub.served import Hub, a_hub
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from hub.auth.sessions import ActiveSessions
 
 
 async def admitted(hub: Hub, visitors: SocketUsers, person: str) -> SocketUser:

@@ -1,10 +1,12 @@
 """The technician's page in a real browser, with a real hub behind it that comes and goes."""
 
 import asyncio
+from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
+from playwright.async_api import Browser, Page
 
 from hub.auth import accounts, pairing
 from hub.auth.backups import record_backup, record_trial
@@ -16,18 +18,11 @@ from tests.browsing import ROOT, grave, looks, pictured
 from tests.failures import expects_error
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.meeting.sentences import CHAIR, TECHNICIAN
+from tests.hub.served import Hub
 from tests.hub.web.test_in_browser import SMALL
 from tests.nghitruong.cli.test_damage import enlarge, overwrite
 from tests.nghitruong.cli.typed import typed
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
-    from playwright.async_api import Browser, Page
-
-    from tests.hub.served import Hub
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 

@@ -1,8 +1,9 @@
 """What a hub keeps of its looks, and how other hubs' reports stand beside its own."""
 
 import asyncio
+from collections.abc import Iterator
 from contextlib import suppress
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import msgspec
 import pytest
@@ -20,10 +21,6 @@ from nghitruong.app.application import Application
 from nghitruong.app.monitor import MAX_SAMPLES, Report, Sample
 from tests.hub.meeting.sentences import plan
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 
 @pytest.fixture

@@ -1,6 +1,8 @@
 """One technician's page for several hubs: each tells the others how it fares."""
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -8,14 +10,9 @@ from hub.meeting.sitting.session import OpenSitting
 from tests.cluster import a_cluster
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
+from tests.hub.served import Hub
 from tests.hub.test_figures import TOKEN, of, one, scraped, series, until
 from tests.servers import Postgres, RedisServer
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from tests.hub.served import Hub
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 

@@ -1,15 +1,13 @@
 """What somebody at home presses, and what must hold of their screen at every size."""
 
 from pathlib import Path
-from typing import TYPE_CHECKING
+
+from playwright.async_api import Locator, Page
 
 from tests.browsing import grave, pictured
 from tests.delegate_ui.conftest import RESTED
 from tests.layout import layout_faults
 from tests.menus import choose
-
-if TYPE_CHECKING:
-    from playwright.async_api import Locator, Page
 
 ARTEFACTS = Path(__file__).resolve().parents[2] / "artefacts/home"
 LAPTOP = (1366, 768)

@@ -1,14 +1,11 @@
 """An engine for each test, and devices that find their way to it without a network."""
 
-from typing import TYPE_CHECKING
+from collections.abc import AsyncIterator, Iterator
 
 import pytest
 
 from tests.media.devices import World, a_world
 from tests.media.servers import Server, a_janus, reachable
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Iterator
 
 
 @pytest.fixture

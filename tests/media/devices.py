@@ -4,10 +4,11 @@ import asyncio
 import math
 import time
 from array import array
+from collections.abc import AsyncIterator, Callable, Iterable
 from contextlib import asynccontextmanager
 from fractions import Fraction
 from itertools import count
-from typing import TYPE_CHECKING, Any, Protocol, Self
+from typing import Any, Protocol, Self
 
 from aiortc import (
     MediaStreamTrack,
@@ -21,20 +22,15 @@ from av import AudioFrame, VideoFrame
 from hub.meeting.media.gates import Gate, Track
 from hub.meeting.people import Party
 from media.engines.embedded.engine import EmbeddedEngine
-from media.engines.interface import PublishRequest, SlotSpec, SubscribeRequest
+from media.engines.embedded.publisher import Publisher
+from media.engines.interface import Engine, EngineEvent, PublishRequest, SlotSpec, SubscribeRequest
 from media.engines.janus.engine import JanusEngine
+from media.engines.janus.publisher import Stream
 from media.engines.janus.servers import JanusServers
 from media.forwarding.policy import RENEW_SECONDS, Policy
+from media.forwarding.producer import Producer
+from tests.media.servers import Server
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Callable, Iterable
-
-    from media.engines.embedded.publisher import Publisher
-    from media.engines.interface import Engine, EngineEvent
-    from media.engines.janus.publisher import Stream
-    from media.forwarding.producer import Producer
-    from tests.media.servers import Server
 
 RATE, SAMPLES = 48_000, 960
 MEETING, HALL = "kh31", "hall"

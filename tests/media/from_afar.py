@@ -1,16 +1,12 @@
 """A discussion under way that one delegate follows by themselves, from afar."""
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
 from tests.delegate_ui.sitting import CHAIR, DISCUSSION, OPERATOR, REMOTE, SITTING, council
-
-if TYPE_CHECKING:
-    from tests.media.through_hub import Hall
+from tests.media.through_hub import Hall
 
 
 async def discussing(hall: Hall) -> Hall:

@@ -1,17 +1,14 @@
 """Two ends with real keys, and slots whose packets can be read at the other end."""
 
 import asyncio
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from media.engines.embedded.subscriber import Slot
 from media.rtp.packet import RtpPacket, parse
 from media.transport.dtls import DtlsTransport
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-
-    from media.transport.srtp import SrtpSession
+from media.transport.srtp import SrtpSession
 
 
 class _Across:

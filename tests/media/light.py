@@ -3,19 +3,16 @@
 from collections import Counter
 from itertools import count
 from struct import pack
-from typing import TYPE_CHECKING
 
 from hub.meeting.media.gates import Track
+from hub.meeting.people import Party
 from media.engines.interface import PublishRequest, SlotSpec, SubscribeRequest
+from media.transport import srtp
 from media.transport.sdp import OPUS_PAYLOAD_TYPE, VP8_PAYLOAD_TYPE
 from nghitruong.demo.afar.connection import FEEDBACK, Connection
 from tests.media.devices import HALL, MEETING
 from tests.media.packets import packet
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from hub.meeting.people import Party
-    from media.transport import srtp
 
 TRACKS = {"0": Track.VOICE, "1": Track.FULL}
 SOUND = b"\x78" + b"sound" * 12  # 20 ms of one channel

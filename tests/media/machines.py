@@ -3,24 +3,19 @@
 import asyncio
 import os
 import tempfile
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from playwright.async_api import async_playwright
+from playwright.async_api import Browser, Page, async_playwright
 
+from hub.auth.service import Door
 from tests.browsing import CHROMIUM, ORDINARY
 from tests.machine import require
 from tests.media.sound_card import VOICE, SoundCard, sound_card
+from tests.media.through_hub import Hall
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-
-    from playwright.async_api import Browser, Page
-
-    from hub.auth.service import Door
-    from tests.media.through_hub import Hall
 
 CAMERA = "--use-fake-device-for-media-stream=fps=5"
 

@@ -3,22 +3,17 @@
 import os
 import subprocess
 import time
+from collections.abc import Iterator
 from contextlib import contextmanager
 from itertools import count, pairwise
-from typing import TYPE_CHECKING
+from pathlib import Path
 
-from tests.hub.served import by_command
+from playwright.async_api import Page
+
+from tests.hub.served import Process, by_command
 from tests.machine import require
 from tests.pace import PATIENCE_MS
 from tests.places import TOOLS_SECONDS, at, lines, tool
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from playwright.async_api import Page
-
-    from tests.hub.served import Process
 
 
 class Network:

@@ -1,21 +1,17 @@
 """A delegate before their own computer, and what their page tells the hub of its microphone."""
 
 import json
-from typing import TYPE_CHECKING
+
+from playwright.async_api import Locator, Page
 
 from hub.auth.service import Door
 from hub.meeting.media.admission import Admit
 from tests.delegate_ui.conftest import RESTED
 from tests.delegate_ui.sitting import CHAIR, REMOTE
 from tests.faults.play import until
-from tests.media.machines import allow_devices
+from tests.media.machines import Machine, allow_devices
+from tests.media.through_hub import Hall, HybridScreen
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from playwright.async_api import Locator, Page
-
-    from tests.media.machines import Machine
-    from tests.media.through_hub import Hall, HybridScreen
 
 HEADSET, EARPHONES = "Headset-Jabra-Evolve2-40-Stereo", "Earphones"
 LEVEL = "document.querySelector('meter')?.value > 5"

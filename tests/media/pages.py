@@ -1,21 +1,17 @@
 """Real browsers as devices: what they send is told apart by tone and colour."""
 
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
+from playwright.async_api import Browser, Page
+
+from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
-from media.engines.interface import PublishRequest, SlotSpec, SubscribeRequest
+from media.engines.interface import Engine, PublishRequest, SlotSpec, SubscribeRequest
 from tests.browsing import WHOLE, started
 from tests.media.devices import HALL, MEETING, Device
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
-    from playwright.async_api import Browser, Page
-
-    from hub.meeting.media.gates import Track
-    from media.engines.interface import Engine
 
 ORIGIN = (
     "https://thiet-bi.test/"  # answered by the test itself; browsers hand out no camera without

@@ -4,15 +4,13 @@ import json
 from array import array
 from fractions import Fraction
 from math import pi, sin, sqrt
+from pathlib import Path
 from statistics import median
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 import av
 
 from tests.media.devices import RATE, power
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 
 class Sound(NamedTuple):

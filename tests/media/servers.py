@@ -3,16 +3,14 @@
 import secrets
 import socket
 import subprocess
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from hub.addresses import lan_addresses
 from media.engines.janus.process import UNIX, JanusProcess
 from tests.machine import require
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 ELSEWHERE = "198.51.100.1"  # nothing is sent there
 PORTS = (21_000, 25_999)

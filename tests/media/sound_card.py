@@ -4,19 +4,16 @@ import asyncio
 import os
 import wave
 from array import array
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from math import pi, sin
+from pathlib import Path
 from socket import AF_UNIX, socket
-from typing import TYPE_CHECKING
 
 from tests.faults.play import until
 from tests.machine import require
 from tests.pace import PATIENCE
 from tests.places import tool
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
 
 MICROPHONE, LOUDSPEAKER = "Microphone", "Loudspeaker"
 VOICE = "voice.wav"

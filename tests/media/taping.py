@@ -3,10 +3,12 @@
 import asyncio
 import time
 from array import array
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from fractions import Fraction
 from math import pi, sin
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 from av import AudioFrame
 
@@ -14,14 +16,8 @@ from hub.meeting.media.gates import Gate, Track
 from hub.meeting.media.recording import Recorded
 from hub.meeting.people import Party
 from media.forwarding.policy import Policy
-from media.recording.recorder import Recordings
+from media.recording.recorder import Recordings, RecordingStatus
 from tests.media.devices import HALL, MEETING, RATE, SAMPLES, Tone, World, a_world, until
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
-    from media.recording.recorder import RecordingStatus
 
 PIP, EACH = 0.06, 0.5
 

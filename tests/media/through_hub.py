@@ -4,30 +4,26 @@ import asyncio
 import contextlib
 import os
 import signal
+from collections.abc import AsyncIterator, Iterator
 from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Self
+
+from aiortc import MediaStreamTrack
 
 from hub.auth import sessions
 from hub.auth.audit import ActingUser
+from hub.auth.service import Door
+from hub.meeting.media.gates import Track
+from hub.meeting.people import Party
+from hub.meeting.sitting.session import Plan
 from hub.web.users import prefixed_cookie_name
 from nghitruong.demo.afar.screen import MediaRejected, MediaScreen
 from tests.hub.forked import ForkedHub
-from tests.hub.served import DOORS, Hub
+from tests.hub.served import DOORS, Hub, Told
 from tests.media.devices import Device, until
 from tests.pace import PATIENCE
 from tests.ports import free_port
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Iterator
-
-    from aiortc import MediaStreamTrack
-
-    from hub.auth.service import Door
-    from hub.meeting.media.gates import Track
-    from hub.meeting.people import Party
-    from hub.meeting.sitting.session import Plan
-    from tests.hub.served import Told
 
 __all__ = ["MediaRejected"]
 KEPT = {

@@ -2,23 +2,19 @@
 
 import asyncio
 import json
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
+
+from playwright.async_api import Page
 
 from hub.auth.service import Door
 from tests.browsing import CHROMIUM
 from tests.deploy.test_autoplay import autoplay
 from tests.faults.play import until
 from tests.machine import require
-from tests.media.machines import glance
+from tests.media.machines import Machine, glance
+from tests.media.through_hub import Hall
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from playwright.async_api import Page
-
-    from tests.media.machines import Machine
-    from tests.media.through_hub import Hall
 
 APPEARS = """new Promise((done) => {
   const look = () => document.querySelector(%s) ? done() : setTimeout(look, 50);

@@ -3,34 +3,29 @@
 import io
 import re
 import subprocess
+from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
+from pathlib import Path
+
+import httpx
+from sqlalchemy import Engine
 
 from db.engine import OFFICE_FILE
 from hub.auth import accounts, audit
+from hub.auth.accounts import Account
+from hub.auth.audit import AuditAction
 from hub.auth.service import Door
+from hub.meeting.sitting.session import Plan
+from hub.meeting.state.meeting import Meeting
 from hub.processor import MeetingProcessor
 from office.kit.database.engine import open_office
 from tests.compiled import sharing_statements
 from tests.hub.forked import ForkedHub
-from tests.hub.served import Hub
+from tests.hub.served import Hub, Told
 from tests.hub.web.guests import Guest, forms_of, where
 from tests.machine import require
 from tests.migrated import lay_out
 from tests.office.forms import filled
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    import httpx
-    from sqlalchemy import Engine
-
-    from hub.auth.accounts import Account
-    from hub.auth.audit import AuditAction
-    from hub.meeting.sitting.session import Plan
-    from hub.meeting.state.meeting import Meeting
-    from tests.hub.served import Told
 
 ONE = "/office/sessions/1"
 

@@ -1,9 +1,10 @@
 """Behind a balancer each request goes to another hub, and one may have been started meanwhile."""
 
 import secrets
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -13,20 +14,14 @@ from office.session.seats.rules import plan_file
 from tests.cluster import a_cluster
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CLERK
+from tests.hub.served import Hub
 from tests.hub.web.guests import where
 from tests.office.forms import filled
 from tests.office.kit.register.stock import listed
 from tests.office.kit.register.test_files import MESSY, hand_in
-from tests.office.secretariat import ONE, Visitor
+from tests.office.secretariat import ONE, Secretariat, Visitor
 from tests.office.session.importing.test_views import handed_in, session_file
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-    from pathlib import Path
-
-    from tests.hub.served import Hub
-    from tests.office.secretariat import Secretariat
-    from tests.servers import Postgres, RedisServer
+from tests.servers import Postgres, RedisServer
 
 SEATS = f"{ONE}/seats"
 SMALL = SeatPlan(width=9, height=9, seats=(Seat(id="Z9", label="Z9", x=1, y=1),))

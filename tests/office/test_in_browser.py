@@ -1,9 +1,10 @@
 """The office's pages in a real browser: desktop and phone, light and dark, both languages."""
 
+from collections.abc import Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import pytest
+from playwright.sync_api import Browser, BrowserContext, ConsoleMessage, Page
 
 from hub.auth.audit import AuditAction
 from hub.auth.service import Door
@@ -13,6 +14,7 @@ from hub.meeting.questioning.questions import EnterQuestion
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.rooms import AddRoom
 from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.amendments import ProposeAmendment
 from hub.meeting.votes.series import Part, PrepareSeries
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
@@ -22,19 +24,11 @@ from tests.browsing import faults, looks, pictured_now
 from tests.hub.meeting.askings import questioning_plan
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, people, plan
 from tests.hub.web.test_in_browser import SIDEWAYS, SIZES, SMALL
-from tests.office.secretariat import ONE
+from tests.office.secretariat import ONE, Secretariat
 from tests.office.session.importing.test_views import session_file
 from tests.office.session.paper.test_sheet_counts import current, enters, rated
 from tests.office.session.questioning.test_views import answered
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from playwright.sync_api import Browser, BrowserContext, ConsoleMessage, Page
-
-    from hub.meeting.state.meeting import Meeting
-    from tests.office.secretariat import Secretariat
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
 ARTEFACTS = Path(__file__).resolve().parents[2] / "artefacts/office"

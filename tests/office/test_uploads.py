@@ -1,6 +1,7 @@
 """What is handed in is kept for a while and within bounds, at whichever hub it is asked for."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
@@ -16,10 +17,6 @@ from office.kit.parsed_uploads import RETENTION, ParsedUploads
 from office.session.reading import Reading, read_session
 from tests.hub.auth.hall import HA, SON, Hall, refused
 from tests.office.session.importing.test_views import session_file
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 READING = read_session(session_file())
 GONE = "office.upload_gone"

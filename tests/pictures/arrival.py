@@ -1,8 +1,8 @@
 """The first morning: delegates check in, those afar wait in the lobby, the chair is to open."""
 
 import asyncio
-from typing import TYPE_CHECKING
 
+from hub.app.operations import SubmitCommand
 from hub.auth.service import Door
 from hub.meeting.base import HALL, SECOND, CommandContext
 from hub.meeting.kinds import AttendanceKind
@@ -12,12 +12,9 @@ from hub.meeting.sitting.home import AttendFromHome
 from nghitruong.demo import cast
 from nghitruong.demo.afar.camera import Camera
 from nghitruong.demo.afar.reels import reels_of
+from nghitruong.demo.afar.screen import MediaScreen
 from tests.pictures.council import CHAIR, CLERK, SECRETARY, plan, prepared
-
-if TYPE_CHECKING:
-    from hub.app.operations import SubmitCommand
-    from nghitruong.demo.afar.screen import MediaScreen
-    from tests.pictures.studio import Studio
+from tests.pictures.studio import Studio
 
 SITTING = "B1"
 LATE = {"vi": "HG013", "en": "HG015"}

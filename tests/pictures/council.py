@@ -5,20 +5,22 @@ import random
 import socket
 import subprocess
 import sys
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from msgspec.structs import replace
 
 from db.engine import write
 from hub import settings
-from hub.app.operations import create_session, enrol
+from hub.app.operations import SubmitCommand, create_session, enrol
 from hub.auth import pairing, sessions
 from hub.auth.service import ClientInfo, Door
 from hub.catalogue import text
-from hub.meeting.base import HALL, HUB_ACTOR, SECOND, CommandContext
-from hub.meeting.sitting.session import PlanSession
+from hub.meeting.base import HALL, HUB_ACTOR, SECOND, Command, CommandContext
+from hub.meeting.sitting.session import Plan, PlanSession
 from hub.meeting.state.host_state import BodyKind
+from hub.meeting.state.meeting import Meeting
 from hub.web.users import cookie_name
 from nghitruong.app.application import Application
 from nghitruong.demo.office import install_demo_hooks
@@ -30,16 +32,7 @@ from office.exchange.simulator.bodies import DEMO_COUNCIL
 from tests.pace import PATIENCE
 from tests.ports import free_port
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-    from pathlib import Path
-
-    from hub.app.operations import SubmitCommand
-    from hub.meeting.base import Command
-    from hub.meeting.sitting.session import Plan
-    from hub.meeting.state.meeting import Meeting
-
-    Tell = Callable[[SubmitCommand, int], object]
+type Tell = Callable[[SubmitCommand, int], object]
 
 CHAIR, SECRETARY, CLERK, OTHER_CLERK, TECHNICIAN = "HG001", "HG006", "VP01", "VP02", "KT01"
 ADMINISTRATOR = "QT01"

@@ -1,16 +1,13 @@
 """Screenshots become small files whose letters stay sharp."""
 
 import io
+from collections.abc import Mapping
 from concurrent.futures import ThreadPoolExecutor
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from PIL import Image
 
 from tests.pictures.shots import LANGUAGES, MANUAL, OVERVIEW
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from pathlib import Path
 
 MOST_BYTES = 60_000
 WALL_WIDTH, WIDEST = 1280, 1366

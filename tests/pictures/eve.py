@@ -1,9 +1,8 @@
 """The afternoon before the session: the office prepares, and the hall's devices are set up."""
 
-from typing import TYPE_CHECKING
-
 from playwright.async_api import FilePayload
 
+from hub.app.operations import SubmitCommand
 from hub.auth.service import Door
 from hub.meeting.sitting.discussion import group_rooms
 from hub.meeting.sitting.group_rooms import members_of
@@ -11,10 +10,7 @@ from hub.meeting.sitting.rooms import AppointPresiding
 from hub.meeting.sitting.summaries import AppointGroupSecretary
 from nghitruong.demo.office.workbook import NAME, sample_xlsx
 from tests.pictures.council import CLERK, SECRETARY, prepared
-
-if TYPE_CHECKING:
-    from hub.app.operations import SubmitCommand
-    from tests.pictures.studio import Screen, Studio
+from tests.pictures.studio import Screen, Studio
 
 OFFICE = {
     "office-today": "/office",

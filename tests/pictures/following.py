@@ -1,15 +1,11 @@
 """The form on which a citizen subscribes, on a phone."""
 
-from typing import TYPE_CHECKING
-
 from db.engine import write
 from hub.auth.service import Door
 from office.kit.database.engine import open_office
 from office.kit.stored_settings.store import save
 from tests.pictures.eve import tell
-
-if TYPE_CHECKING:
-    from tests.pictures.studio import Studio
+from tests.pictures.studio import Studio
 
 __all__ = ["play", "tell"]
 

@@ -1,9 +1,9 @@
 """The same morning, without paper: the office's documents, a reader's tablet and the presenter."""
 
 import asyncio
-from typing import TYPE_CHECKING
+from pathlib import Path
 
-from sqlalchemy import func, select
+from sqlalchemy import Engine, func, select
 
 from hub.auth.service import Door
 from office.documents.tables import renditions, versions
@@ -11,13 +11,7 @@ from office.kit.jobs.tables import ACTIVE, jobs
 from tests.office.documents.papers import papers_in
 from tests.pictures import sitting
 from tests.pictures.council import CLERK, SECRETARY
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from sqlalchemy import Engine
-
-    from tests.pictures.studio import Screen, Studio
+from tests.pictures.studio import Screen, Studio
 
 MAKING = 600  # seconds; the worker gives way to everything else on the machine
 OFFICE = {

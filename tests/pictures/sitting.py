@@ -1,14 +1,15 @@
 """The last morning: a draft is discussed and adopted, hands are counted, the council rests."""
 
 import asyncio
-from typing import TYPE_CHECKING
 
+from hub.app.operations import SubmitCommand
 from hub.auth.service import Door
-from hub.meeting.base import HALL, CommandContext
+from hub.meeting.base import HALL, Command, CommandContext
 from hub.meeting.kinds import AttendanceKind, SeriesKind
 from hub.meeting.sitting.sittings import ResumeSitting
 from hub.meeting.speaking.floor import EndSpeech
 from hub.meeting.speaking.speakers import AskToSpeak, WithdrawRequest
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.amendments import ProposeAmendment
 from hub.meeting.votes.series import PrepareSeries, TakeOut
 from hub.wire import Signal
@@ -16,13 +17,8 @@ from nghitruong.demo.decisions import load_decisions as left
 from nghitruong.demo.story import MINUTE, Story
 from tests.pictures import voting
 from tests.pictures.council import CHAIR, CLERK, TECHNICIAN, plan
+from tests.pictures.studio import Studio
 from tests.pictures.voting import Hall
-
-if TYPE_CHECKING:
-    from hub.app.operations import SubmitCommand
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
-    from tests.pictures.studio import Studio
 
 SITTING = "B5"
 AT_TABLETS = {"vi": "HG013", "en": "HG015"}

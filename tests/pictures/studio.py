@@ -1,25 +1,19 @@
 """Screens in both languages, people without a browser, and the taking of a picture."""
 
 import asyncio
-from contextlib import suppress
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Awaitable, Callable, Iterable, Mapping
+from contextlib import AsyncExitStack, suppress
+from typing import NamedTuple
 
-from playwright.async_api import Error, ViewportSize
+from playwright.async_api import Browser, Error, Locator, Page, ViewportSize
 
 from hub.auth.service import Door
 from hub.catalogue import text
 from nghitruong.demo.afar.screen import MediaScreen
 from tests.pace import PATIENCE_MS
+from tests.pictures.council import Council
 from tests.pictures.shots import FAILED, LANGUAGES
 from tests.pictures.webcam import NAMED
-
-if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable, Iterable, Mapping
-    from contextlib import AsyncExitStack
-
-    from playwright.async_api import Browser, Locator, Page
-
-    from tests.pictures.council import Council
 
 SIZES = {Door.DESK: (1366, 768), Door.SEAT: (1280, 800), Door.WALL: (1920, 1080)}
 DOORS = {"desk": Door.DESK, "tablet": Door.SEAT, "hall": Door.WALL}

@@ -1,7 +1,8 @@
 """The votes of the last morning: one on the tablets, and one by a show of hands."""
 
 import asyncio
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Mapping
+from typing import NamedTuple
 
 from hub.auth.service import Door
 from hub.catalogue import text
@@ -14,16 +15,12 @@ from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from nghitruong.demo import cast
+from nghitruong.demo.afar.screen import MediaScreen
 from tests.chair_console.page import other, settled
 from tests.pace import PATIENCE
 from tests.pictures.council import CLERK, SECRETARY
 from tests.pictures.shots import OVERVIEW
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from nghitruong.demo.afar.screen import MediaScreen
-    from tests.pictures.studio import Screen, Studio, Twins
+from tests.pictures.studio import Screen, Studio, Twins
 
 SECONDS = 120  # a busy machine must have its pictures before the clock closes the vote
 SLOW, NEVER = 7, 2  # so many have not pressed while the vote is open, and at its close

@@ -1,14 +1,11 @@
 """The demonstration's drawn delegate and her voice, as the browser's camera and microphone."""
 
 import wave
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from nghitruong.demo.afar import voice
 from nghitruong.demo.afar.pictures import Pose, draw_picture
 from nghitruong.demo.afar.reels import PITCHES
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 # Chromium calls this camera by the path of its file, which no reader's camera has.
 NAMED = """for (const { prototype } of [window.MediaDeviceInfo, MediaStreamTrack].filter(Boolean)) {

@@ -2,26 +2,20 @@
 
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
-from playwright.sync_api import expect
+from playwright.sync_api import Browser, Page, ViewportSize, expect
 
+from hub.meeting.base import Command
 from tests.hub.meeting.sentences import CHAIR, plan
+from tests.hub.served import Hub
 from tests.hub.test_captions import CLOSE, SPEAKING, captioning
 from tests.nghitruong.edge.conftest import Halls, halls
 from tests.office.record.recordings.test_in_browser import look_at
 from tests.office.record.transcripts.conftest import model
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from playwright.sync_api import Browser, Page, ViewportSize
-
-    from hub.meeting.base import Command
-    from tests.hub.served import Hub
 
 __all__ = ["halls", "model"]
 pytestmark = [pytest.mark.long, pytest.mark.timeout(240)]

@@ -1,37 +1,30 @@
 """A sitting served by a real process, its desk over a socket, and walls in a real browser."""
 
 import asyncio
+from collections.abc import AsyncIterator, Callable
 from contextlib import AsyncExitStack
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pytest_asyncio
+from playwright.async_api import Browser, BrowserContext, Page, WebSocketRoute
 
-from hub.app.operations import create_session, enrol
+from hub.app.operations import SubmitCommand, create_session, enrol
 from hub.auth.service import Door
 from hub.meeting.agenda.agenda import StartItem
-from hub.meeting.base import HALL, HUB_ACTOR, CommandContext
+from hub.meeting.base import HALL, HUB_ACTOR, Command, CommandContext
 from hub.meeting.kinds import AttendanceKind, Choice
 from hub.meeting.sitting.attendance import RecordAttendance
-from hub.meeting.sitting.session import OpenSitting, PlanSession
+from hub.meeting.sitting.session import OpenSitting, Plan, PlanSession
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
+from nghitruong.demo.screen import SocketScreen
+from tests.hub.served import Hub
 from tests.pace import PATIENCE_MS
 from tests.room_display.council import CHAIR, CLERK, DISPLAY, SITTING, council, ids
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Callable
-
-    from playwright.async_api import Browser, BrowserContext, Page, WebSocketRoute
-
-    from hub.app.operations import SubmitCommand
-    from hub.meeting.base import Command
-    from hub.meeting.sitting.session import Plan
-    from nghitruong.demo.screen import SocketScreen
-    from tests.hub.served import Hub
 
 ROOT = Path(__file__).resolve().parents[2]
 HD = (1920, 1080)

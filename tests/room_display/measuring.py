@@ -1,10 +1,9 @@
 """What a wall really shows: the height of its letters, their strength, and what is cut."""
 
 from itertools import combinations
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-if TYPE_CHECKING:
-    from playwright.async_api import Page
+from playwright.async_api import Page
 
 # A line of text as drawn: its cap height is measured with the very font the browser has chosen.
 _LINES = """

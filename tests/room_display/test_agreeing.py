@@ -6,10 +6,10 @@ import re
 from collections import Counter
 from contextlib import AsyncExitStack, asynccontextmanager
 from decimal import ROUND_HALF_UP, Decimal
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 import pytest
-from playwright.async_api import expect
+from playwright.async_api import Locator, Page, expect
 
 from hub.auth.service import Door
 from hub.meeting.agenda.agenda import StartItem
@@ -31,14 +31,9 @@ from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.browsing import ROOT, pictured
 from tests.chair_console.page import unfold_hall
 from tests.pace import PATIENCE, PATIENCE_MS
-from tests.room_display.conftest import shows
+from tests.room_display.conftest import Chamber, shows
 from tests.room_display.council import CHAIR, CLERK, SECRETARY, SITTING, TITLES, council, ids
 from tests.room_display.measuring import readable
-
-if TYPE_CHECKING:
-    from playwright.async_api import Locator, Page
-
-    from tests.room_display.conftest import Chamber
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 

@@ -2,7 +2,7 @@
 
 import asyncio
 import os
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -11,13 +11,8 @@ from hub.meeting.speaking.floor import GiveFloorTo
 from tests.media.clips.tones import Recording
 from tests.office.record.transcripts.conftest import model
 from tests.office.record.transcripts.reciting import spoken
-from tests.room_display.conftest import ROOT
+from tests.room_display.conftest import ROOT, Chamber
 from tests.room_display.council import SITTING
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from tests.room_display.conftest import Chamber
 
 __all__ = ["model"]
 pytestmark = [pytest.mark.long, pytest.mark.asyncio(loop_scope="session")]

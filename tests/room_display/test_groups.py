@@ -1,7 +1,5 @@
 """The wall shows what a group brings back, when the desk wishes it."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 from msgspec.structs import replace
 
@@ -11,11 +9,8 @@ from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.sitting.summaries import SendSummary
 from hub.meeting.state.meeting import Item, Room
 from tests.browsing import ROOT, pictured
-from tests.room_display.conftest import Past, shows
+from tests.room_display.conftest import Chamber, Past, shows
 from tests.room_display.council import SITTING, council
-
-if TYPE_CHECKING:
-    from tests.room_display.conftest import Chamber
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 ARTEFACTS = ROOT / "artefacts/hall"

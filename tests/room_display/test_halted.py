@@ -1,9 +1,10 @@
 """While the disk is full the wall says that no ballots come in, and its clock stands."""
 
 import asyncio
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
+from playwright.async_api import Browser
 
 from hub.auth.service import Door
 from tests.browsing import ROOT, grave, pictured
@@ -13,14 +14,7 @@ from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import a_hub
 from tests.hub.test_disk import disk, pytestmark
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from playwright.async_api import Browser
-
-    from tests.servers import Disk
-
+from tests.servers import Disk
 
 __all__ = ["disk", "pytestmark"]
 

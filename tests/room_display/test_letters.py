@@ -1,7 +1,5 @@
 """The last row reads every scene, with the longest names and titles, and nothing is cut."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 
 from hub.meeting.agenda.agenda import StartItem
@@ -18,7 +16,7 @@ from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskFor
 from hub.meeting.votes.vote_start import OpenVote
 from tests.browsing import looks
-from tests.room_display.conftest import shows
+from tests.room_display.conftest import Chamber, Past, shows
 from tests.room_display.council import (
     CHAIR,
     CLERK,
@@ -32,9 +30,6 @@ from tests.room_display.council import (
     council,
 )
 from tests.room_display.measuring import lines, number_of_lines, readable
-
-if TYPE_CHECKING:
-    from tests.room_display.conftest import Chamber, Past
 
 pytestmark = pytest.mark.timeout(90)
 

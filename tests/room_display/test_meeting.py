@@ -1,8 +1,7 @@
 """The wall follows the meeting or the desk, and shows nothing that is not for the hall."""
 
-from typing import TYPE_CHECKING
-
 import pytest
+from playwright.async_api import Page
 
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.base import HUB_ACTOR, SECOND
@@ -18,7 +17,7 @@ from hub.meeting.votes.secret_ballots import DropSecretBallot, RecordCount
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
-from tests.room_display.conftest import Past, shows, until
+from tests.room_display.conftest import Chamber, Past, shows, until
 from tests.room_display.council import (
     CHAIR,
     CLERK,
@@ -29,11 +28,6 @@ from tests.room_display.council import (
     council,
     name_of,
 )
-
-if TYPE_CHECKING:
-    from playwright.async_api import Page
-
-    from tests.room_display.conftest import Chamber
 
 pytestmark = pytest.mark.timeout(90)
 REASON = "Theo đề nghị của Thường trực"

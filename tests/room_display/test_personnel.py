@@ -1,8 +1,9 @@
 """The last row reads a rating and an election too: every name, every figure, and what followed."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pytest
+from playwright.async_api import Page
 
 from hub.meeting.base import HALL
 from hub.meeting.kinds import SceneKind
@@ -16,7 +17,7 @@ from hub.meeting.state.election_state import Post
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote
 from tests.browsing import ROOT, grave, looks, pictured
-from tests.room_display.conftest import shows
+from tests.room_display.conftest import Chamber, Past, shows
 from tests.room_display.council import (
     CHAIR,
     CLERK,
@@ -27,11 +28,6 @@ from tests.room_display.council import (
     name_of,
 )
 from tests.room_display.measuring import readable
-
-if TYPE_CHECKING:
-    from playwright.async_api import Page
-
-    from tests.room_display.conftest import Chamber, Past
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 ARTEFACTS = ROOT / "artefacts/hall"

@@ -1,7 +1,6 @@
 """The wall says which of several votes one is, and which drafts are voted on together."""
 
 import re
-from typing import TYPE_CHECKING
 
 import pytest
 from playwright.async_api import expect
@@ -14,12 +13,9 @@ from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.browsing import ROOT, grave, pictured
 from tests.pace import PATIENCE_MS
-from tests.room_display.conftest import Past, shows
+from tests.room_display.conftest import Chamber, Past, shows
 from tests.room_display.council import CHAIR, LONG, LONGEST, SHORT
 from tests.room_display.measuring import readable
-
-if TYPE_CHECKING:
-    from tests.room_display.conftest import Chamber
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 ARTEFACTS = ROOT / "artefacts/hall"

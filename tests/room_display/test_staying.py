@@ -3,9 +3,9 @@
 import asyncio
 import json
 import time
-from typing import TYPE_CHECKING
 
 import pytest
+from playwright.async_api import Page, WebSocketRoute
 
 from hub.auth import pairing, sessions
 from hub.auth.audit import ActingUser
@@ -14,14 +14,9 @@ from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.votes.vote_start import OpenVote
 from tests.browsing import ROOT, pictured
-from tests.room_display.conftest import shows, until
+from tests.pace import Pace
+from tests.room_display.conftest import Chamber, shows, until
 from tests.room_display.council import DISCUSSION, DISPLAY, LONGEST_NAME, SHORT
-
-if TYPE_CHECKING:
-    from playwright.async_api import Page, WebSocketRoute
-
-    from tests.pace import Pace
-    from tests.room_display.conftest import Chamber
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 

@@ -1,13 +1,10 @@
 """Flags that relax a browser's rules are found; those that only give it a device are not."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 from scripts.conventions import flags
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 
 @pytest.mark.parametrize(

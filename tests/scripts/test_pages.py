@@ -1,14 +1,11 @@
 """The checks of links and of the manual find what they are for, and nothing else."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 from scripts.conventions import contents, links, manual
 from tests.scripts.test_conventions import written
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 
 def laid_out(root: Path, files: dict[str, str]) -> list[str]:

@@ -1,13 +1,9 @@
 """A receipt shows no other sender's name, even if staff have typed it into an answer."""
 
-from typing import TYPE_CHECKING
-
 from tests.form_walk import Page
+from tests.simulation.council import Council
 from tests.simulation.marks import marks_in, name_mark
 from tests.simulation.people import CITIZEN
-
-if TYPE_CHECKING:
-    from tests.simulation.council import Council
 
 
 def check_receipts(council: Council) -> None:

@@ -7,14 +7,14 @@ from sqlalchemy import func, select
 
 from hub.web.access import ANYBODY
 from office.kit.database.tables import changed_rows
+from tests.form_walk import Page
 from tests.simulation import offers
+from tests.simulation.people import People, Person
+from tests.simulation.server import Server
+from tests.simulation.steps import Sending, Step
 
 if TYPE_CHECKING:
-    from tests.form_walk import Page
     from tests.simulation.council import Council
-    from tests.simulation.people import People, Person
-    from tests.simulation.server import Server
-    from tests.simulation.steps import Sending, Step
 
 EVERY = 3  # steps
 

@@ -1,6 +1,7 @@
 """The agenda: what is under way, how long it takes, and how the adopted programme is altered."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -33,15 +34,11 @@ from hub.meeting.sitting.discussion import GROUP_ROOM, discussed_elsewhere, may_
 from hub.meeting.speaking.floor import floor_cleared
 from hub.meeting.speaking.floor_shapes import current_requests
 from hub.meeting.speaking.speakers import floor_for_item
+from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.votes.effective_results import rejected_drafts
 from hub.meeting.votes.left_behind import moved_on
 
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Item, Meeting
-
-    Lying = tuple[Item, int, bool, bool, bool, bool]
+type Lying = tuple[Item, int, bool, bool, bool, bool]
 
 CHAIR = frozenset({Role.PRESIDING})
 

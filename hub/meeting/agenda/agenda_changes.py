@@ -1,6 +1,6 @@
 """Changes of the programme that are put to the vote: what they would do, and what differs then."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -11,11 +11,7 @@ from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.agenda.programme import ChangeItem, DropItem, MoveItem
 from hub.meeting.base import HUB_ACTOR, CommandContext, Event, Stamp
 from hub.meeting.kinds import ItemStage
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-
-    from hub.meeting.state.meeting import Item, Meeting
+from hub.meeting.state.meeting import Item, Meeting
 
 Change = MoveItem | InsertItem | DropItem | ChangeItem | ReopenItem
 COMPARED = ("title", "kind", "presenter", "minutes", "sitting", "resolution")

@@ -1,6 +1,6 @@
 """The agenda as a tree: what lies under what, where something may be put, whose it is."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Mapping
 
 from msgspec.structs import replace
 
@@ -8,11 +8,7 @@ from hub.errors import UserError
 from hub.meeting.kinds import ItemKind, ItemStage
 from hub.meeting.memo import MemoizedMap, memoize_last, memoize_stable
 from hub.meeting.sitting.discussion import GROUP_ROOM, group_rooms
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from hub.meeting.state.meeting import Item, Meeting, Room
+from hub.meeting.state.meeting import Item, Meeting, Room
 
 NEW = "new-"  # a plan brings no item that is called so
 BEGUN = frozenset({ItemStage.UNDER_WAY, ItemStage.FINISHED})

@@ -1,6 +1,7 @@
 """The programme is the council's decision: adopted and changed by vote, every version kept."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -17,15 +18,10 @@ from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import refuse_closed_session, refuse_outside_hall, require_text
 from hub.meeting.kinds import Outcome, SubjectKind
 from hub.meeting.people import Role
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.procedure_state import Proposal, Version
-from hub.meeting.state.vote_state import Subject
+from hub.meeting.state.vote_state import Subject, Vote
 from hub.meeting.votes.vote_subjects import known_proposal, outcome
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 PREPARING = frozenset({Role.PRESIDING, Role.SECRETARY, Role.CLERK})
 MOST_CHANGES = 30

@@ -1,25 +1,20 @@
 """A verifiable vote that made way for the choice of its committee is put again as it was."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from msgspec.structs import replace
 
 from hub.meeting.agenda.progress import THE_BOARD
 from hub.meeting.agenda.steps import Step
+from hub.meeting.base import Command
 from hub.meeting.kinds import StepKind, VoteStage
 from hub.meeting.personnel.election_ballots import PrepareElection
-from hub.meeting.personnel.sheet_setup import PrepareConfidenceVote, PrepareRating
+from hub.meeting.personnel.sheet_setup import PrepareConfidenceVote, PrepareRating, SheetQuestion
 from hub.meeting.personnel.sheets import SheetKind
+from hub.meeting.state.meeting import Item, Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.vote_start import PrepareVote
 from hub.meeting.votes.votes import put_by
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.meeting.base import Command
-    from hub.meeting.personnel.sheet_setup import SheetQuestion
-    from hub.meeting.state.meeting import Item, Meeting
-    from hub.meeting.state.vote_state import Vote
 
 
 def back_to_ballot(meeting: Meeting, latest: Vote, item: Item | None) -> Iterator[Step]:

@@ -4,20 +4,18 @@ The programme may have an item for that resolution. Otherwise it is put under th
 """
 
 import re
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from hub.errors import UserError
 from hub.meeting.agenda.progress import goes_on, progress
 from hub.meeting.agenda.purposes import RESOLUTION, TEXTS, says
 from hub.meeting.kinds import VoteStage
 from hub.meeting.personnel.offices import Office, abbreviated, office_of, parse_posts
+from hub.meeting.state.election_state import Election, Post
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.effective_results import is_adopted, results_of
 from hub.meeting.votes.votes import sheet_of
-
-if TYPE_CHECKING:
-    from hub.meeting.state.election_state import Election, Post
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 ON_AN_ELECTION = re.compile(r"\bnghi quyet\b.*\b(ket qua bau|bau(?!$)|nhan su)\b")
 ON_A_RESULT = re.compile(r"\bxac nhan ket qua bau\b")

@@ -1,16 +1,13 @@
 """The time budget of a sitting: planned against used, how far behind, and when it will end."""
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Mapping, Sequence
+from typing import NamedTuple
 
 from hub.meeting.agenda.agenda_tree import headings
 from hub.meeting.base import HALL, SECOND
 from hub.meeting.kinds import ItemKind, ItemStage, Stage
 from hub.meeting.memo import memoize_last
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from hub.meeting.state.meeting import Item, Meeting
+from hub.meeting.state.meeting import Item, Meeting
 
 MINUTE = 60 * SECOND
 # Looked at for every item: a name of its own is found three times as fast as an enum's.

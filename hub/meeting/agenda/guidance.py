@@ -4,8 +4,8 @@ An item is talked about as its kind says (`USUAL`), then decided as its purpose 
 The desk offers the first step that it was not told to pass over. None is one the rules refuse.
 """
 
+from collections.abc import Callable, Iterator
 from itertools import islice
-from typing import TYPE_CHECKING
 
 from hub.errors import UserError
 from hub.meeting.agenda.agenda import FinishItem, StartItem
@@ -34,7 +34,7 @@ from hub.meeting.agenda.purposes import (
 from hub.meeting.agenda.repeat_votes import after_annulment, on_reopened, programme_again
 from hub.meeting.agenda.steps import Place, Step
 from hub.meeting.agenda.succession import successor
-from hub.meeting.base import HALL, HUB_ACTOR, CommandContext
+from hub.meeting.base import HALL, HUB_ACTOR, Command, CommandContext
 from hub.meeting.conditions import MAX_TITLE_LENGTH
 from hub.meeting.kinds import (
     ItemKind,
@@ -49,6 +49,7 @@ from hub.meeting.kinds import (
 )
 from hub.meeting.personnel.election_ballots import posts_to_come
 from hub.meeting.personnel.elections import CloseCandidates
+from hub.meeting.personnel.sheets import SheetLine
 from hub.meeting.questioning.question_stages import groups_on
 from hub.meeting.sitting.discussion import GROUP_ROOM, group_rooms, summary_key
 from hub.meeting.sitting.group_closure import EndGroupDiscussions
@@ -56,8 +57,11 @@ from hub.meeting.sitting.presidium import replacement_chair
 from hub.meeting.sitting.rooms import HandOverPresiding
 from hub.meeting.speaking.availability import next_to_speak
 from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.state.election_state import Candidate, Election
+from hub.meeting.state.meeting import Item, Meeting
+from hub.meeting.state.procedure_state import Draft, Series
 from hub.meeting.state.question_state import GroupStage
-from hub.meeting.state.vote_state import Subject
+from hub.meeting.state.vote_state import Subject, Vote
 from hub.meeting.votes.committee import OPEN_FORMS, is_person, sheets_to_come
 from hub.meeting.votes.drafts import deciding
 from hub.meeting.votes.effective_results import draft_decided, is_adopted
@@ -73,17 +77,7 @@ from hub.meeting.votes.vote_subjects import (
 )
 from hub.meeting.votes.votes import UNDECIDED, put_by
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from hub.meeting.base import Command
-    from hub.meeting.personnel.sheets import SheetLine
-    from hub.meeting.state.election_state import Candidate, Election
-    from hub.meeting.state.meeting import Item, Meeting
-    from hub.meeting.state.procedure_state import Draft, Series
-    from hub.meeting.state.vote_state import Vote
-
-    Advice = Callable[[Place], Iterator[Step]]
+type Advice = Callable[[Place], Iterator[Step]]
 
 
 def on_draft(at: Place) -> Iterator[Step]:

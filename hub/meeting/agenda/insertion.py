@@ -1,7 +1,8 @@
 """Adds an item to the programme."""
 
 import re
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -23,12 +24,7 @@ from hub.meeting.conditions import (
 )
 from hub.meeting.kinds import ItemKind
 from hub.meeting.people import Role
-from hub.meeting.state.meeting import Item
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Item, Meeting
 
 _ID = re.compile(r"[a-z0-9-]{0,40}")
 

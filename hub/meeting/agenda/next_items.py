@@ -5,7 +5,7 @@ good, what earlier sittings left, and what lacks its vote comes before the minut
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Mapping
 
 from msgspec.structs import replace
 
@@ -18,12 +18,8 @@ from hub.meeting.conditions import business_room
 from hub.meeting.kinds import ItemKind, ItemStage, Stage
 from hub.meeting.memo import memoize_last
 from hub.meeting.sitting.discussion import GROUP_ROOM, group_rooms, may_join
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from hub.meeting.state.course_state import Progress
-    from hub.meeting.state.meeting import Item, Meeting, Sitting
+from hub.meeting.state.course_state import Progress
+from hub.meeting.state.meeting import Item, Meeting, Sitting
 
 GROUP_NUMBERS = re.compile(r"\bto(?: thao luan)?(?: so)?((?: (?:va )?\d+)+)\b")
 NUMBER = re.compile(r"[1-9]\d*")

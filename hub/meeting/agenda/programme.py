@@ -1,6 +1,7 @@
 """The programme: items moved, dropped and changed; once adopted, only with a reason."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -24,12 +25,8 @@ from hub.meeting.conditions import (
 )
 from hub.meeting.kinds import ItemKind, ItemStage, Stage
 from hub.meeting.people import Role
+from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.state.undoable import undoable
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Item, Meeting
 
 PREPARING = frozenset({Role.PRESIDING, Role.SECRETARY, Role.CLERK})
 LONGEST = 600  # minutes

@@ -1,6 +1,7 @@
 """Which items still owe their vote, and which are decided, wherever that happened."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
+from typing import Any
 
 from msgspec.structs import replace
 
@@ -10,18 +11,13 @@ from hub.meeting.kinds import ItemKind, ItemStage, SeriesKind, SubjectKind, Vote
 from hub.meeting.memo import memoize_last
 from hub.meeting.personnel.election_results import posts_left
 from hub.meeting.state.course_state import Progress
+from hub.meeting.state.election_state import Election
+from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.state.vote_state import Subject, Vote
 from hub.meeting.votes.drafts import drafts
 from hub.meeting.votes.effective_results import Results, decided_items, decisions, results_of
 from hub.meeting.votes.matters import FIRST_PROGRAMME
 from hub.meeting.votes.votes import votes_over
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from typing import Any
-
-    from hub.meeting.state.election_state import Election
-    from hub.meeting.state.meeting import Item, Meeting
 
 PIECES = ("agenda", "committee", "settings", "host")
 CEREMONIES = ItemKind.OPENING, ItemKind.CLOSING  # held though their vote is over

@@ -4,17 +4,13 @@ It only shapes advice: whoever presides can put anything to the vote under any i
 """
 
 import re
+from collections.abc import Sequence
 from enum import Enum, auto
 from functools import lru_cache
-from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import ItemKind
 from hub.meeting.sitting.names import fold
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from hub.meeting.state.meeting import Item
+from hub.meeting.state.meeting import Item
 
 
 class Purpose(Enum):

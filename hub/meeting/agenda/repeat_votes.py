@@ -1,20 +1,16 @@
 """Advice to vote again: after an annulment, a rejected programme or a reopening."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from hub.meeting.agenda.progress import THE_PROGRAMME, failed_programme
 from hub.meeting.agenda.steps import Place, Step
 from hub.meeting.conditions import MAX_TITLE_LENGTH
 from hub.meeting.kinds import StepKind
+from hub.meeting.state.meeting import Item, Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.effective_results import results_of
 from hub.meeting.votes.vote_start import PrepareVote, RepeatVote
 from hub.meeting.votes.votes import just_annulled
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.meeting.state.meeting import Item, Meeting
-    from hub.meeting.state.vote_state import Vote
 
 
 def after_annulment(meeting: Meeting, vote: Vote, item: Item | None) -> Iterator[Step]:

@@ -4,19 +4,14 @@ They are kept apart from the floor's acts (`undoable.py`): in older journals a c
 after a vote was prepared.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 
-from hub.meeting.base import HALL, SECOND
+from hub.meeting.base import HALL, SECOND, Event, Stamp
 from hub.meeting.speaking.speakers import floor_for_item
 from hub.meeting.state.course_state import StepBack
+from hub.meeting.state.meeting import Meeting, Undoable
 from hub.meeting.state.privacy_state import Privacy
 from hub.meeting.votes.votes import with_vote
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Event, Stamp
-    from hub.meeting.state.meeting import Meeting, Undoable
 
 ON_ITEMS = frozenset({"ItemStarted", "ItemFinished"})
 STEPS = ON_ITEMS | {"VotePrepared", "SittingSuspended"}

@@ -1,11 +1,10 @@
 """A usual next step, and the place somebody presides at when it is offered."""
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-if TYPE_CHECKING:
-    from hub.meeting.base import Command
-    from hub.meeting.kinds import StepKind
-    from hub.meeting.state.meeting import Item, Meeting
+from hub.meeting.base import Command
+from hub.meeting.kinds import StepKind
+from hub.meeting.state.meeting import Item, Meeting
 
 
 class Step(NamedTuple):

@@ -1,16 +1,12 @@
 """Who takes the chair once the council has elected its own (model regulations, Art. 14(1))."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.agenda.confirmations import confirmations
 from hub.meeting.base import HALL
 from hub.meeting.people import Role
 from hub.meeting.personnel.offices import Office, office_of
 from hub.meeting.sitting.attendance import present_delegates
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 
 
 def elected_chair(meeting: Meeting) -> str | None:

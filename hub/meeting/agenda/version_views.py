@@ -1,20 +1,15 @@
 """The programme's versions for the screens: adopted by which vote, and what is proposed."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from hub.meeting.agenda import version_shapes as shapes
-from hub.meeting.agenda.agenda_changes import would_differ
+from hub.meeting.agenda.agenda_changes import Difference, would_differ
 from hub.meeting.agenda.agenda_versions import unvoted
 from hub.meeting.kinds import Outcome, SubjectKind
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.procedure_state import Proposal, Version
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.vote_subjects import outcome_of, vote_about
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.agenda.agenda_changes import Difference
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.procedure_state import Proposal, Version
 
 PENDING = (Outcome.WAITING, Outcome.UNDER_WAY)
 

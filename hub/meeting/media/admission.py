@@ -4,23 +4,19 @@ Whether it is them is seen by somebody who knows them. Whom the secretary has le
 the sitting, whatever becomes of their connection.
 """
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
 from hub.errors import UserError
-from hub.meeting.base import Command, Event
+from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import refuse_closed_session, require_text
 from hub.meeting.people import Party, Role
 from hub.meeting.sitting.attendance import REMOTE, ROLL, sitting_at_hand
 from hub.meeting.sitting.closed import shut_out
 from hub.meeting.sitting.roll import is_remote, party_of, whereabouts
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.base import CommandContext, Stamp
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 ADMITTING = ROLL | {Role.PRESIDING}
 MOST_AT_ONCE = 200

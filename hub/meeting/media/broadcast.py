@@ -1,16 +1,12 @@
 """What the journal lets the public hear and see. No setting opens a closed sitting to it."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.base import HALL
 from hub.meeting.kinds import Stage
 from hub.meeting.media.stage import on_stage
 from hub.meeting.people import Party
 from hub.meeting.sitting.disclosure import matters_of
 from hub.meeting.sitting.roll import party_of
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 
 def public_stretch(meeting: Meeting) -> tuple[str, int] | None:

@@ -1,7 +1,8 @@
 """The call of an online meeting: joining, microphones, hands, guests, recording and its end."""
 
 import unicodedata
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -17,11 +18,7 @@ from hub.meeting.sitting.attendance import ATTENDING, COMING, CheckedIn, sitting
 from hub.meeting.sitting.membership import known_person
 from hub.meeting.sitting.sittings import CloseSitting, SessionClosed
 from hub.meeting.state.call_state import Caller, GuestStage, LinkGuest
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 MODERATORS = frozenset({Role.PRESIDING, Role.PRESIDIUM, Role.SECRETARY, Role.CLERK})
 CALLERS = MODERATORS | COMING

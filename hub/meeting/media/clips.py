@@ -1,16 +1,13 @@
 """What a sitting's recording is cut into: each speech and each vote, by the journal's times."""
 
 import re
+from collections.abc import Iterable
 from enum import StrEnum
-from typing import TYPE_CHECKING
 from urllib.parse import quote
 
 from msgspec import Struct
 
 from hub.meeting.state.hour_state import Hours
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
 
 MADE = "made"  # the folder beside the recorded files that all of this is put into
 PLAN, PROGRESS, ASKED, FLOOR = "plan.json", "progress.json", "asked", "floor.opus"

@@ -7,8 +7,8 @@ on their screen. What is opened here follows from the journal alone, so every hu
 the same number. In an online meeting, each caller's own switches open the gates instead.
 """
 
+from collections.abc import Iterable, Iterator
 from enum import StrEnum
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
@@ -24,12 +24,8 @@ from hub.meeting.sitting.attendance import ATTENDING, REMOTE
 from hub.meeting.sitting.closed import hidden_from, hidden_from_eyes, sits_in_private
 from hub.meeting.sitting.roll import is_remote, party_of, whereabouts
 from hub.meeting.speaking.microphones import heard
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.viewers import ViewerKind
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from hub.meeting.state.meeting import Meeting
 
 LOBBY = ""  # in place of a room: no room has this name
 

@@ -1,7 +1,5 @@
 """As whom somebody sends sound and picture, and what a screen is to show and let hear."""
 
-from typing import TYPE_CHECKING
-
 from hub.errors import UserError
 from hub.meeting.conditions import business_room
 from hub.meeting.media.admission import is_afar
@@ -11,10 +9,8 @@ from hub.meeting.media.stage import on_stage, seen_through
 from hub.meeting.media.watchers import watches
 from hub.meeting.people import Party, Role
 from hub.meeting.sitting.roll import is_remote, party_of, whereabouts
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.viewers import ViewerKind
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
 
 PLACES = frozenset({Role.ROOM_OPERATOR, Role.TECHNICIAN})
 COMING = frozenset({Role.DELEGATE, Role.PRESIDIUM, Role.INVITEE, Role.BEHALF})

@@ -1,7 +1,5 @@
 """Which sitting is being recorded just now, and whom its film shows."""
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct
 
 from hub.meeting.base import HALL
@@ -10,9 +8,7 @@ from hub.meeting.media.call_access import filmed
 from hub.meeting.media.stage import on_stage
 from hub.meeting.people import Party
 from hub.meeting.sitting.closed import stops_recording
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 
 class Recorded(Struct, frozen=True):

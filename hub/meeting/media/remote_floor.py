@@ -1,6 +1,6 @@
 """What the hub itself does for a speaker afar: time unheard is not counted, who left is done."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -12,9 +12,7 @@ from hub.meeting.speaking.clocks import running, speech_in, standing_still
 from hub.meeting.speaking.floor import counted, floor_left
 from hub.meeting.speaking.microphones import MicrophoneClosed
 from hub.meeting.speaking.speakers import floor_people, with_request
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting, Room, Speech
+from hub.meeting.state.meeting import Meeting, Room, Speech
 
 HUB = frozenset({Role.HUB})
 

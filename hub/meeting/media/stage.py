@@ -1,16 +1,12 @@
 """Whom a room looks at: who speaks, who is asked beside who asks, and otherwise who presides."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.conditions import business_room
 from hub.meeting.media.admission import is_afar
 from hub.meeting.media.call_access import active_callers
 from hub.meeting.people import Party
 from hub.meeting.questioning.question_stages import called_in
 from hub.meeting.sitting.roll import party_of
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 
 def on_stage(meeting: Meeting, room: str) -> tuple[Party, ...]:

@@ -1,12 +1,8 @@
 """Who follows a sitting in sound and picture without sending: observers, and guests in a room."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.people import Role
 from hub.meeting.sitting.roll import is_remote, party_of
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 GUESTS = frozenset({Role.INVITEE, Role.BEHALF})
 TAKING_PART = frozenset({Role.DELEGATE, Role.PRESIDIUM, Role.ROOM_OPERATOR})

@@ -1,19 +1,16 @@
 """Declaring an open vote closes the list of candidates, or forms the committee, that it adopts."""
 
 import re
-from typing import TYPE_CHECKING
 
 from hub.errors import UserError
 from hub.meeting.agenda.progress import THE_BOARD
+from hub.meeting.base import Event
 from hub.meeting.personnel.elections import CandidatesClosed
 from hub.meeting.sitting.namesakes import told_apart
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.committee import OPEN_FORMS, CommitteeChosen, check_members
 from hub.meeting.votes.vote_subjects import of_candidates
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Event
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 
 def personnel_adoption(meeting: Meeting, vote: Vote, *, passed: bool) -> list[Event]:

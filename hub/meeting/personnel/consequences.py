@@ -1,7 +1,6 @@
 """What follows for a person from low ratings or a lack of confidence."""
 
 from enum import StrEnum
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -16,10 +15,8 @@ from hub.meeting.rules.thresholds import (
     in_force,
     passes,
 )
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Rule
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
 
 
 class Consequence(StrEnum):

@@ -1,10 +1,9 @@
 """An election's ballots: the first round, and those that follow a tie or a lack of majority."""
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 
 from hub.errors import UserError
+from hub.meeting.base import CommandContext, Event
 from hub.meeting.personnel.election_results import (
     find_election,
     is_postponed,
@@ -22,13 +21,10 @@ from hub.meeting.personnel.sheets import (
     SheetLine,
     SheetPart,
 )
+from hub.meeting.state.election_state import Candidate, Election
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.votes import OVER, put_by
-
-if TYPE_CHECKING:
-    from hub.meeting.base import CommandContext, Event
-    from hub.meeting.state.election_state import Candidate, Election
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 
 class PrepareElection(SheetQuestion, frozen=True):

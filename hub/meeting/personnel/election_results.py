@@ -1,6 +1,6 @@
 """What becomes of an election: ballot by ballot who is elected, and then who is approved."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -9,10 +9,8 @@ from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import refuse_outside_hall, require_text
 from hub.meeting.people import Role
 from hub.meeting.state.election_state import Approval, Candidate, Election
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 
 DESK = frozenset({Role.PRESIDING, Role.SECRETARY, Role.CLERK})
 

@@ -1,14 +1,9 @@
 """The shapes of elections: their posts, who stands, and how it ended for whom."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.personnel.sheets import SheetStyle
 from hub.meeting.shape import Shape
-from hub.meeting.state.election_state import Nomination
-
-if TYPE_CHECKING:
-    from hub.meeting.state.election_state import Candidate, Election
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.election_state import Candidate, Election, Nomination
+from hub.meeting.state.meeting import Meeting
 
 
 class PostShape(Shape, frozen=True):

@@ -1,6 +1,6 @@
 """Elections: posts, who stands for them, and the list that the council closes by an open vote."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -19,12 +19,10 @@ from hub.meeting.personnel.sheets import MOST_CANDIDATES, SheetStyle
 from hub.meeting.rules.day_count import day_of, read_day
 from hub.meeting.sitting.namesakes import with_apart
 from hub.meeting.state.election_state import Candidate, Election, Nomination, Post
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.effective_results import is_adopted
 from hub.meeting.votes.vote_subjects import of_candidates, vote_about
 from hub.meeting.votes.votes import UNDECIDED
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
 
 MOST_POSTS, MOST_SEATS = 40, MOST_CANDIDATES  # lay judges are elected for each court
 MOST_NAMED = 50  # people one delegate may have put forward for one election

@@ -1,6 +1,7 @@
 """A whole sheet goes into the secret box at once; what comes out is counted person by person."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from hub.errors import UserError
 from hub.meeting.base import Command, CommandContext, Event, SealedBallot, Stamp
@@ -17,15 +18,11 @@ from hub.meeting.personnel.sheets import (
     sums_wrong,
     too_many,
 )
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.ballots import receiving_vote
 from hub.meeting.votes.secret_ballots import HUB, SecretBallotGiven, refuse_dropping
 from hub.meeting.votes.votes import find_vote, frozen_of, with_vote
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 HEAD = b"sheet:"
 SHEET_BYTES, LONG_SHEET_BYTES = 128, 512  # boxes of earlier versions hold only the first

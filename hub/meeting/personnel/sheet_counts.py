@@ -1,20 +1,16 @@
 """Paper sheets are counted twice: two people enter the figures, neither sees the other's before."""
 
-from typing import TYPE_CHECKING, ClassVar, NamedTuple
+from collections.abc import Iterable
+from typing import ClassVar, NamedTuple
 
 from hub.errors import UserError
 from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.kinds import Form, VoteStage
-from hub.meeting.personnel.sheets import LineTally, SheetMark, SheetTally, sums_wrong
+from hub.meeting.personnel.sheets import LineTally, Sheet, SheetMark, SheetTally, sums_wrong
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.hands import BEFORE_DECLARING, OFFICE, SECOND_PERSON
 from hub.meeting.votes.votes import find_vote, frozen_of, sheet_of, with_vote
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.personnel.sheets import Sheet
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 TIMES = 2
 PAPERS = ("issued", "returned", "valid", "invalid")

@@ -1,7 +1,6 @@
 """What a counted sheet has decided for every person on it."""
 
 from enum import StrEnum
-from typing import TYPE_CHECKING
 
 from hub.meeting.base import Event, Stamp
 from hub.meeting.kinds import Base, VoteStage
@@ -13,15 +12,18 @@ from hub.meeting.personnel.consequences import (
     rating_consequence,
 )
 from hub.meeting.personnel.election_results import elected
-from hub.meeting.personnel.sheets import PercentBase, SheetKind, SheetMark, sections_of
+from hub.meeting.personnel.sheets import (
+    PercentBase,
+    Sheet,
+    SheetKind,
+    SheetLine,
+    SheetMark,
+    sections_of,
+)
 from hub.meeting.rules.thresholds import passes
-from hub.meeting.state.vote_state import SheetResult
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Rule, SheetResult, Vote
 from hub.meeting.votes.votes import frozen_of, sheet_of, tally_of_sheet, with_vote
-
-if TYPE_CHECKING:
-    from hub.meeting.personnel.sheets import Sheet, SheetLine
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Rule, Vote
 
 
 class Standing(StrEnum):

@@ -1,6 +1,7 @@
 """Office-holders are put on a sheet, to be rated or to have their confidence voted on."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from hub.errors import UserError
 from hub.meeting.base import Command, CommandContext, Event
@@ -19,14 +20,10 @@ from hub.meeting.personnel.sheets import (
 )
 from hub.meeting.rules.thresholds import MAJORITY_OF_TOTAL, rule_named
 from hub.meeting.sitting.namesakes import with_apart
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Rule
 from hub.meeting.votes.vote_refusals import refuse_question, refuse_secret
 from hub.meeting.votes.vote_start import LEAST_SECONDS, MOST_SECONDS, VotePrepared
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Rule
 
 DESK = frozenset({Role.PRESIDING, Role.SECRETARY, Role.CLERK})
 SECRET = frozenset({Form.SECRET, Form.PAPER})

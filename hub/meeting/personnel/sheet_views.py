@@ -2,21 +2,17 @@
 
 from collections import Counter
 from itertools import takewhile
-from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import Base, VoteStage
 from hub.meeting.personnel import sheet_shapes as shapes
 from hub.meeting.personnel.sheet_counts import Difference, differences
 from hub.meeting.personnel.sheet_results import as_told, base_of, limit_base, outcomes
-from hub.meeting.personnel.sheets import LETTERS, MARKS, InvalidScope, LineTally
+from hub.meeting.personnel.sheets import LETTERS, MARKS, InvalidScope, LineTally, Sheet
 from hub.meeting.rules.citations import citation_pattern
 from hub.meeting.rules.thresholds import article_of, needed, percent
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Rule, Vote
 from hub.meeting.votes.votes import frozen_of, sheet_of
-
-if TYPE_CHECKING:
-    from hub.meeting.personnel.sheets import Sheet
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Rule, Vote
 
 
 def sheet_shape(sheet: Sheet, again: dict[str, int] | None = None) -> shapes.SheetShape:

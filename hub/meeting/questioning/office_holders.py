@@ -1,6 +1,7 @@
 """Who can be questioned: the office-holders on the council's list, each with office and body."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from hub.errors import UserError
 from hub.meeting.base import Command, CommandContext, Event, Stamp
@@ -8,12 +9,8 @@ from hub.meeting.conditions import refuse_closed_session, refuse_outside_hall, r
 from hub.meeting.people import Role
 from hub.meeting.questioning.question_stages import with_questioning
 from hub.meeting.speaking.speakers import ENTRY
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.question_state import GroupStage, OfficeHolder
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
 
 
 class ListOfficeHolder(Command, frozen=True):

@@ -1,6 +1,7 @@
 """Answering: the chair calls an office-holder to answer, question by question."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -23,13 +24,8 @@ from hub.meeting.questioning.question_stages import (
 )
 from hub.meeting.sitting.session import CHAIR
 from hub.meeting.speaking.floor import HEARD, FloorGiven, give
-from hub.meeting.state.question_state import Called, QuestionStage
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting, Request
-    from hub.meeting.state.question_state import Question
+from hub.meeting.state.meeting import Meeting, Request
+from hub.meeting.state.question_state import Called, Question, QuestionStage
 
 # A question form of a group can be answered though nobody asked it aloud.
 ANSWERABLE = SPEAKING | {

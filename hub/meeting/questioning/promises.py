@@ -1,6 +1,7 @@
 """Promises (lời hứa) made in an answer: who owes what until when, and where in the record it is."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -12,12 +13,8 @@ from hub.meeting.people import Role
 from hub.meeting.questioning.question_stages import with_questioning
 from hub.meeting.rules.day_count import day_of, read_day
 from hub.meeting.sitting.closed import sits_in_private, was_private
+from hub.meeting.state.meeting import Meeting, Request
 from hub.meeting.state.question_state import Promise, Wording
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting, Request
 
 SCRIBES = frozenset({Role.SECRETARY, Role.CLERK})
 HEARD = frozenset({RequestStage.SPEAKING, RequestStage.SPOKEN})

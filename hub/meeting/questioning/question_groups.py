@@ -4,7 +4,8 @@ The council decides on the groups and on who answers for them: the decision is a
 session, or it is recorded how it was taken. Only what was adopted can be questioned on.
 """
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -22,14 +23,10 @@ from hub.meeting.questioning.office_holders import known_office_holder
 from hub.meeting.questioning.question_stages import is_questioning, with_questioning
 from hub.meeting.sitting.session import CHAIR
 from hub.meeting.speaking.speakers import ENTRY
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.question_state import MOST_RESPONDENTS, GroupStage, IssueGroup
 from hub.meeting.votes.effective_results import is_adopted
 from hub.meeting.votes.left_behind import moved_on
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
 
 
 class ProposeGroup(Command, frozen=True):

@@ -1,5 +1,6 @@
 """Who can be questioned on what, as the office prepared it with the session's plan."""
 
+from collections.abc import Container
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
@@ -7,14 +8,17 @@ from msgspec.structs import replace
 from hub.errors import UserError
 from hub.meeting.conditions import require_text
 from hub.meeting.kinds import ItemKind
-from hub.meeting.state.question_state import MOST_RESPONDENTS, GroupStage, IssueGroup
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.question_state import (
+    MOST_RESPONDENTS,
+    GroupStage,
+    IssueGroup,
+    Question,
+    Questioning,
+)
 
 if TYPE_CHECKING:
-    from collections.abc import Container
-
     from hub.meeting.sitting.session import Plan
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.question_state import Question, Questioning
 
 
 def refuse_wrong_questioning(plan: Plan) -> None:

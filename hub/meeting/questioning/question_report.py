@@ -1,6 +1,6 @@
 """The report of a session's questioning: what was asked, answered, is owed, and was promised."""
 
-from typing import TYPE_CHECKING
+from datetime import date
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -8,12 +8,8 @@ from msgspec.structs import replace
 from hub.meeting.kinds import RequestKind, RequestStage
 from hub.meeting.questioning.question_stages import stage_of, times_asked, turns_by_question
 from hub.meeting.questioning.written_answers import words_of
+from hub.meeting.state.meeting import Meeting, Request
 from hub.meeting.state.question_state import GroupStage, Promise, Question, QuestionStage
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from hub.meeting.state.meeting import Meeting, Request
 
 UNSAID = frozenset({QuestionStage.WITHDRAWN, QuestionStage.REJECTED})
 

@@ -1,6 +1,6 @@
 """Registering to question in the sitting, and asking again when the answer does not satisfy."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 from unicodedata import normalize
 
 from msgspec.structs import replace
@@ -30,12 +30,8 @@ from hub.meeting.speaking.speakers import (
     refuse_without_sitting,
     with_request,
 )
-from hub.meeting.state.meeting import Request
-from hub.meeting.state.question_state import Question, QuestionStage
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.question_state import IssueGroup
+from hub.meeting.state.meeting import Meeting, Request
+from hub.meeting.state.question_state import IssueGroup, Question, QuestionStage
 
 
 def item_questioned(meeting: Meeting, room: str) -> str:

@@ -4,7 +4,7 @@ Nobody asks twice in a round, and all of a round ask the same office-holder. Who
 the order of registering; the chair may choose otherwise, as long as somebody has not asked yet.
 """
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -26,10 +26,8 @@ from hub.meeting.questioning.question_stages import (
 from hub.meeting.questioning.written_answers import deferral
 from hub.meeting.sitting.session import CHAIR
 from hub.meeting.speaking.availability import is_away
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.question_state import InWriting, Round
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
 
 
 class CallRound(Command, frozen=True):

@@ -1,18 +1,21 @@
 """Where a question stands, told from the requests and speeches there have been about it."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from msgspec.structs import replace
 
 from hub.errors import UserError
 from hub.meeting.kinds import ItemKind, RequestKind, RequestStage
-from hub.meeting.state.question_state import Called, GroupStage, QuestionStage
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting, Request
-    from hub.meeting.state.question_state import IssueGroup, Question, Questioning, Round
+from hub.meeting.state.meeting import Meeting, Request
+from hub.meeting.state.question_state import (
+    Called,
+    GroupStage,
+    IssueGroup,
+    Question,
+    Questioning,
+    QuestionStage,
+    Round,
+)
 
 ASKS = frozenset({RequestKind.QUESTION, RequestKind.FOLLOW_UP})
 TURNS = ASKS | {RequestKind.ANSWER}

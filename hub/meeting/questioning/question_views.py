@@ -1,7 +1,5 @@
 """How questioning looks to screens: to everybody seated, to the desk, and to oneself."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.conditions import business_room
 from hub.meeting.public_record import has_closed_wording
 from hub.meeting.questioning.question_shapes import (
@@ -22,13 +20,10 @@ from hub.meeting.questioning.question_stages import (
     turns_by_question,
 )
 from hub.meeting.questioning.written_answers import words_of
-from hub.meeting.state.question_state import GroupStage
+from hub.meeting.state.meeting import Meeting, Request
+from hub.meeting.state.question_state import GroupStage, IssueGroup, OfficeHolder, Promise, Question
 
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting, Request
-    from hub.meeting.state.question_state import IssueGroup, OfficeHolder, Promise, Question
-
-    _Turns = dict[str, list[Request]]
+type _Turns = dict[str, list[Request]]
 
 
 def questioning_part(meeting: Meeting, room: str) -> QuestioningPart:

@@ -1,7 +1,7 @@
 """Question forms (phiếu chất vấn): handed in before or during the session, sorted into groups."""
 
-from datetime import timedelta
-from typing import TYPE_CHECKING, ClassVar
+from datetime import date, timedelta
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -14,12 +14,8 @@ from hub.meeting.questioning.question_groups import known_group
 from hub.meeting.questioning.question_stages import known_question, stage_of, with_question
 from hub.meeting.rules.day_count import day_of, read_day
 from hub.meeting.speaking.speakers import ENTRY
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.question_state import Question, QuestionStage
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from hub.meeting.state.meeting import Meeting
 
 # A guest questions only as a delegate of the council; see `refuse_without_mandate`.
 ASKERS = frozenset({Role.DELEGATE, Role.INVITEE})

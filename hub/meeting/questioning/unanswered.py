@@ -4,17 +4,12 @@ Resolution 114/2025 says so of questions asked in the sitting (Art. 25(1)(c), 31
 question forms (Art. 25(6)).
 """
 
-from typing import TYPE_CHECKING
-
+from hub.meeting.base import Event
 from hub.meeting.kinds import ItemStage, Stage
 from hub.meeting.questioning.question_stages import UNANSWERED, stage_of, turns_by_question
 from hub.meeting.questioning.written_answers import NOT_HEARD, deferral, words_of
-from hub.meeting.state.question_state import GroupStage, InWriting
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Event
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.question_state import Question
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.question_state import GroupStage, InWriting, Question
 
 ITEM_OVER = frozenset({ItemStage.FINISHED, ItemStage.DROPPED})
 

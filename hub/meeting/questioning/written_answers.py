@@ -1,6 +1,6 @@
 """Answers in writing: owed until a day that is counted, and noted when they come."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -13,11 +13,8 @@ from hub.meeting.questioning.question_stages import known_question, stage_of, wi
 from hub.meeting.questioning.questions import asker_and_asked
 from hub.meeting.rules.day_count import day_of, due_after, read_day
 from hub.meeting.speaking.speakers import ENTRY, floor_people, out_of_queue
-from hub.meeting.state.question_state import InWriting, QuestionStage, WrittenAnswer
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.question_state import Question
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.question_state import InWriting, Question, QuestionStage, WrittenAnswer
 
 SETTLED = frozenset(
     {

@@ -1,6 +1,7 @@
 """Where a rule or a setting is laid down, as the council words it, each version with its day."""
 
 import re
+from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from msgspec import Struct
@@ -9,8 +10,6 @@ from hub.errors import UserError
 from hub.meeting.shape import Shape
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-
     from hub.meeting.state.meeting import Meeting
 
 LONGEST = 500

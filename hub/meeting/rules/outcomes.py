@@ -4,8 +4,6 @@ Pure sums for whoever holds counts already: the rules of a ballot, the what-if p
 line. Percentages are hundredths of a per cent, half up; decisions are made in whole numbers only.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct
 
 from hub.meeting.kinds import Base
@@ -20,9 +18,7 @@ from hub.meeting.personnel.consequences import (
 from hub.meeting.personnel.sheets import PercentBase as PercentBase
 from hub.meeting.rules.thresholds import needed, passes, percent
 from hub.meeting.sitting.attendance import is_quorate
-
-if TYPE_CHECKING:
-    from hub.meeting.state.vote_state import Rule
+from hub.meeting.state.vote_state import Rule
 
 Shares = dict[str, int]
 

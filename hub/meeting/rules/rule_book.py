@@ -1,6 +1,7 @@
 """The council's own rules for when a vote passes, beside the law's and put before them."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -10,12 +11,8 @@ from hub.meeting.conditions import has_begun, refuse_closed_session, refuse_open
 from hub.meeting.kinds import Base
 from hub.meeting.people import Role
 from hub.meeting.rules.thresholds import OF_CONSEQUENCES, RULES
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Rule
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
 
 OF_THE_LAW = frozenset(rule.id for rule in RULES) | OF_CONSEQUENCES
 

@@ -1,7 +1,5 @@
 """All rules of a session in one table: thresholds, consequences, settings, and their law."""
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct
 from msgspec.structs import asdict
 
@@ -9,10 +7,8 @@ from hub.meeting.rules.citations import Citation, own_citation
 from hub.meeting.rules.grounds import GROUNDS, effective_from
 from hub.meeting.rules.setting_table import BY_KEY, TABLE, Value
 from hub.meeting.rules.thresholds import consequence_rules_of, rules_of
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Rule
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
 
 
 class SettingLine(Struct, frozen=True, kw_only=True):

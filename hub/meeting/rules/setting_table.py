@@ -1,6 +1,6 @@
 """The settings as a table: what each may be, what it is by default, and where that is laid down."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from msgspec import Struct, field
 from msgspec.structs import asdict, replace
@@ -15,9 +15,7 @@ from hub.meeting.rules.citations import Citation, Versions, checked_citation, wi
 from hub.meeting.rules.day_count import is_calendar
 from hub.meeting.rules.grounds import GROUNDS
 from hub.meeting.rules.settings import USUAL_SETTINGS, Settings
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 Value = bool | int | str
 DEFAULTS = USUAL_SETTINGS

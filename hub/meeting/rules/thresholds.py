@@ -1,18 +1,14 @@
 """When a vote passes: the rules of the law and of the council, in whole numbers only."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from msgspec.structs import replace
 
 from hub.errors import UserError
 from hub.meeting.kinds import Base, Choice
 from hub.meeting.rules import laws
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Rule
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
 
 # A council's own version has no entry. Journals store a rule without its article.
 _ARTICLES: dict[Rule, str] = {}

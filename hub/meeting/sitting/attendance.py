@@ -1,6 +1,7 @@
 """Attendance of a sitting: who came, how and when, and whether that makes the quorum."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable, Mapping
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -14,12 +15,7 @@ from hub.meeting.rules import thresholds
 from hub.meeting.sitting.check_in_day import refuse_before_day
 from hub.meeting.sitting.membership import known_person, refuse_suspended
 from hub.meeting.state.host_state import Threshold
-from hub.meeting.state.meeting import Attendance, Sitting
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Attendance, Meeting, Sitting
 
 HERE = frozenset({AttendanceKind.PRESENT, AttendanceKind.LATE, AttendanceKind.ONLINE})
 HERE_IN_PRIVATE = HERE - {AttendanceKind.ONLINE}

@@ -1,15 +1,12 @@
 """Until a sitting opens, a check-in is not taken before its day, and lasts only for that day."""
 
 from datetime import datetime, time, timedelta
-from typing import TYPE_CHECKING
 
 from hub.errors import UserError
 from hub.meeting.base import SECOND
 from hub.meeting.kinds import Mark, Stage
 from hub.meeting.rules.day_count import HALL_ZONE, day_of
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Attendance, Meeting, Sitting
+from hub.meeting.state.meeting import Attendance, Meeting, Sitting
 
 MIN_VALIDITY = 3 * 3600 * SECOND  # for a sitting that opens just after midnight
 

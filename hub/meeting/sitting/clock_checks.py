@@ -6,15 +6,13 @@ can tell, and the machine's may have been wrong once, or be wrong now: here it i
 is believed.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from hub.meeting.base import SECOND
 from hub.meeting.sitting.closed import UNDER_WAY
 from hub.meeting.sitting.hours import DAY, FIRST_DAY, SLIGHT, CompareClocks, clock_shape
-
-if TYPE_CHECKING:
-    from hub.meeting.state.hour_state import Spell
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.hour_state import Spell
+from hub.meeting.state.meeting import Meeting
 
 AT_ONCE = SECOND // 2
 AGREE = 120 * SECOND  # as far as people's own clocks are apart

@@ -1,6 +1,7 @@
 """The closed sitting (họp kín): decided and recorded; it stops whom the settings say."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Set as AbstractSet
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -14,13 +15,8 @@ from hub.meeting.conditions import (
 )
 from hub.meeting.kinds import Stage
 from hub.meeting.people import Role
-from hub.meeting.state.meeting import Sitting, Stretch
+from hub.meeting.state.meeting import Meeting, Sitting, Stretch
 from hub.meeting.viewers import ViewerKind
-
-if TYPE_CHECKING:
-    from collections.abc import Set as AbstractSet
-
-    from hub.meeting.state.meeting import Meeting
 
 UNDER_WAY = frozenset({Stage.OPEN, Stage.SUSPENDED})
 

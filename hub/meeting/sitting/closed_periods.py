@@ -1,20 +1,15 @@
 """Notes of each event whether it belongs to a closed time, and what it brings before the room."""
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 
-from hub.meeting.base import HALL
+from hub.meeting.base import HALL, Event
 from hub.meeting.kinds import SubjectKind
 from hub.meeting.sitting.closed import shut_out, sits_in_private
 from hub.meeting.sitting.disclosure import aired_by
 from hub.meeting.speaking.undo import Undone
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.privacy_state import Airing, ClosedPeriod, Privacy
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Event
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.viewers import ViewerKind
+from hub.meeting.viewers import ViewerKind
 
 NO_PRIVACY = Privacy()
 

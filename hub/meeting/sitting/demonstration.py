@@ -1,17 +1,14 @@
 """The demonstration: simulated delegates fill the empty seats until the desk switches them off."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
 from hub.errors import UserError
 from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.people import Role
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 
 class SwitchSimulation(Command, frozen=True):

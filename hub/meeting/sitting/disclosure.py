@@ -4,24 +4,20 @@ An item that is begun or spoken on, a question that is put, whatever an opened v
 what is put on the wall. Whoever is let in again has to read these to take part.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from hub.meeting.agenda.agenda import ItemStarted
+from hub.meeting.base import Event
 from hub.meeting.questioning.question_stages import groups_on, latest_round
 from hub.meeting.sitting.hall import SceneShown
 from hub.meeting.sitting.summaries import SummarySent
 from hub.meeting.speaking.floor import FloorGiven
+from hub.meeting.state.meeting import Meeting, Room
+from hub.meeting.state.privacy_state import Matter
+from hub.meeting.state.vote_state import Subject, Vote
 from hub.meeting.votes.drafts import OF_A_SERIES, deciding
 from hub.meeting.votes.vote_start import VoteOpened
 from hub.meeting.votes.vote_subjects import of_candidates
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.meeting.base import Event
-    from hub.meeting.state.meeting import Meeting, Room
-    from hub.meeting.state.privacy_state import Matter
-    from hub.meeting.state.vote_state import Subject, Vote
 
 
 def aired_by(event: Event, before: Meeting, after: Meeting) -> Iterator[Matter]:

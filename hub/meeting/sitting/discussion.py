@@ -1,18 +1,13 @@
 """Groups discuss one item side by side, each in its room; who belongs where, and who has ended."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping, Sequence
 
 from msgspec.structs import replace
 
 from hub.errors import UserError
 from hub.meeting.kinds import ItemKind, ItemStage
-from hub.meeting.people import Role
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from hub.meeting.people import Person
-    from hub.meeting.state.meeting import Item, Meeting
+from hub.meeting.people import Person, Role
+from hub.meeting.state.meeting import Item, Meeting
 
 GROUP_ROOM = "group"
 

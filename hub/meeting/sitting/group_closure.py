@@ -1,6 +1,6 @@
 """Whoever presides in the hall ends the groups' discussions, also those held without a desk."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from hub.errors import UserError
 from hub.meeting.agenda.agenda import CHAIR, ItemFinished, ItemStarted, end_business
@@ -8,9 +8,7 @@ from hub.meeting.agenda.next_items import rooms_to_come, turn_of_groups
 from hub.meeting.base import Command, CommandContext, Event
 from hub.meeting.conditions import refuse_agenda_vote, refuse_outside_hall, require_open_sitting
 from hub.meeting.sitting.discussion import group_rooms
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 
 class EndGroupDiscussions(Command, frozen=True):

@@ -1,6 +1,7 @@
 """Who discusses in which group's room: rooms renamed or given up, the delegates shared out."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec import Struct
 
@@ -15,11 +16,7 @@ from hub.meeting.sitting.discussion import (
     refuse_in_two_groups,
 )
 from hub.meeting.sitting.rooms import OFFICE
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 
 class Share(Struct, frozen=True, kw_only=True):

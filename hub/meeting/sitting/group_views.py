@@ -1,15 +1,12 @@
 """The groups' rooms as screens see them: who discusses, who speaks, and what came back."""
 
 from collections import Counter
-from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import RequestKind, RequestStage
 from hub.meeting.sitting import group_shapes as shapes
 from hub.meeting.sitting.discussion import group_rooms, groups_places, plenary_of, summary_key
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.procedure_state import Summary
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.procedure_state import Summary
 
 TURNS = frozenset({RequestStage.SPOKEN, RequestStage.SPEAKING})
 

@@ -1,6 +1,7 @@
 """The hall displays: following the meeting by themselves, or fixed by the desk on one scene."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from hub.errors import UserError
 from hub.meeting.agenda.next_items import next_item
@@ -16,19 +17,14 @@ from hub.meeting.people import Role
 from hub.meeting.questioning.question_stages import TURNS, latest_round
 from hub.meeting.shapes import ScenePart
 from hub.meeting.speaking.availability import next_to_speak
-from hub.meeting.state.meeting import Scene
+from hub.meeting.state.meeting import Meeting, Room, Scene
 from hub.meeting.state.undoable import undoable
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes.effective_results import results_of
 from hub.meeting.votes.left_behind import is_left_behind
 from hub.meeting.votes.standing_views import standing_on_wall
 from hub.meeting.votes.votes import just_annulled
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting, Room
-    from hub.meeting.state.vote_state import Vote
 
 SHOWING = frozenset({Role.PRESIDING, Role.SECRETARY, Role.TECHNICIAN})
 STYLES = ("numbers", "bars", "seats")

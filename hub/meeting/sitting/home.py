@@ -1,6 +1,6 @@
 """Somebody falls ill or is kept away and attends from home, or comes back into the hall."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -20,9 +20,7 @@ from hub.meeting.sitting.attendance import (
 from hub.meeting.sitting.membership import PersonChanged, known_person
 from hub.meeting.sitting.roll import whereabouts
 from hub.meeting.sitting.rooms import RoomAdded
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 HOME = "home"  # a remote room without an operator: each there sends from a device of their own
 HOME_NAME = "Tại nhà"

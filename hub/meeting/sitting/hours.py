@@ -3,7 +3,8 @@
 Screens, papers and exports read it from here, so that they say the same for ever.
 """
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -12,11 +13,7 @@ from hub.meeting.base import SECOND, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import refuse_closed_session
 from hub.meeting.people import Role
 from hub.meeting.state.hour_state import Amiss, ClockShape, Hours, HourShape, Spell, Unit
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 SLIGHT = 30 * SECOND  # two clocks that differ by less are not worth a word
 DAY = 24 * 3600 * SECOND

@@ -1,6 +1,7 @@
 """Who takes part: people added late, changed, and delegates whose mandate begins or ends."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Collection, Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -11,12 +12,8 @@ from hub.meeting.people import Person, Role
 from hub.meeting.shapes import PeoplePart, PersonShape
 from hub.meeting.sitting.names import sort_key
 from hub.meeting.sitting.namesakes import apart
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable
-
-    from hub.meeting.state.host_state import Host
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.host_state import Host
+from hub.meeting.state.meeting import Meeting
 
 OFFICE = frozenset({Role.ADMINISTRATOR, Role.CLERK, Role.SECRETARY})
 STAFF = frozenset({Role.ADMINISTRATOR, Role.SECRETARY, Role.CLERK, Role.TECHNICIAN})

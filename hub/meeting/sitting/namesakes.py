@@ -3,15 +3,12 @@
 import unicodedata
 from collections import defaultdict
 from functools import lru_cache
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
+from hub.meeting.people import Person
 from hub.meeting.sitting.names import TONES
-
-if TYPE_CHECKING:
-    from hub.meeting.people import Person
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 SHORT = 24  # letters that still fit beside a name
 

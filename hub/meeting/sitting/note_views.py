@@ -1,13 +1,9 @@
 """Build the `notes` part, which only a body's meeting has."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.people import Role
 from hub.meeting.shape import Shape
 from hub.meeting.state.host_state import Note
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 
 class NotesPart(Shape, frozen=True):

@@ -1,6 +1,7 @@
 """Notes, conclusions and promises, written during a body's meeting or after it."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -11,11 +12,7 @@ from hub.meeting.people import Role
 from hub.meeting.sitting.membership import known_person
 from hub.meeting.sitting.session_changes import DAY, check_time
 from hub.meeting.state.host_state import Note, NoteKind
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 NOTE_TAKERS = frozenset({Role.PRESIDING, Role.SECRETARY, Role.CLERK})
 MAX_NOTE_LENGTH = 4000

@@ -1,6 +1,7 @@
 """Calls from the tablets to secretary and technician, and messages from the desk."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -9,12 +10,8 @@ from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import MAX_MESSAGE_LENGTH, refuse_outside_hall, require_text
 from hub.meeting.people import Role
 from hub.meeting.shapes import NoticeShape, NoticesPart
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.notice_state import Notice
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
 
 CALLERS = frozenset({Role.DELEGATE, Role.PRESIDIUM, Role.BEHALF, Role.INVITEE, Role.ROOM_OPERATOR})
 SECRETARY, TECHNICIAN, MESSAGE_KIND = "call_secretary", "call_technician", "message"

@@ -1,7 +1,6 @@
 """A session in a few lines, for lists: what it is called, when it sits, and how far it is."""
 
 from functools import cache
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
@@ -9,10 +8,7 @@ from hub.meeting.kinds import Convener, Mark, Stage
 from hub.meeting.people import Role
 from hub.meeting.sitting.discussion import roles_anywhere
 from hub.meeting.state.host_state import Host
-from hub.meeting.state.meeting import Session, Sitting
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting, Session, Sitting
 
 
 class Outline(Struct, frozen=True, kw_only=True):

@@ -1,5 +1,6 @@
 """What is wrong with a prepared session: everything in it is checked before anything is stored."""
 
+from collections.abc import Container, Iterable
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
@@ -17,8 +18,6 @@ from hub.meeting.sitting.rooms import refuse_wrong_groups, refuse_wrong_room, re
 from hub.meeting.state.meeting import Item, Meeting, Room, Sitting
 
 if TYPE_CHECKING:
-    from collections.abc import Container, Iterable
-
     from hub.meeting.sitting.session import Plan
 
 _NO_MEETING = Meeting()

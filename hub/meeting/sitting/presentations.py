@@ -4,7 +4,8 @@ The rules know no documents. The hub begins a presentation once the office has v
 version, and stops it when the version is no longer issued to all.
 """
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -14,12 +15,8 @@ from hub.meeting.conditions import business_room, refuse_joined_room, require_op
 from hub.meeting.kinds import Stage
 from hub.meeting.people import Role
 from hub.meeting.shape import Shape
+from hub.meeting.state.meeting import Meeting, Room
 from hub.meeting.state.presentation_state import Capacity, Presentation
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting, Room
 
 SECRETARIAT = frozenset({Role.SECRETARY, Role.CLERK, Role.GROUP_SECRETARY})
 SPEAKERS = frozenset({Role.DELEGATE, Role.BEHALF, Role.INVITEE})

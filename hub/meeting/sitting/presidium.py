@@ -1,22 +1,17 @@
 """Who joins and leaves the presidium when the chair passes on, or an election is annulled."""
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 
 from hub.meeting.agenda.succession import elected_chair
-from hub.meeting.base import HALL
+from hub.meeting.base import HALL, Event
 from hub.meeting.kinds import VoteStage
 from hub.meeting.people import Person, Role
 from hub.meeting.personnel.offices import Office, office_of, offices_in
 from hub.meeting.personnel.sheet_results import Standing
 from hub.meeting.sitting.attendance import ATTENDING, present_delegates
 from hub.meeting.sitting.membership import PersonChanged
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.votes import sheet_of
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Event
-    from hub.meeting.state.meeting import Meeting
 
 LEADING = frozenset({Office.CHAIR, Office.VICE_CHAIR})
 

@@ -1,17 +1,13 @@
 """Takes out of any collection of a meeting what was put in or changed behind some veils."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Collection
 
 from msgspec import Struct
 from msgspec.structs import replace
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.privacy_state import ClosedPeriod, Matter
-    from hub.meeting.viewers import ViewerKind
-
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.privacy_state import ClosedPeriod, Matter
+from hub.meeting.viewers import ViewerKind
 
 # Why something was done stays behind the veil, also when the matter is taken up in public.
 REASONS = ("reason", "withdrawn", "dropped", "decision")

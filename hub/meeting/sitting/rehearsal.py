@@ -1,16 +1,13 @@
 """The rehearsal: a tablet tells which message it has shown, and how long its way to the hub is."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from hub.errors import UserError
 from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.kinds import Mark
 from hub.meeting.people import Role
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 LONGEST_TRIP = 600_000  # milliseconds: whatever took longer was no way but a sleep
 

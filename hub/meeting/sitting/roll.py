@@ -1,7 +1,6 @@
 """The roll of a sitting as screens show it, and from which room everybody takes part."""
 
 from functools import partial
-from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import AttendanceKind
 from hub.meeting.memo import MemoizedMap
@@ -18,9 +17,7 @@ from hub.meeting.sitting.attendance import (
     total_delegates,
 )
 from hub.meeting.sitting.closed import hidden_from
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Attendance, Meeting
+from hub.meeting.state.meeting import Attendance, Meeting
 
 
 class AttendancePart(Shape, frozen=True):

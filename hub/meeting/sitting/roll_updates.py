@@ -1,21 +1,17 @@
 """What the hub itself does to a roll: it enters excuses, and clears entries that no longer hold."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable, Iterator
+from typing import ClassVar
 
 from msgspec.structs import replace
 
 from hub.errors import UserError
 from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.kinds import AttendanceKind, Stage
-from hub.meeting.people import Role
+from hub.meeting.people import Person, Role
 from hub.meeting.sitting.attendance import ABSENT, AttendanceRecorded
 from hub.meeting.sitting.check_in_day import expiry, is_bound_to_day
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from hub.meeting.people import Person
-    from hub.meeting.state.meeting import Meeting, Sitting
+from hub.meeting.state.meeting import Meeting, Sitting
 
 BY_REPLY = "reply"
 

@@ -1,6 +1,7 @@
 """The rooms, who presides over them, and the seats of the hall."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Container, Iterable, Mapping
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -17,12 +18,7 @@ from hub.meeting.people import Role
 from hub.meeting.shapes import PlanPart, SeatShape
 from hub.meeting.sitting.discussion import refuse_leading_elsewhere
 from hub.meeting.sitting.presidium import entitled_to_chair, presidium_changes
-from hub.meeting.state.meeting import Room, SeatPlan
-
-if TYPE_CHECKING:
-    from collections.abc import Container, Iterable, Mapping
-
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting, Room, SeatPlan
 
 OFFICE = frozenset({Role.ADMINISTRATOR, Role.CLERK, Role.SECRETARY})
 KINDS = ("hall", "group", "remote")

@@ -1,6 +1,6 @@
 """The session and its sittings: planned, opened, suspended, closed by whoever presides."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -21,12 +21,9 @@ from hub.meeting.sitting.hours import hour_shapes
 from hub.meeting.sitting.plan_checks import refuse_wrong_list, refuse_wrong_plan
 from hub.meeting.sitting.roll_updates import cleared_by_list
 from hub.meeting.state.host_state import Host
-from hub.meeting.state.meeting import Item, Room, SeatPlan, Session, Sitting
+from hub.meeting.state.meeting import Item, Meeting, Room, SeatPlan, Session, Sitting
 from hub.meeting.state.question_state import IssueGroup, OfficeHolder
 from hub.meeting.state.vote_state import Rule
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
 
 OFFICE = frozenset({Role.ADMINISTRATOR, Role.CLERK, Role.SECRETARY})
 CHAIR = frozenset({Role.PRESIDING})

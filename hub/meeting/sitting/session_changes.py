@@ -1,7 +1,7 @@
 """Corrects a session's details and a sitting's hours, or deletes a session that never opened."""
 
 from datetime import datetime
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -18,9 +18,7 @@ from hub.meeting.conditions import (
 from hub.meeting.kinds import Convener, Stage
 from hub.meeting.people import Role
 from hub.meeting.sitting.session import OFFICE
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting, Session, Sitting
+from hub.meeting.state.meeting import Meeting, Session, Sitting
 
 OF_SESSION = ("name", "council", "term", "number", "kind", "venue", "starts", "ends")
 OF_SITTING = ("title", "starts", "ends")

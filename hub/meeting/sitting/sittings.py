@@ -1,7 +1,8 @@
 """Sittings suspended, resumed and closed, the session closed at its end, another sitting added."""
 
+from collections.abc import Iterable
 from datetime import datetime
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -22,13 +23,8 @@ from hub.meeting.people import Role
 from hub.meeting.sitting.closed import UNDER_WAY, public_from
 from hub.meeting.speaking.floor import clocks_stopped
 from hub.meeting.speaking.speakers import floor_people
-from hub.meeting.state.meeting import Room, Scene, Sitting
+from hub.meeting.state.meeting import Meeting, Room, Scene, Sitting
 from hub.meeting.votes.vote_end import closed_for_break
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
 
 CHAIR = frozenset({Role.PRESIDING})
 OFFICE = frozenset({Role.ADMINISTRATOR, Role.CLERK, Role.SECRETARY})

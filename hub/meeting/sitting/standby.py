@@ -1,6 +1,7 @@
 """The copies of the record: on two machines' disks, or on one alone because somebody decided so."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -10,11 +11,7 @@ from hub.meeting.conditions import refuse_closed_session, require_text
 from hub.meeting.people import Role
 from hub.meeting.shapes import CopiesShape
 from hub.meeting.state.copy_state import Copies
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 
 class GoOnWithOneCopy(Command, frozen=True):

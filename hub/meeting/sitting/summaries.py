@@ -1,6 +1,7 @@
 """What a group's discussion came to comes back to the plenary: written down by its secretary."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -11,12 +12,8 @@ from hub.meeting.conditions import refuse_closed_session, require_text
 from hub.meeting.kinds import RequestKind, RequestStage
 from hub.meeting.people import Role
 from hub.meeting.sitting.discussion import GROUP_ROOM, refuse_leading_elsewhere, summary_key
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.procedure_state import Summary
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
 
 OFFICE = frozenset({Role.ADMINISTRATOR, Role.CLERK, Role.SECRETARY})
 MOST_POINTS, MOST_OPINIONS = 40, 500

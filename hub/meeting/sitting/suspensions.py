@@ -1,6 +1,7 @@
 """A suspended delegate keeps the mandate and the seat, but has none of a delegate's rights."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterator
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -13,11 +14,7 @@ from hub.meeting.sitting.membership import PersonChanged
 from hub.meeting.sitting.rooms import PresidingHandedOver
 from hub.meeting.speaking.floor import ending
 from hub.meeting.speaking.microphones import MicrophoneClosed
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.meeting.state.meeting import Meeting, Room
+from hub.meeting.state.meeting import Meeting, Room
 
 # A suspension takes these away. A job in the Office is not a delegate's, and stays.
 WITHHELD = frozenset(Role) - {Role.ADMINISTRATOR, Role.CLERK, Role.TECHNICIAN}

@@ -1,7 +1,5 @@
 """What the wall knows once there has been a closed time: the desk's preview must not know more."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.agenda.agenda import agenda_part
 from hub.meeting.agenda.version_shapes import VersionsPart
 from hub.meeting.agenda.version_views import versions_part
@@ -14,12 +12,10 @@ from hub.meeting.sitting.group_shapes import GroupsPart
 from hub.meeting.sitting.group_views import groups_part
 from hub.meeting.speaking.floor_shapes import floor_part
 from hub.meeting.speaking.speech_shapes import FloorPart
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.verifiable.box_part import BoxPart, box_part
 from hub.meeting.votes.procedure_shapes import ProceedingsPart
 from hub.meeting.votes.procedure_views import proceedings_part
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
 
 
 class WallPart(Shape, frozen=True):

@@ -1,13 +1,9 @@
 """Who is there to be called: nobody is advised to give the floor to an empty seat."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.sitting.attendance import ATTENDING
 from hub.meeting.sitting.closed import hidden_from
 from hub.meeting.sitting.roll import is_remote
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting, Request
+from hub.meeting.state.meeting import Meeting, Request
 
 
 def is_away(meeting: Meeting, person: str) -> bool:

@@ -4,7 +4,7 @@ Nothing happens by itself when time is up: the clock shows by how much it is ove
 presides ends the speech, so no time-up is recorded and the hub has no deadline to watch here.
 """
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -12,13 +12,11 @@ from hub.errors import UserError
 from hub.meeting.base import HALL, SECOND, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import require_open_sitting
 from hub.meeting.kinds import RequestKind
+from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.session import CHAIR
 from hub.meeting.speaking.speakers import QUEUE_DESK, floor_people
+from hub.meeting.state.meeting import Meeting, Speech
 from hub.meeting.state.undoable import undoable
-
-if TYPE_CHECKING:
-    from hub.meeting.rules.settings import Settings
-    from hub.meeting.state.meeting import Meeting, Speech
 
 LONGEST_EXTENSION = 3600
 

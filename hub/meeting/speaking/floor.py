@@ -1,6 +1,6 @@
 """Who has the floor: whoever presides gives it and takes it back, to one speaker at a time."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -31,12 +31,9 @@ from hub.meeting.speaking.speakers import (
     with_request,
 )
 from hub.meeting.state.floor_state import SpeakingTime
-from hub.meeting.state.meeting import Request, Speech
+from hub.meeting.state.meeting import Meeting, Request, Speech
 from hub.meeting.state.undoable import undoable
 from hub.meeting.votes.left_behind import moved_on
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
 
 HEARD = frozenset({Role.DELEGATE, Role.BEHALF, Role.INVITEE, Role.PRESIDIUM, Role.SECRETARY})
 

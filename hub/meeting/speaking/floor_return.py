@@ -1,6 +1,6 @@
 """A speaker gives the floor back: for good, or to speak later with the time that is left."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -15,10 +15,8 @@ from hub.meeting.speaking.clocks import rest, speech_in, spoken
 from hub.meeting.speaking.floor import HEARD, GiveFloor, counted, ending, floor_left
 from hub.meeting.speaking.microphones import MicrophoneClosed
 from hub.meeting.speaking.speakers import floor_people, placed, with_request
+from hub.meeting.state.meeting import Meeting, Request, Speech
 from hub.meeting.state.undoable import undoable
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting, Request, Speech
 
 
 class YieldFloor(Command, frozen=True):

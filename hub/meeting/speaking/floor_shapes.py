@@ -1,11 +1,12 @@
 """How the floor looks to screens: speaker, queue, one's own place, and who has spoken how long."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
 from hub.meeting.agenda.step_back import step_back
 from hub.meeting.conditions import business_room
 from hub.meeting.kinds import RequestKind, RequestStage
 from hub.meeting.memo import MemoizedMap, memoize_last
+from hub.meeting.people import Person
 from hub.meeting.questioning.question_stages import is_questioning
 from hub.meeting.sitting.closed import hidden_from
 from hub.meeting.speaking.availability import is_away
@@ -21,12 +22,7 @@ from hub.meeting.speaking.speech_shapes import (
     UndoShape,
 )
 from hub.meeting.state.floor_state import SpeakingTime
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from hub.meeting.people import Person
-    from hub.meeting.state.meeting import Meeting, Request, Room, Speech
+from hub.meeting.state.meeting import Meeting, Request, Room, Speech
 
 NOTHING_SPOKEN = SpeakingTime()
 NO_CONCERN = (4, 0)

@@ -6,7 +6,7 @@ the others follow by themselves in their order; or everybody opens their own, up
 Whoever presides may always open their own.
 """
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -17,10 +17,8 @@ from hub.meeting.kinds import MicrophoneMode
 from hub.meeting.people import Role
 from hub.meeting.sitting.session import CHAIR
 from hub.meeting.speaking.speakers import SPEAKERS
-
-if TYPE_CHECKING:
-    from hub.meeting.state.floor_state import Microphones
-    from hub.meeting.state.meeting import Meeting, Room
+from hub.meeting.state.floor_state import Microphones
+from hub.meeting.state.meeting import Meeting, Room
 
 MOST_OPEN = 20
 

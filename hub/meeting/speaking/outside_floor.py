@@ -1,21 +1,15 @@
 """Who asked, spoke and was questioned, as those know it whom closed times have shut out."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection
 
 from msgspec.structs import replace
 
 from hub.meeting.kinds import RequestStage
-from hub.meeting.sitting.privacy_filter import among, those_among
+from hub.meeting.sitting.privacy_filter import PrivacyFilter, among, those_among
 from hub.meeting.speaking.floor_shapes import NOTHING_SPOKEN
 from hub.meeting.state.floor_state import SpeakingTime
-from hub.meeting.state.question_state import Questioning
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from hub.meeting.sitting.privacy_filter import PrivacyFilter
-    from hub.meeting.state.meeting import Meeting, Request
-    from hub.meeting.state.question_state import IssueGroup, Question, Round
+from hub.meeting.state.meeting import Meeting, Request
+from hub.meeting.state.question_state import IssueGroup, Question, Questioning, Round
 
 
 def known_requests(sieve: PrivacyFilter) -> dict[str, Request]:

@@ -1,6 +1,6 @@
 """The desk's hand on the list of speakers: move, refuse, pass over, put back."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -20,10 +20,8 @@ from hub.meeting.speaking.speakers import (
     request_in,
     with_request,
 )
+from hub.meeting.state.meeting import Meeting, Room
 from hub.meeting.state.undoable import undoable
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting, Room
 
 
 class MoveRequest(Command, frozen=True):

@@ -1,6 +1,6 @@
 """The chair opens and closes the registration of speakers, and opens debate."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -10,9 +10,7 @@ from hub.meeting.conditions import require_open_sitting
 from hub.meeting.kinds import RequestKind
 from hub.meeting.sitting.session import CHAIR
 from hub.meeting.speaking.speakers import QUEUE_DESK, floor_people, placed, refuse_without_sitting
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 
 class OpenRegistration(Command, frozen=True):

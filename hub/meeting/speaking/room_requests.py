@@ -1,6 +1,6 @@
 """A remote room's operator enters who raises a hand there to speak, and who lowers it again."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from hub.errors import UserError
 from hub.meeting.base import Command, CommandContext, Event
@@ -9,9 +9,7 @@ from hub.meeting.kinds import RequestKind
 from hub.meeting.people import Party, Role
 from hub.meeting.sitting.roll import party_of, whereabouts
 from hub.meeting.speaking.speakers import RequestWithdrawn, own_open_request, request_floor
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 
 def _shared_room(meeting: Meeting, operator: str, person: str) -> str:

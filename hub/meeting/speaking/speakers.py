@@ -1,6 +1,6 @@
 """Who asks to speak, and in which order: points of order, debate once opened, then by time."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -11,10 +11,7 @@ from hub.meeting.kinds import AttendanceKind, RequestKind, RequestStage, Stage
 from hub.meeting.people import Role
 from hub.meeting.questioning.question_stages import groups_on, last_asked_by
 from hub.meeting.sitting.membership import refuse_suspended
-from hub.meeting.state.meeting import Request
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting, Room
+from hub.meeting.state.meeting import Meeting, Request, Room
 
 DESK = frozenset({Role.PRESIDING, Role.SECRETARY})
 ENTRY = DESK | {Role.CLERK}

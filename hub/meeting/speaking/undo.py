@@ -5,7 +5,8 @@ with the time the clock showed when it was taken, whoever was called waits in th
 nothing that arrived in between is lost.
 """
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Callable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -37,13 +38,9 @@ from hub.meeting.speaking.speakers import (
     refuse_second,
     with_request,
 )
+from hub.meeting.state.course_state import StepBack
+from hub.meeting.state.meeting import Meeting, Request, Room, Speech, Undoable
 from hub.meeting.votes.vote_results import VoteAnnulled
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.meeting.state.course_state import StepBack
-    from hub.meeting.state.meeting import Meeting, Request, Room, Speech, Undoable
 
 TAKEN_BACK = "Hoàn tác"  # a reason, in the language of the record
 FLOOR_TAKEN = frozenset({"FloorGiven", "SpeechEnded", "SpeechPostponed"})

@@ -1,6 +1,6 @@
 """A delegate who is not reached sends the opinion in writing; it joins the record."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -9,10 +9,7 @@ from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import business_room, require_text
 from hub.meeting.kinds import ItemStage, RequestKind, RequestStage, Stage
 from hub.meeting.speaking.speakers import SPEAKERS, floor_people, out_of_queue, own_open_request
-from hub.meeting.state.meeting import Request
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting, Request
 
 LONGEST_OPINION = 15_000  # letters: with its marks it still fits one frame
 HEARD_IN_WRITING = frozenset({ItemStage.UNDER_WAY, ItemStage.FINISHED})

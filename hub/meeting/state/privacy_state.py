@@ -2,9 +2,10 @@
 
 from typing import TYPE_CHECKING, NamedTuple
 
+from hub.meeting.viewers import ViewerKind
+
 if TYPE_CHECKING:
     from hub.meeting.state.meeting import Meeting
-    from hub.meeting.viewers import ViewerKind
 
 Matter = tuple[str, str]  # a kind of thing, and its id
 

@@ -1,15 +1,9 @@
 """What the desk has just done can be taken back for some seconds: this is what is kept for it."""
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 
-from hub.meeting.base import SECOND
-from hub.meeting.state.meeting import Undoable
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Event, Stamp
-    from hub.meeting.state.meeting import Meeting, Room
+from hub.meeting.base import SECOND, Event, Stamp
+from hub.meeting.state.meeting import Meeting, Room, Undoable
 
 
 def undoable(

@@ -1,22 +1,25 @@
 """The part `box`: the committee's sealing and the verifiable vote before a room."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.kinds import Stage, VoteStage
 from hub.meeting.memo import memoize_last
 from hub.meeting.shape import Shape
 from hub.meeting.sitting.attendance import present_delegates
-from hub.meeting.state.box_state import Dealing, Objection, SealingFault, SealingStage
+from hub.meeting.state.box_state import (
+    Dealing,
+    Objection,
+    Sealing,
+    SealingFault,
+    SealingStage,
+    Trustee,
+    VoteBox,
+)
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.verifiable import readiness
 from hub.meeting.verifiable.hashes import code_of
 from hub.meeting.verifiable.manifest import transcript_of
 from hub.meeting.verifiable.readiness import BoxObstacle, BoxWait
 from hub.meeting.votes.votes import frozen_of
-
-if TYPE_CHECKING:
-    from hub.meeting.state.box_state import Sealing, Trustee, VoteBox
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 
 class TrusteeShape(Shape, frozen=True):

@@ -1,20 +1,18 @@
 """A closed box shows its trackers; then members of the committee turn their keys, or object."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from hub.errors import UserError
 from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.kinds import VoteStage
 from hub.meeting.state.box_state import KeyShare, Objection
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.verifiable.encrypted_ballots import DELEGATE, box_of, with_box
 from hub.meeting.verifiable.hashes import box_digest
 from hub.meeting.verifiable.key_ceremony import BoxEvent
 from hub.meeting.verifiable.readiness import FEWEST_BALLOTS
 from hub.meeting.votes.votes import UNDECIDED
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 
 def _entrusted(meeting: Meeting, context: CommandContext, name: str) -> Vote:

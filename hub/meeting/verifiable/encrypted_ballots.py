@@ -1,6 +1,7 @@
 """A tablet enrols a credential, is issued a ballot with it, and casts or spoils that ballot."""
 
-from typing import TYPE_CHECKING, Annotated, ClassVar
+from collections.abc import Iterable
+from typing import Annotated, ClassVar
 
 from msgspec import Meta
 from msgspec.structs import replace
@@ -11,18 +12,14 @@ from hub.meeting.conditions import refuse_closed_session
 from hub.meeting.kinds import Form
 from hub.meeting.people import Role
 from hub.meeting.state.box_state import Hex32, VoteBox
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.verifiable.hashes import election_of
 from hub.meeting.verifiable.key_ceremony import BoxEvent, sealing_of
 from hub.meeting.verifiable.readiness import refuse_off
 from hub.meeting.votes.ballots import receiving_vote
 from hub.meeting.votes.secret_ballots import SecretBallotGiven, refuse_dropping
 from hub.meeting.votes.votes import is_entitled, with_vote
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 DELEGATE = frozenset({Role.DELEGATE})
 MOST_CHALLENGES = 1000  # they name nobody, so only their sum can be bounded

@@ -1,6 +1,7 @@
 """The counting committee makes its keys in the room: each pledges, deals, and confirms aloud."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -9,15 +10,11 @@ from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import refuse_closed_session, refuse_outside_hall, require_open_sitting
 from hub.meeting.people import Role
 from hub.meeting.state.box_state import Dealing, Hex32, Sealing, SealingFault, SealingStage, Trustee
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.verifiable.manifest import pledge_of, sealing_context, transcript_of
 from hub.meeting.verifiable.readiness import BoxObstacle, members_present, refuse_off
 from hub.meeting.votes.committee import DESK, LEAST
 from hub.meeting.votes.secret_ballots import HELD_IN_THE_BOX
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
 
 UNDER_WAY = (SealingStage.PLEDGING, SealingStage.DEALING, SealingStage.CONFIRMING)
 

@@ -1,6 +1,7 @@
 """Every kind of ballot in one form: columns that hold 0 or 1, and rows that limit their sums."""
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Sequence
+from typing import NamedTuple
 
 from msgspec import Struct
 
@@ -9,15 +10,11 @@ from hub.meeting.personnel.sheets import (
     MARKS,
     InvalidScope,
     LineTally,
+    Sheet,
     SheetKind,
     SheetMark,
     sections_of,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from hub.meeting.personnel.sheets import Sheet
 
 INVALID = "invalid"  # nothing of the ballot counts
 BLANK = "blank"  # one person or post does not count, on a ballot that counts elsewhere

@@ -1,20 +1,15 @@
 """The manifest: what a verifiable vote fixes when it opens, and its ballots are bound to."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 import msgspec
 from msgspec import Struct
 
-from hub.meeting.state.box_state import Dealing
+from hub.meeting.state.box_state import Dealing, Sealing
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.verifiable.hashes import FORMAT, code_of, digest, u32
 from hub.meeting.verifiable.layout import Column, Row, layout_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.box_state import Sealing
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 GROUP = "ristretto255"
 

@@ -1,23 +1,19 @@
 """What keeps a verifiable vote from being prepared, opened or counted; screens say the same."""
 
 from enum import StrEnum
-from typing import TYPE_CHECKING
 
 from hub.errors import UserError
 from hub.meeting.kinds import Form
+from hub.meeting.personnel.sheets import Sheet
 from hub.meeting.sitting.attendance import (
     present_delegates,
     quorum_of,
     total_delegates,
 )
-from hub.meeting.state.box_state import SealingStage
+from hub.meeting.state.box_state import Sealing, SealingStage, VoteBox
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.verifiable.layout import MOST_BALLOT_BYTES, layout_of
 from hub.meeting.votes.committee import LEAST
-
-if TYPE_CHECKING:
-    from hub.meeting.personnel.sheets import Sheet
-    from hub.meeting.state.box_state import Sealing, VoteBox
-    from hub.meeting.state.meeting import Meeting
 
 FEWEST_BALLOTS = 5  # the count of fewer says too much about each
 

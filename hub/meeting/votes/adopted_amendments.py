@@ -1,13 +1,9 @@
 """The adopted amendments that belong to the text of a final vote."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.kinds import SubjectKind
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.drafts import drafts
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 
 def adopted_amendments(meeting: Meeting, vote: Vote) -> dict[str, Vote]:

@@ -1,6 +1,7 @@
 """Amendments to a draft: proposed, put in order, voted on before the whole, or withdrawn."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -10,16 +11,12 @@ from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import refuse_closed_session, refuse_outside_hall, require_text
 from hub.meeting.kinds import ItemStage, Outcome
 from hub.meeting.people import Role
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.procedure_state import Amendment
 from hub.meeting.votes.drafts import drafts
 from hub.meeting.votes.effective_results import draft_decided
 from hub.meeting.votes.vote_subjects import amendment_outcome, known_amendment
 from hub.meeting.votes.votes import OVER
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
 
 DESK = frozenset({Role.PRESIDING, Role.SECRETARY, Role.CLERK})
 LONGEST = 4000

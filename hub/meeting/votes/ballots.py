@@ -1,20 +1,16 @@
 """Named ballots: every delegate on the roll presses a choice and may change it until the close."""
 
-from typing import TYPE_CHECKING, ClassVar, Self
+from collections.abc import Sequence
+from typing import ClassVar, Self
 
 from hub.errors import UserError
 from hub.meeting.base import BallotEvent, Command, CommandContext, Event, Stamp
 from hub.meeting.kinds import Choice, Form, VoteStage
 from hub.meeting.people import Role
-from hub.meeting.state.vote_state import Press
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Press, Vote
 from hub.meeting.votes.remote_hands import added_anew, is_settled, on_device
 from hub.meeting.votes.votes import frozen_of, is_entitled, with_vote
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 NOT_RECEIVING = {
     VoteStage.PREPARED: "vote_not_open",

@@ -1,16 +1,14 @@
 """The chair's own ballot in a named vote, cast from the desk."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from hub.errors import UserError
+from hub.meeting.base import CommandContext, Event
 from hub.meeting.kinds import Form
 from hub.meeting.people import Role
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.votes import find_vote
-
-if TYPE_CHECKING:
-    from hub.meeting.base import CommandContext, Event
-    from hub.meeting.state.meeting import Meeting
 
 
 class CastChairBallot(CastBallot, frozen=True):

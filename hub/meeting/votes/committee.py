@@ -1,6 +1,7 @@
 """The counting committee (Ban kiểm phiếu): chosen by an open vote, and no candidate sits in it."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -9,16 +10,11 @@ from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import refuse_closed_session, refuse_open_vote
 from hub.meeting.kinds import Form
 from hub.meeting.people import Role
-from hub.meeting.personnel.sheets import Committee
+from hub.meeting.personnel.sheets import Committee, Sheet, SheetLine
+from hub.meeting.state.election_state import Candidate
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.effective_results import is_adopted
 from hub.meeting.votes.votes import OVER, put_by
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.personnel.sheets import Sheet, SheetLine
-    from hub.meeting.state.election_state import Candidate
-    from hub.meeting.state.meeting import Meeting
 
 DESK = frozenset({Role.PRESIDING, Role.SECRETARY, Role.CLERK})
 OPEN_FORMS = frozenset({Form.NAMED, Form.HANDS})

@@ -1,6 +1,7 @@
 """A delegate's device failed: the clerk enters the spoken choice, a second person confirms it."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -10,15 +11,10 @@ from hub.meeting.conditions import require_text
 from hub.meeting.kinds import Choice, Form, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.sitting.membership import refuse_suspended
-from hub.meeting.state.vote_state import Correction
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Correction, Vote
 from hub.meeting.votes.ballots import next_press
 from hub.meeting.votes.votes import count_presses, find_vote, frozen_of, with_vote
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 OFFICE = frozenset({Role.CLERK, Role.SECRETARY})
 SECOND_PERSON = OFFICE | {Role.PRESIDING, Role.PRESIDIUM}

@@ -1,18 +1,14 @@
 """The figures of a count, each under the name by which forms ask for it."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
 from msgspec.structs import asdict
 
 from hub.meeting.kinds import Form
 from hub.meeting.personnel.sheet_counts import PAPERS
 from hub.meeting.personnel.sheets import MARKS, InvalidScope, LineTally, SheetTally
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.votes import sheet_of
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from hub.meeting.state.vote_state import Vote
 
 HANDS = ("in_favour", "against", "abstain")
 FIELDS = {Form.HANDS: HANDS, Form.PAPER: ("issued", "returned", "invalid", *HANDS)}

@@ -1,19 +1,14 @@
 """A result is neither annulled nor repeated while a later vote depends on it."""
 
-from typing import TYPE_CHECKING
-
 from hub.errors import UserError
 from hub.meeting.agenda.purposes import RESOLUTION, has_a_text, says
 from hub.meeting.kinds import SubjectKind, VoteStage
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.drafts import drafts
-from hub.meeting.votes.effective_results import results_of, would_replace
+from hub.meeting.votes.effective_results import Results, results_of, would_replace
 from hub.meeting.votes.matters import PART, draft_of
 from hub.meeting.votes.votes import UNDECIDED, declared_votes, sheet_of
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
-    from hub.meeting.votes.effective_results import Results
 
 
 def refuse_overturning(meeting: Meeting, vote: Vote) -> None:

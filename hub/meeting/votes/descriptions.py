@@ -1,7 +1,6 @@
 """Describes what a vote is on. The hall, the portal, feeds, news and open data all use it."""
 
 import re
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
@@ -9,11 +8,9 @@ from hub.meeting.agenda.confirmations import ON_A_RESULT, ON_AN_ELECTION
 from hub.meeting.agenda.purposes import ABOUT_REMOVAL, RELIEF, RESOLUTION, plain, says
 from hub.meeting.kinds import SubjectKind, VoteKind
 from hub.meeting.personnel.sheet_views import rounds
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Subject, Vote
 from hub.meeting.votes.drafts import drafts
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Subject, Vote
 
 NAMES_RESOLUTION = re.compile(
     r"^((thao luan|xem xet|bieu quyet|quyet dinh)( va)? )*(thong qua )?(toan van )?(du thao )?"

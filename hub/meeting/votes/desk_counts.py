@@ -1,6 +1,7 @@
 """Those who counted enter their figures at the desk: paper twice and blind, hands once."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from hub.errors import UserError
 from hub.meeting.base import Command, CommandContext, Event, Stamp
@@ -12,7 +13,8 @@ from hub.meeting.personnel.sheet_counts import (
     refuse_sums,
     sheets_to_count,
 )
-from hub.meeting.state.vote_state import Counted
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Counted, Vote
 from hub.meeting.votes.committee import is_person
 from hub.meeting.votes.count_figures import entries_of, names_of, optional_figures, sheet_tally
 from hub.meeting.votes.hands import (
@@ -26,12 +28,6 @@ from hub.meeting.votes.hands import (
 )
 from hub.meeting.votes.vote_end import VoteClosed
 from hub.meeting.votes.votes import find_vote, with_vote
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 BY_PEOPLE = (Form.HANDS, Form.PAPER)
 

@@ -1,15 +1,10 @@
 """Which drafts a vote decides as a whole: its item's, or those of its list."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.agenda.purposes import RELIEF, has_a_text, is_on_a_text, says
 from hub.meeting.kinds import SeriesKind, SubjectKind
-from hub.meeting.state.vote_state import Subject
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.procedure_state import Draft, Series
-    from hub.meeting.state.vote_state import Vote
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.procedure_state import Draft, Series
+from hub.meeting.state.vote_state import Subject, Vote
 
 OF_A_SERIES = frozenset({SubjectKind.ISSUE, SubjectKind.WHOLE, SubjectKind.CONSENT})
 

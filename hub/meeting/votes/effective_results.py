@@ -5,7 +5,7 @@ annulled or never declared replaces nothing, so the result before it stands.
 """
 
 from operator import attrgetter
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
@@ -15,12 +15,10 @@ from hub.meeting.kinds import ResultStatus, VoteStage
 from hub.meeting.memo import memoize_last
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.procedure_state import Procedure
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.drafts import drafts
 from hub.meeting.votes.matters import Matter, draft_of, matters_by_vote, wording
 from hub.meeting.votes.votes import declared_votes, votes_over, without_ballots
-
-if TYPE_CHECKING:
-    from hub.meeting.state.vote_state import Vote
 
 
 class Replacement(NamedTuple):

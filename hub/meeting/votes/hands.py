@@ -1,7 +1,8 @@
 """Hands or paper ballots are counted by people: one enters the totals, a second confirms."""
 
+from collections.abc import Iterable
 from operator import lt
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -9,15 +10,10 @@ from hub.errors import UserError
 from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.people import Role
-from hub.meeting.state.vote_state import Counted, Entry
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Counted, Entry, Vote
 from hub.meeting.votes.remote_hands import at_home, in_hall, with_afar
 from hub.meeting.votes.votes import find_vote, frozen_of, tally_of, with_vote
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 OFFICE = frozenset({Role.CLERK, Role.SECRETARY})
 SECOND_PERSON = OFFICE | {Role.PRESIDING, Role.PRESIDIUM}

@@ -1,10 +1,7 @@
 """Once the room has moved on from a result, the screens do not return to it."""
 
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 
 
 def moved_on(meeting: Meeting, room: str, at: int) -> Meeting:

@@ -1,18 +1,15 @@
 """Work out which votes a loss of events touched, by comparing states of the meeting."""
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Collection, Iterator
+from typing import NamedTuple
 
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.outside import without_any_closed_period
 from hub.meeting.state.loss_state import Loss, LossEffect, LostVote
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.losses import RecordLoss
 from hub.meeting.votes.votes import OVER, UNDECIDED
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 
 class Evidence(NamedTuple):

@@ -1,16 +1,11 @@
 """Tell the desk what a loss of events means, and a delegate that their ballot is gone."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.kinds import VoteStage
 from hub.meeting.shapes import LossShape, LostVoteShape
-from hub.meeting.state.loss_state import LossEffect
+from hub.meeting.state.loss_state import LossEffect, LostVote, RecordedLoss
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.losses import pending_losses
 from hub.meeting.votes.votes import UNDECIDED
-
-if TYPE_CHECKING:
-    from hub.meeting.state.loss_state import LostVote, RecordedLoss
-    from hub.meeting.state.meeting import Meeting
 
 
 def loss_shape(meeting: Meeting) -> LossShape | None:

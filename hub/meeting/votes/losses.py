@@ -1,6 +1,7 @@
 """Record that the journal lost events, hold the votes they touched, and let the chair go on."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable, Iterator
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -9,15 +10,11 @@ from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp
 from hub.meeting.kinds import VoteStage
 from hub.meeting.people import Role
 from hub.meeting.state.loss_state import Loss, LossEffect, LostVote, RecordedLoss
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.secret_ballots import BoxLost
 from hub.meeting.votes.vote_end import VoteClosed, VoteContinued, VoteInterrupted
 from hub.meeting.votes.vote_results import AnnulVote, VoteAnnulled
 from hub.meeting.votes.votes import UNDECIDED, with_vote
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from hub.meeting.state.meeting import Meeting
 
 ANNULMENT_REASON = "Sự cố máy chủ làm mất dữ liệu biểu quyết"  # in the record's language
 

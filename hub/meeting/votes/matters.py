@@ -2,7 +2,7 @@
 
 import re
 from functools import lru_cache
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 from unicodedata import normalize
 
 from hub.meeting.agenda.purposes import (
@@ -15,11 +15,9 @@ from hub.meeting.agenda.purposes import (
     says,
 )
 from hub.meeting.kinds import SubjectKind
+from hub.meeting.state.meeting import Item, Meeting
+from hub.meeting.state.vote_state import Subject, Vote
 from hub.meeting.votes.drafts import drafts
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Item, Meeting
-    from hub.meeting.state.vote_state import Subject, Vote
 
 FORMULA = re.compile(
     r"\b(bieu quyet( lai)?|thong qua( lai)?|du thao|nghi quyet|toan (van|bo)|ve( viec)?"

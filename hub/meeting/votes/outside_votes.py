@@ -1,22 +1,16 @@
 """Votes and what they are about, as those know them whom closed times have shut out."""
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 
 from hub.meeting.agenda.agenda_changes import COMPARED
 from hub.meeting.kinds import VoteStage
 from hub.meeting.personnel.election_results import elected
 from hub.meeting.sitting.disclosure import matters_of
-from hub.meeting.sitting.privacy_filter import among, those_among
-from hub.meeting.state.procedure_state import Procedure
-
-if TYPE_CHECKING:
-    from hub.meeting.sitting.privacy_filter import PrivacyFilter
-    from hub.meeting.state.election_state import Approval, Election
-    from hub.meeting.state.meeting import Item, Meeting
-    from hub.meeting.state.procedure_state import Draft, Series, Version
-    from hub.meeting.state.vote_state import Vote
+from hub.meeting.sitting.privacy_filter import PrivacyFilter, among, those_among
+from hub.meeting.state.election_state import Approval, Election
+from hub.meeting.state.meeting import Item, Meeting
+from hub.meeting.state.procedure_state import Draft, Procedure, Series, Version
+from hub.meeting.state.vote_state import Vote
 
 WORDING = tuple(name for name in COMPARED if name != "sitting")
 

@@ -1,18 +1,13 @@
 """Which drafts would lose the result they rest on through a command."""
 
-from typing import TYPE_CHECKING
-
-from hub.meeting.base import HUB_ACTOR, CommandContext
+from hub.meeting.base import HUB_ACTOR, Command, CommandContext
 from hub.meeting.kinds import SubjectKind, VoteStage
 from hub.meeting.personnel.sheet_setup import SheetQuestion
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.drafts import drafts
 from hub.meeting.votes.effective_results import results_of, would_replace
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote, RepeatVote, VotePrepared
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
 
 PARTS = SubjectKind.AMENDMENT, SubjectKind.ISSUE
 

@@ -4,19 +4,15 @@ Part `own` is made for every screen at most events. So this is made once for eac
 vote ends, and is the very same object until the next one does: comparing it costs nothing.
 """
 
+from collections.abc import Callable
 from functools import cache
-from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import Form
 from hub.meeting.memo import MemoizedMap, memoize_last
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.vote_shapes import PastBallotShape
 from hub.meeting.votes.votes import votes_over
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 Ballots = dict[str, PastBallotShape]
 

@@ -1,17 +1,13 @@
 """Votes that belong together, and amendments, as screens show them."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.kinds import Outcome, SeriesKind, SubjectKind, VoteStage
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.procedure_state import Amendment, Draft, Series
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes import procedure_shapes as shapes
 from hub.meeting.votes.drafts import deciding
 from hub.meeting.votes.vote_subjects import deciding_vote, of_amendment, outcome_of, vote_about
 from hub.meeting.votes.votes import without_ballots
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.procedure_state import Amendment, Draft, Series
 
 
 def proceedings_part(meeting: Meeting) -> shapes.ProceedingsPart | None:

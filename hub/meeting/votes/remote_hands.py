@@ -4,22 +4,17 @@ Which one is fixed when the vote opens, so whoever moves meanwhile is not counte
 """
 
 from collections import Counter
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from msgspec.structs import replace
 
+from hub.meeting.base import Stamp
 from hub.meeting.kinds import Choice
 from hub.meeting.sitting.roll import is_remote, party_of
-from hub.meeting.state.vote_state import Counted
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Counted, Vote
 from hub.meeting.votes.vote_shapes import HandsAfarShape, RoomHandsShape
 from hub.meeting.votes.votes import frozen_of, with_vote
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.base import Stamp
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 OWN_DEVICE = ""
 

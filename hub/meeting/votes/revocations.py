@@ -1,14 +1,10 @@
 """A closed list of candidates, or a counting committee, ends when its adoption no longer stands."""
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 
 from hub.meeting.base import HUB_ACTOR, Event, Stamp
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.effective_results import is_adopted, results_of
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
 
 
 def revocations(meeting: Meeting, vote: str, event: Event, now: int) -> list[Event]:

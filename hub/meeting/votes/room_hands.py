@@ -1,6 +1,7 @@
 """Hands raised in a remote room are counted there: its operator reports them, the hub adds up."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from hub.errors import UserError
 from hub.meeting.base import Command, CommandContext, Event, Stamp
@@ -8,6 +9,7 @@ from hub.meeting.conditions import business_room
 from hub.meeting.kinds import Form
 from hub.meeting.people import Role
 from hub.meeting.sitting.attendance import REMOTE
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Counted
 from hub.meeting.votes.hands import vote_to_count
 from hub.meeting.votes.remote_hands import (
@@ -17,14 +19,9 @@ from hub.meeting.votes.remote_hands import (
     is_settled,
     on_device,
 )
+from hub.meeting.votes.vote_shapes import RoomHandsShape
 from hub.meeting.votes.vote_views import vote_before
 from hub.meeting.votes.votes import with_vote
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.votes.vote_shapes import RoomHandsShape
 
 
 class ReportHands(Command, frozen=True):

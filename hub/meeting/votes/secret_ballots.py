@@ -1,21 +1,17 @@
 """Secret ballots: the record says who has put one into the box, and nowhere which one."""
 
-from typing import TYPE_CHECKING, ClassVar, Self
+from collections.abc import Iterable, Sequence
+from typing import ClassVar, Self
 
 from hub.errors import UserError
 from hub.meeting.base import BallotEvent, Command, CommandContext, Event, SealedBallot, Stamp
 from hub.meeting.kinds import Choice, Form, VoteStage
 from hub.meeting.people import Role
-from hub.meeting.state.vote_state import Given
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Given, Vote
 from hub.meeting.votes.ballots import receiving_vote
 from hub.meeting.votes.vote_results import annulled
 from hub.meeting.votes.votes import find_vote, tally_of, with_vote
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 HUB = frozenset({Role.HUB})
 BALLOT_BYTES = 16  # every choice is padded to this length, so that no length tells one

@@ -1,6 +1,7 @@
 """Votes in series: issue by issue, then the whole; or several drafts at once unless taken out."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -11,6 +12,7 @@ from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import refuse_closed_session, require_text
 from hub.meeting.kinds import Outcome, SeriesKind, SubjectKind, VoteStage
 from hub.meeting.people import Role
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.procedure_state import Draft, Series
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.drafts import OF_A_SERIES
@@ -24,11 +26,6 @@ from hub.meeting.votes.vote_subjects import (
     vote_about,
 )
 from hub.meeting.votes.votes import OVER, is_entitled
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
 
 DESK = frozenset({Role.PRESIDING, Role.SECRETARY, Role.CLERK})
 MOST_PARTS = 60

@@ -1,18 +1,14 @@
 """The results that stand on the matters of a prepared or annulled vote, as screens see them."""
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 
 from hub.meeting.kinds import VoteStage
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.drafts import drafts
 from hub.meeting.votes.effective_results import results_of
 from hub.meeting.votes.text_views import shared_texts
 from hub.meeting.votes.vote_shapes import StandingShape
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 
 def standing_shapes(meeting: Meeting, vote: Vote) -> dict[str, StandingShape] | None:

@@ -1,12 +1,8 @@
 """A vote's texts as screens see them. A restricted text appears only in its readers' own part."""
 
-from typing import TYPE_CHECKING
-
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote, VoteText
 from hub.meeting.votes.vote_shapes import TextShape
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote, VoteText
 
 
 def shared_texts(

@@ -1,18 +1,15 @@
 """Records which versions of which documents a vote is on. Opening the vote fixes them."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from hub.errors import UserError
 from hub.meeting.base import Command, CommandContext, Event, Stamp
 from hub.meeting.kinds import SubjectKind, VoteStage
 from hub.meeting.people import Role
-from hub.meeting.state.vote_state import VoteText
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote, VoteText
 from hub.meeting.votes.drafts import drafts
 from hub.meeting.votes.votes import OVER, find_vote, with_vote
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 
 def text_items(meeting: Meeting, vote: Vote) -> tuple[str, ...]:

@@ -4,7 +4,7 @@ They are part of a tally's `not_voted`, and change no outcome. Only events put a
 results of older journals stay as they were declared.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Iterator
 
 from msgspec.structs import replace
 
@@ -14,14 +14,10 @@ from hub.meeting.personnel.sheet_results import outcomes
 from hub.meeting.personnel.sheets import MARKS, SheetKind, SheetMark
 from hub.meeting.rules.thresholds import breaks_tie, passes
 from hub.meeting.sitting.attendance import present_delegates
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Tally, Vote
 from hub.meeting.votes.remote_hands import OWN_DEVICE, counted_at, is_settled
 from hub.meeting.votes.votes import frozen_of, sheet_of, tally_of_sheet, with_vote
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Tally, Vote
 
 
 class VotersCutOff(Event, frozen=True):

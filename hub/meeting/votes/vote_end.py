@@ -1,19 +1,16 @@
 """An open vote is extended, closed by hand or by its clock, or goes on after it stood still."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from hub.errors import UserError
 from hub.meeting.base import SECOND, Command, CommandContext, Event, Stamp
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.people import Role
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.vote_quorum import refuse_halted, with_halt
 from hub.meeting.votes.votes import count_presses, find_vote, with_vote
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 CHAIR = frozenset({Role.PRESIDING})
 HUB = frozenset({Role.HUB})

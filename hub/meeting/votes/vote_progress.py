@@ -1,18 +1,14 @@
 """What a vote waits for, as screens see it: its quorum, or the figures of those who count."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.kinds import Choice, Form
 from hub.meeting.sitting.attendance import present_delegates
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.count_figures import differing, names_of
 from hub.meeting.votes.desk_counts import counters, waits_for_figures
 from hub.meeting.votes.progress_shapes import CountShape, HaltShape
 from hub.meeting.votes.vote_quorum import decisive_newcomers, shortfall
 from hub.meeting.votes.votes import frozen_of
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 
 def halt_shape(meeting: Meeting, vote: Vote, *, desk: bool) -> HaltShape | None:

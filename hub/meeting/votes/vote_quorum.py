@@ -1,6 +1,7 @@
 """A quorum that is lost while a vote is open halts the vote; whoever presides says what follows."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -13,14 +14,9 @@ from hub.meeting.sitting.attendance import (
     quorum_now,
     total_delegates,
 )
-from hub.meeting.state.vote_state import Halt, Remedy
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Halt, Remedy, Vote
 from hub.meeting.votes.votes import find_vote, frozen_of, with_vote
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 LEAST_LEFT = 10  # seconds: whoever has just come back needs time to press
 

@@ -1,22 +1,18 @@
 """Why no question may be put before a room just now."""
 
-from typing import TYPE_CHECKING
-
 from hub.errors import UserError
 from hub.meeting.agenda.confirmations import refuse_unelected
 from hub.meeting.agenda.purposes import is_removal
 from hub.meeting.conditions import refuse_closed_session
 from hub.meeting.kinds import Form, SubjectKind, VoteStage
 from hub.meeting.personnel.election_results import refuse_outdated
+from hub.meeting.personnel.sheets import Sheet
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.verifiable.readiness import refuse_unverifiable
 from hub.meeting.votes.dependencies import refuse_replacing
 from hub.meeting.votes.effective_results import results_of
 from hub.meeting.votes.votes import OVER, UNDECIDED, find_vote, put_by
-
-if TYPE_CHECKING:
-    from hub.meeting.personnel.sheets import Sheet
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 
 def refuse_question(meeting: Meeting, place: str, item: str | None, repeats: str | None) -> None:

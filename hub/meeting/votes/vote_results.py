@@ -1,6 +1,6 @@
 """A closed vote is declared, or annulled with a reason; its tally is never edited."""
 
-from typing import TYPE_CHECKING, ClassVar
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -15,15 +15,12 @@ from hub.meeting.personnel.election_results import elected, with_election
 from hub.meeting.personnel.sheet_results import as_told, declared_sheet
 from hub.meeting.rules.thresholds import breaks_tie, passes
 from hub.meeting.sitting.presidium import annulment_changes
-from hub.meeting.state.vote_state import Result
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Result, Tally, Vote
 from hub.meeting.votes.dependencies import refuse_overturning
 from hub.meeting.votes.revocations import AdoptionRevoked, revocations
 from hub.meeting.votes.vote_quorum import refuse_halted
 from hub.meeting.votes.votes import find_vote, frozen_of, with_vote
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Tally, Vote
 
 CHAIR = frozenset({Role.PRESIDING})
 

@@ -1,6 +1,7 @@
 """A vote is prepared, the room tells that it is ready, and whoever presides opens it."""
 
-from typing import TYPE_CHECKING, ClassVar
+from collections.abc import Iterable
+from typing import ClassVar
 
 from msgspec.structs import replace
 
@@ -22,6 +23,7 @@ from hub.meeting.sitting.attendance import (
 )
 from hub.meeting.sitting.discussion import refuse_while_groups_discuss
 from hub.meeting.sitting.roll import delegates_shut_out
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Frozen, Rule, Subject, Vote
 from hub.meeting.verifiable.readiness import obstacle
 from hub.meeting.votes.committee import committee_for
@@ -31,11 +33,6 @@ from hub.meeting.votes.vote_quorum import require_quorum
 from hub.meeting.votes.vote_refusals import refuse_inconsistent, refuse_question, refuse_secret
 from hub.meeting.votes.vote_subjects import as_worded, refuse_untimely, subject_of
 from hub.meeting.votes.votes import UNDECIDED, find_vote, is_entitled, with_vote
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
 
 DESK = frozenset({Role.PRESIDING, Role.SECRETARY, Role.CLERK})
 LEAST_SECONDS, MOST_SECONDS = 5, 3600

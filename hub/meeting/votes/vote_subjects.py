@@ -1,23 +1,18 @@
 """What a vote is about, an issue, the whole, a list, an amendment; and what became of it."""
 
+from collections.abc import Iterable
 from itertools import chain
-from typing import TYPE_CHECKING
 
 from hub.errors import UserError
 from hub.meeting.agenda.agenda_changes import differences, events_of
 from hub.meeting.agenda.purposes import is_procedural
 from hub.meeting.kinds import ItemStage, Outcome, SeriesKind, SubjectKind, VoteStage
-from hub.meeting.state.vote_state import Subject
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.procedure_state import Amendment, Draft, Proposal, Series
+from hub.meeting.state.vote_state import Subject, Vote
 from hub.meeting.votes.drafts import OF_A_SERIES, deciding
 from hub.meeting.votes.effective_results import draft_decided, results_of
 from hub.meeting.votes.votes import OVER, UNDECIDED, declared_votes, put_by
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.procedure_state import Amendment, Draft, Proposal, Series
-    from hub.meeting.state.vote_state import Vote
 
 SETTLED = frozenset({Outcome.ADOPTED, Outcome.REJECTED, Outcome.WITHDRAWN})
 

@@ -1,7 +1,7 @@
 """A vote as screens show it, cut to what their eyes may see."""
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from hub.meeting.kinds import Form, Visibility, VoteStage
 from hub.meeting.memo import MemoizedMap
@@ -10,6 +10,8 @@ from hub.meeting.rules.citations import citation_pattern
 from hub.meeting.rules.thresholds import article_of, percent, rules_of
 from hub.meeting.sitting.closed import sits_in_private
 from hub.meeting.sitting.roll import delegates_shut_out
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Correction, Entry, Rule, Tally, Vote
 from hub.meeting.verifiable.readiness import is_allowed
 from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes import vote_shapes
@@ -23,13 +25,8 @@ from hub.meeting.votes.text_views import shared_texts
 from hub.meeting.votes.unreached import could_decide, unreached_counts, unreached_people
 from hub.meeting.votes.vote_progress import count_shape, halt_shape
 from hub.meeting.votes.vote_start import freeze
-from hub.meeting.votes.vote_visibility import sight
+from hub.meeting.votes.vote_visibility import VoteVisibility, sight
 from hub.meeting.votes.votes import OVER, count_presses, frozen_of, is_entitled
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Correction, Entry, Rule, Tally, Vote
-    from hub.meeting.votes.vote_visibility import VoteVisibility
 
 PLAIN = (  # what everybody sees just as it is
     "id",

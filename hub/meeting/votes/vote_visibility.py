@@ -1,12 +1,10 @@
 """Who sees what of a vote, and from when on: one table, the whole secrecy of ballots."""
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from hub.meeting.kinds import Form, Visibility, VoteStage
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.viewers import ViewerKind
-
-if TYPE_CHECKING:
-    from hub.meeting.state.vote_state import Vote
 
 
 class VoteVisibility(NamedTuple):

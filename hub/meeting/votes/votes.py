@@ -1,21 +1,16 @@
 """What every act about a vote needs: find it, replace it, count it, and say who may vote."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
 from msgspec.structs import replace
 
 from hub.errors import UserError
 from hub.meeting.kinds import Choice, VoteStage
 from hub.meeting.memo import MemoizedMap, memoize_stable
+from hub.meeting.personnel.sheets import Sheet, SheetTally
 from hub.meeting.sitting.attendance import present_delegates
-from hub.meeting.state.vote_state import Tally, Turnover
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from hub.meeting.personnel.sheets import Sheet, SheetTally
-    from hub.meeting.state.meeting import Item, Meeting
-    from hub.meeting.state.vote_state import Frozen, Vote
+from hub.meeting.state.meeting import Item, Meeting
+from hub.meeting.state.vote_state import Frozen, Tally, Turnover, Vote
 
 UNDECIDED = frozenset({VoteStage.OPEN, VoteStage.COUNTING, VoteStage.CLOSED})
 OVER = frozenset({VoteStage.DECLARED, VoteStage.ANNULLED})

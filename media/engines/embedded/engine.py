@@ -3,9 +3,11 @@
 import asyncio
 import logging
 import time
+from collections.abc import Callable, Iterable, Sequence
 from functools import cache, partial
 from importlib import import_module
-from typing import TYPE_CHECKING, Self
+from pathlib import Path
+from typing import Self
 
 from media.engines.base import ANSWER_SECONDS, BaseEngine, parse_sdp, refusing_bad_sdp
 from media.engines.embedded.pipe import PipeTransport
@@ -18,18 +20,13 @@ from media.engines.interface import (
     RequestError,
     SubscribeRequest,
 )
+from media.forwarding.policy import Policy, SourceKey
+from media.forwarding.producer import Recorder
 from media.transport import rtcp
 from media.transport.sdp import Description, write_answer, write_offer
 from media.transport.udp import UdpPort
 from media.transport.versions import check_versions
 from media.transport.webrtc import LOCAL_SSRC
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Sequence
-    from pathlib import Path
-
-    from media.forwarding.policy import Policy, SourceKey
-    from media.forwarding.producer import Recorder
 
 log = logging.getLogger("media")
 TICK_SECONDS = 0.02  # a lost retransmission must be requested again before the next frame

@@ -10,11 +10,17 @@ import contextlib
 import logging
 import secrets
 import time
-from typing import TYPE_CHECKING, cast
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import cast
 
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
+from media.engines.embedded.publisher import Publisher
+from media.engines.embedded.router import EmbeddedRouter
 from media.forwarding.pipe_producer import PipeProducer
+from media.forwarding.policy import Lease
+from media.forwarding.producer import Producer
 from media.rtp.pipe_messages import (
     KEY_FRAME_REQUEST,
     RTP,
@@ -25,18 +31,9 @@ from media.rtp.pipe_messages import (
     PipeParser,
     TrackId,
 )
+from media.rtp.retransmission import ForwardedPacket
 from media.rtp.sender_reports import SenderReport
 from media.transport.unix import listening
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-    from pathlib import Path
-
-    from media.engines.embedded.publisher import Publisher
-    from media.engines.embedded.router import EmbeddedRouter
-    from media.forwarding.policy import Lease
-    from media.forwarding.producer import Producer
-    from media.rtp.retransmission import ForwardedPacket
 
 log = logging.getLogger("media")
 RETRY_SECONDS = 0.1  # until the next attempt to connect

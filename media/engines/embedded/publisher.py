@@ -1,11 +1,13 @@
 """A peer that sends audio and video tracks."""
 
 import time
+from collections.abc import Callable, Mapping
 from functools import partial
 from struct import Struct as Layout
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from hub.meeting.media.gates import Track
+from hub.meeting.people import Party
 from media.engines.base import INACTIVE_SECONDS
 from media.forwarding.producer import Producer
 from media.rtp.bitrate import BitrateEstimator
@@ -13,15 +15,16 @@ from media.rtp.feedback import Feedback, SenderInfo
 from media.rtp.packet import parse
 from media.rtp.sender_reports import SenderClock, SenderReport, ntp
 from media.transport import rtcp
-from media.transport.sdp import AUDIO_LEVEL_URI, MAX_BITRATES, codec_of, track_sections
+from media.transport.sdp import (
+    AUDIO_LEVEL_URI,
+    MAX_BITRATES,
+    Description,
+    Section,
+    codec_of,
+    track_sections,
+)
+from media.transport.udp import UdpPath, UdpPort
 from media.transport.webrtc import LOCAL_SSRC, WebRtcTransport
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
-    from hub.meeting.people import Party
-    from media.transport.sdp import Description, Section
-    from media.transport.udp import UdpPath, UdpPort
 
 READ_SSRC = Layout("!L").unpack_from
 READ_ORIGINAL_SEQUENCE = Layout("!H").unpack_from

@@ -1,19 +1,14 @@
 """The built-in engine's router: one meeting's producers and subscribers."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from media.engines.embedded.publisher import Publisher
 from media.engines.embedded.subscriber import Subscriber
 from media.engines.router import Router
-from media.forwarding.policy import NO_ROOMS
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from media.forwarding.pipe_producer import PipeProducer
-    from media.forwarding.policy import Policy, SourceKey
-    from media.forwarding.producer import Producer, Recorder
-    from media.forwarding.source import Source
+from media.forwarding.pipe_producer import PipeProducer
+from media.forwarding.policy import NO_ROOMS, Policy, SourceKey
+from media.forwarding.producer import Producer, Recorder
+from media.forwarding.source import Source
 
 
 class EmbeddedRouter(Router[Publisher, Subscriber]):

@@ -1,12 +1,17 @@
 """A peer that receives tracks in fixed slots whose sources change."""
 
 import secrets
+from collections.abc import Callable, Sequence
 from itertools import batched
-from typing import TYPE_CHECKING
 
+from hub.meeting.people import Party
 from media.forwarding.consumer import Consumer
+from media.forwarding.policy import Policy, SourceKey
+from media.forwarding.source import Source
 from media.rtp import vp8
 from media.rtp.feedback import Feedback, KeyFrameRequest, LossReport, Nack
+from media.rtp.rewriter import StreamOffsets, StreamPosition
+from media.rtp.sender_reports import SenderReport
 from media.rtp.token_bucket import TokenBucket
 from media.transport import rtcp
 from media.transport.sdp import (
@@ -16,17 +21,8 @@ from media.transport.sdp import (
     check_answer,
     codec_of,
 )
+from media.transport.udp import UdpPath, UdpPort
 from media.transport.webrtc import WebRtcTransport
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
-    from hub.meeting.people import Party
-    from media.forwarding.policy import Policy, SourceKey
-    from media.forwarding.source import Source
-    from media.rtp.rewriter import StreamOffsets, StreamPosition
-    from media.rtp.sender_reports import SenderReport
-    from media.transport.udp import UdpPath, UdpPort
 
 CLOCK_RATES = {"audio": 48_000, "video": 90_000}  # Hz
 RTX_PER_SECOND, RTX_BURST = 400, 200  # retransmissions to one subscriber

@@ -4,8 +4,9 @@ import asyncio
 import logging
 import time
 import zlib
+from collections.abc import Callable, Coroutine
 from functools import partial
-from typing import TYPE_CHECKING, Self
+from typing import Self
 
 from media.engines.base import BaseEngine, parse_sdp, refusing_bad_sdp
 from media.engines.interface import (
@@ -14,25 +15,20 @@ from media.engines.interface import (
     RequestError,
     SubscribeRequest,
 )
-from media.engines.janus.client import JanusClient, JanusError
+from media.engines.janus.client import JanusClient, JanusError, Json
 from media.engines.janus.config import SESSION_TIMEOUT_SECONDS
 from media.engines.janus.liveness import Liveness
 from media.engines.janus.proxy import JanusProxy
 from media.engines.janus.publisher import JanusPublisher
 from media.engines.janus.router import JanusRouter
 from media.engines.janus.rtp_forward import RtpForwardPort
+from media.engines.janus.servers import JanusServers
 from media.engines.janus.subscriber import JanusSubscriber
 from media.engines.janus.videoroom import VideoRoom
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Coroutine
-
-    from media.engines.janus.client import Json
-    from media.engines.janus.servers import JanusServers
-    from media.forwarding.policy import Policy, SourceKey
-    from media.forwarding.producer import Recorder
-    from media.transport.sdp import Description
-    from media.transport.udp import UdpPort
+from media.forwarding.policy import Policy, SourceKey
+from media.forwarding.producer import Recorder
+from media.transport.sdp import Description
+from media.transport.udp import UdpPort
 
 log = logging.getLogger("media")
 TICK_SECONDS = 0.05

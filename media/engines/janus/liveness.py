@@ -1,16 +1,12 @@
 """Derives from Janus's events whether a peer is still there, and which of its tracks arrive."""
 
 import time
-from typing import TYPE_CHECKING
 
+from hub.meeting.media.gates import Track
 from media.engines.base import ANSWER_SECONDS, INACTIVE_SECONDS
-from media.engines.janus.publisher import JanusPublisher
+from media.engines.janus.publisher import JanusPublisher, Stream
+from media.engines.janus.subscriber import JanusSubscriber
 from media.transport.webrtc import CONNECT_SECONDS, CONSENT_SECONDS
-
-if TYPE_CHECKING:
-    from hub.meeting.media.gates import Track
-    from media.engines.janus.publisher import Stream
-    from media.engines.janus.subscriber import JanusSubscriber
 
 NO_MEDIA_DELAY_SECONDS = 2.0  # Janus reports a stop this late, give or take a second
 ERROR_REASONS = frozenset({"DTLS timeout", "DTLS error", "Gathering error", "ICE gathering error"})

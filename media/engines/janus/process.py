@@ -4,15 +4,12 @@ import asyncio
 import logging
 import shutil
 import tempfile
+from asyncio.subprocess import Process
+from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from media.engines.janus.config import JanusConfig, config_files
-
-if TYPE_CHECKING:
-    from asyncio.subprocess import Process
-    from collections.abc import Iterable
 
 log = logging.getLogger("media")
 RETRY_SECONDS, MAX_RETRY_SECONDS = 0.5, 10.0  # until a restart

@@ -7,15 +7,11 @@ STUN passes in both directions, because libnice sends checks of its own even as 
 import asyncio
 import contextlib
 import socket
-from typing import TYPE_CHECKING
 
 from media.engines.janus.sdp_munging import add_candidate
 from media.transport import sdp, stun
 from media.transport.ice import IceSession
-from media.transport.udp import MAX_BYTES, READ_BATCH
-
-if TYPE_CHECKING:
-    from media.transport.udp import Address, UdpPath, UdpPort
+from media.transport.udp import MAX_BYTES, READ_BATCH, Address, UdpPath, UdpPort
 
 MAX_TRANSACTIONS = 32  # binding requests that await Janus's response
 

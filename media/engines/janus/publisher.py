@@ -4,23 +4,23 @@ import asyncio
 import contextlib
 import secrets
 import time
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Mapping
 
 from hub.meeting.media.gates import Track
+from hub.meeting.people import Party
 from media.engines.interface import RequestError
-from media.engines.janus.client import JanusError
+from media.engines.janus.client import JanusError, Json
 from media.engines.janus.sdp_munging import sanitize
-from media.forwarding.producer import Producer
-from media.transport.sdp import AUDIO_LEVEL_URI, MAX_BITRATES, BadDescription, track_sections
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
-    from hub.meeting.people import Party
-    from media.engines.janus.client import Json
-    from media.engines.janus.videoroom import VideoRoom
-    from media.forwarding.producer import Recorder
-    from media.transport.sdp import Description, Section
+from media.engines.janus.videoroom import VideoRoom
+from media.forwarding.producer import Producer, Recorder
+from media.transport.sdp import (
+    AUDIO_LEVEL_URI,
+    MAX_BITRATES,
+    BadDescription,
+    Description,
+    Section,
+    track_sections,
+)
 
 
 class Stream:

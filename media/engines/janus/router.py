@@ -2,21 +2,18 @@
 
 import asyncio
 import time
+from collections.abc import Coroutine, Iterable
 from typing import TYPE_CHECKING
 
 from media.engines.interface import RequestError
-from media.engines.janus.client import JanusError
+from media.engines.janus.client import JanusClient, JanusError
+from media.engines.janus.subscriber import JanusSubscriber, Slot
+from media.engines.janus.videoroom import VideoRoom
 from media.engines.router import Router
-from media.forwarding.policy import NO_ROOMS
+from media.forwarding.policy import NO_ROOMS, Policy, SourceKey
 
 if TYPE_CHECKING:
-    from collections.abc import Coroutine, Iterable
-
-    from media.engines.janus.client import JanusClient
     from media.engines.janus.publisher import JanusPublisher, Stream
-    from media.engines.janus.subscriber import JanusSubscriber, Slot
-    from media.engines.janus.videoroom import VideoRoom
-    from media.forwarding.policy import Policy, SourceKey
     from media.forwarding.producer import Producer, Recorder
 
 DRAIN_SECONDS = 0.02  # for packets that Janus had queued before a mute

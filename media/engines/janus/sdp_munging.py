@@ -1,10 +1,7 @@
 """Rewrites SDP between peers and Janus."""
 
+from collections.abc import Container, Iterator, Sequence
 from itertools import pairwise
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from collections.abc import Container, Iterator, Sequence
 
 DUMMY_CANDIDATE = "a=candidate:1 1 udp 1 127.0.0.1 9 typ host"
 

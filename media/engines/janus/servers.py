@@ -1,15 +1,12 @@
 """The Janus servers in use: managed ones that we start, and external ones."""
 
 import secrets
-from typing import TYPE_CHECKING, Self
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Self
 
+from hub.settings import Settings
 from media.engines.janus.process import UNIX, JanusProcess
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from hub.settings import Settings
 
 URL_PREFIXES = ("ws://", "wss://", UNIX)
 

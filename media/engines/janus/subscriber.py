@@ -2,24 +2,19 @@
 
 import asyncio
 import contextlib
+from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING
 
-from media.engines.interface import RequestError
-from media.engines.janus.client import JanusError
+from hub.meeting.people import Party
+from media.engines.interface import RequestError, SlotSpec
+from media.engines.janus.client import JanusError, Json
 from media.engines.janus.sdp_munging import sanitize, set_msids
-from media.engines.janus.videoroom import DUMMY_MIDS
-from media.transport.sdp import check_answer
+from media.engines.janus.videoroom import DUMMY_MIDS, VideoRoom
+from media.forwarding.policy import SourceKey
+from media.transport.sdp import Description, check_answer
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
-    from hub.meeting.people import Party
-    from media.engines.interface import SlotSpec
-    from media.engines.janus.client import Json
     from media.engines.janus.publisher import Stream
-    from media.engines.janus.videoroom import VideoRoom
-    from media.forwarding.policy import SourceKey
-    from media.transport.sdp import Description
 
 
 class Slot:

@@ -3,14 +3,10 @@
 import asyncio
 import contextlib
 import secrets
-from typing import TYPE_CHECKING
 
 from media.engines.interface import RequestError
-from media.engines.janus.client import JanusError
-
-if TYPE_CHECKING:
-    from media.engines.janus.client import JanusClient, Json
-    from media.engines.janus.rtp_forward import RtpForwardPort
+from media.engines.janus.client import JanusClient, JanusError, Json
+from media.engines.janus.rtp_forward import RtpForwardPort
 
 MAX_PUBLISHERS = 1000
 NO_SUCH_FEED, NO_SUCH_ROOM = 428, 426

@@ -2,23 +2,17 @@
 
 import asyncio
 import secrets
+from collections.abc import Callable
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from hub.meeting.base import HALL
-from hub.sound_frames import Capture
+from hub.meeting.people import Party
+from hub.sound_frames import Capture, MicrophoneState
 from media.transport.sdp import kind_of
 from nghitruong.demo.afar.player import TRACKS, Player
-from nghitruong.demo.afar.screen import MediaRejected
+from nghitruong.demo.afar.reels import Reels
+from nghitruong.demo.afar.screen import MediaRejected, MediaScreen
 from nghitruong.demo.screen import Unanswered
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.meeting.people import Party
-    from hub.sound_frames import MicrophoneState
-    from nghitruong.demo.afar.reels import Reels
-    from nghitruong.demo.afar.screen import MediaScreen
 
 LOOK_SECONDS = 1.0
 GRACE_SECONDS = 8.0  # a real camera's page may only be loading anew

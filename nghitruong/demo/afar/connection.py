@@ -5,7 +5,8 @@ import contextlib
 import re
 import secrets
 import socket
-from typing import TYPE_CHECKING, Self
+from collections.abc import Sequence
+from typing import Self
 
 from media.transport import srtp, stun
 from media.transport.dtls import DtlsTransport
@@ -18,9 +19,6 @@ from media.transport.sdp import (
     parse,
 )
 from media.transport.srtp import OUT
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
 
 LEVEL_ID = 1
 CANDIDATE = re.compile(r"a=candidate:\S+ 1 udp \d+ ([\d.]+) (\d+) ")

@@ -1,11 +1,10 @@
 """What the made-up cameras see: a study at home, a commune's room, the hall."""
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from PIL import Image, ImageDraw
 
-if TYPE_CHECKING:
-    from nghitruong.demo.cast import Scene
+from nghitruong.demo.cast import Scene
 
 WIDTH, HEIGHT = 320, 180  # of the grid that everything is placed on
 FINE = 6  # drawn twice as large as it is sent, for smooth edges

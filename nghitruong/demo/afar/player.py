@@ -3,17 +3,13 @@
 import asyncio
 import time
 from struct import pack
-from typing import TYPE_CHECKING
 
 from hub.meeting.media.gates import Track
 from media.rtp.sender_reports import ntp
 from media.transport import rtcp
 from media.transport.sdp import OPUS_PAYLOAD_TYPE, VP8_PAYLOAD_TYPE
 from nghitruong.demo.afar.connection import LEVEL_ID, Connection
-from nghitruong.demo.afar.reels import LOOP, TICK, WHOLE_EVERY
-
-if TYPE_CHECKING:
-    from nghitruong.demo.afar.reels import Reels
+from nghitruong.demo.afar.reels import LOOP, TICK, WHOLE_EVERY, Reels
 
 TRACKS = (Track.VOICE, Track.THUMBNAIL, Track.FULL)
 PAYLOAD = 1150

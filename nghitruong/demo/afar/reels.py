@@ -2,9 +2,10 @@
 
 import math
 from array import array
+from collections.abc import Callable
 from fractions import Fraction
 from functools import cache
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 import av
 
@@ -12,11 +13,7 @@ from hub.meeting.media.gates import Track
 from media.clips.encoder import Vp8Encoder
 from nghitruong.demo.afar import voice
 from nghitruong.demo.afar.pictures import Pose, draw_picture
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from nghitruong.demo.cast import Scene
+from nghitruong.demo.cast import Scene
 
 TICK = 0.02  # seconds: one packet of voice
 LOOP = 420  # ticks

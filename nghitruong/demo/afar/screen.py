@@ -2,15 +2,13 @@
 
 import json
 import secrets
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 
+from hub.frames import FromScreen
+from hub.meeting.merge import Json
 from nghitruong.demo.screen import SocketScreen
-
-if TYPE_CHECKING:
-    from hub.frames import FromScreen
-    from hub.meeting.merge import Json
 
 KEPT = frozenset({"slots", "link", "parted", "staged", "recording", "audibility"})
 

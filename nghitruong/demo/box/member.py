@@ -1,8 +1,9 @@
 """A simulated member of the counting committee: deals a key, and opens the sum of a box."""
 
 import secrets
+from collections.abc import Iterable, Sequence
 from itertools import islice
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 
@@ -15,9 +16,6 @@ from hub.verifiable.ballots import Urn, check_ballot, election_in
 from hub.verifiable.group import ORDER, base, hashed, packed, scalar, times
 from hub.verifiable.keys import dealing_challenge, share_challenge
 from nghitruong.demo.box.voter import nonces
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
 
 Shown = dict[str, Any]  # `sealing` of the part `box`
 

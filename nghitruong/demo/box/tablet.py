@@ -2,19 +2,16 @@
 
 import asyncio
 from base64 import b64decode
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from hub.errors import UserError
+from hub.meeting.base import Command
 from hub.meeting.state.box_state import SealingFault
 from hub.meeting.verifiable.encrypted_ballots import EnrolCredential
 from hub.meeting.verifiable.key_ceremony import UNDER_WAY, RejectSealing, WipeKey
 from nghitruong.demo.box.member import Member
-from nghitruong.demo.screen import Refusal
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Command
-    from nghitruong.demo.box.voter import Voter
-    from nghitruong.demo.screen import SocketScreen
+from nghitruong.demo.box.voter import Voter
+from nghitruong.demo.screen import Refusal, SocketScreen
 
 LOOK_SECONDS = 5.0
 # How long a person takes over each step, so that a visitor can follow it on the wall.

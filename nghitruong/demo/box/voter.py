@@ -2,21 +2,17 @@
 
 import secrets
 from base64 import b64encode
+from collections.abc import Iterator, Sequence
 from itertools import count
 from operator import mul
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from hub.meeting.personnel.sheets import LETTERS, SheetMark
 from hub.meeting.verifiable.encrypted_ballots import DropEncryptedBallot, EnrolCredential
 from hub.meeting.verifiable.hashes import u32
-from hub.verifiable.ballots import claims, election_in
+from hub.meeting.verifiable.layout import Layout, Row
+from hub.verifiable.ballots import Election, claims, election_in
 from hub.verifiable.group import add, base, hashed, packed, subtract, times
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from hub.meeting.verifiable.layout import Layout, Row
-    from hub.verifiable.ballots import Election
 
 
 def nonces(seed: bytes, label: str) -> Iterator[int]:

@@ -1,15 +1,16 @@
 """Two letters and two tasks from the council's earlier registers, read as any file is."""
 
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from datetime import date, timedelta
 
 import msgspec
 
 from hub.catalogue import LANGUAGES
 from hub.clock import localtime
+from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import change
 from office.kit.imports.draft import ImportDraft
+from office.kit.imports.readers import FormReader
 from office.letters.identity import key_of
 from office.letters.importing import forms as letter_forms
 from office.letters.importing.reader import LetterReader
@@ -18,12 +19,6 @@ from office.tasks.giving.bodies import Bodies
 from office.tasks.importing import forms as task_forms
 from office.tasks.importing.reader import TaskReader
 from office.tasks.importing.records import OldTask, add_old_task
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from hub.web.users import Site
-    from office.kit.imports.readers import FormReader
 
 LETTERS = """Số đơn;Ngày nhận;Họ tên;Phân loại;Nội dung;Cơ quan giải quyết;Ngày chuyển;Hạn trả lời
 41/ĐT;{start};Hồ Văn Tịnh;Kiến nghị;Đề nghị sửa cầu dân sinh thôn 4.;Sở Xây dựng;{start};{due}

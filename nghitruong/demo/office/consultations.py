@@ -3,14 +3,16 @@
 import secrets
 import tomllib
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.engine import write
 from hub.auth.service import DAY
 from hub.clock import localtime
 from hub.meeting.base import SECOND
+from hub.settings import Settings
+from hub.web.users import Site
 from nghitruong.demo.office import documents, outcomes
 from nghitruong.demo.office.document_samples import samples
 from nghitruong.demo.texts import read_text
@@ -31,12 +33,6 @@ from office.kit.shortcuts import or_404
 from office.record.resolutions.text.extraction import extract_draft
 from office.record.resolutions.text.pieces import parse_blocks
 from office.submissions import store
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from hub.web.users import Site
 
 PAUSE = 5 * SECOND
 

@@ -1,17 +1,13 @@
 """Sets a made-up document as Decree 30/2020 lays papers out. Slow to load: for the worker."""
 
 import re
+from datetime import date
 from itertools import groupby
-from typing import TYPE_CHECKING
 
 from hub.catalogue import text
+from nghitruong.demo.office.document_samples import Sample
 from office.documents.rules import Kind
 from office.kit.pdf import SERIF, A4PdfWriter
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from nghitruong.demo.office.document_samples import Sample
 
 LEFT, TOP, WIDTH, AUTHOR = 30, 22, 163, 66  # millimetres
 SIZE, LINE = 12.5, 7

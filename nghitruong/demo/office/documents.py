@@ -3,7 +3,6 @@
 import io
 import random
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -12,6 +11,7 @@ from sqlalchemy import select
 from db.engine import write
 from hub.auth.audit import ActingUser
 from hub.meeting.base import SECOND
+from hub.web.users import Site
 from nghitruong.demo.office.document_samples import Sample, samples
 from office.documents.access import select_versions
 from office.documents.intake.agenda import points_of, store_agenda
@@ -28,9 +28,6 @@ from office.kit.files.tables import files
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.queue import queue_time
 from office.petitions.tables import petitions
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
 
 CLERK = ActingUser("VP01", "")
 PAUSE = 4 * SECOND  # the hub, its screens and the simulated delegates start first

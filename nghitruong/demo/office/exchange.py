@@ -4,7 +4,7 @@ import tomllib
 from datetime import timedelta
 from io import BytesIO
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from sqlalchemy import select
 
@@ -12,6 +12,7 @@ from db.engine import write
 from hub.catalogue import text
 from hub.clock import localtime, machine_time
 from hub.meeting.base import SECOND
+from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from office.exchange import operations
 from office.exchange.axis_list import FETCH
@@ -23,7 +24,7 @@ from office.kit.changes import change
 from office.kit.database.records import fetch_one
 from office.kit.files.attachments import attach
 from office.kit.files.content import save_file
-from office.kit.jobs import JobKind, enqueue
+from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.processes import make_file
 from office.kit.register import register_slice
 from office.kit.slice import Area
@@ -34,10 +35,6 @@ from office.outgoing.series import LETTER, NORMATIVE, RESOLUTION, Allotment
 from office.outgoing.tables import OutgoingPaper, outgoing
 from office.signing.child_tasks import Occasion, sign_pdf
 from office.signing.stamps import Holder, issuing_stamps
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
-    from office.kit.jobs import Job
 
 AFTER = 20 * SECOND  # the hall's screens and documents come first
 

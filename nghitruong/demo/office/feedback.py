@@ -3,12 +3,12 @@
 import csv
 from datetime import timedelta
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
 from hub.auth.service import DAY
+from hub.web.users import Site
 from nghitruong.demo.office.feedback_past import add_past, centre_of
 from nghitruong.demo.office.feedback_pictures import picture
 from nghitruong.demo.office.registers import CLERK
@@ -16,15 +16,11 @@ from nghitruong.demo.office.units import ASSISTANT
 from office.feedback import additions, answers, dispatch, identity, store, switches
 from office.feedback.intake import CITIZEN, Report, add_photos, receive
 from office.feedback.tables import photos
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.files.content import save_file
 from office.kit.rights.bodies import Body
 from office.petitions.directory import Directory
 from office.places.tables import communes
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
-    from office.kit.changes import Change
 
 Line = dict[str, str]
 HOME = "Ưu Lộc"

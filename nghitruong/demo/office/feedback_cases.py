@@ -1,11 +1,10 @@
 """The commune of the demonstration has an answer that came back, and is asked for proof."""
 
-from typing import TYPE_CHECKING
-
 from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
+from hub.web.users import Site
 from nghitruong.demo.office.feedback import HOME
 from nghitruong.demo.office.petitions_evaluation import COMMUNE
 from nghitruong.demo.office.registers import CLERK
@@ -17,9 +16,6 @@ from office.feedback.cases.review_views import OFFICIAL_LANGUAGE
 from office.feedback.rules import State
 from office.feedback.tables import cases
 from office.kit.changes import change
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
 
 SENT = "Đã đặt tấm đan tạm và rào chắn quanh miệng cống."
 

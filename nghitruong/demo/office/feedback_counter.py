@@ -1,9 +1,8 @@
 """A report that the commune's counter has taken down today."""
 
-from typing import TYPE_CHECKING
-
 from hub.auth.audit import ActingUser
 from hub.clock import localtime
+from hub.web.users import Site
 from nghitruong.demo.office.feedback import HOME
 from nghitruong.demo.office.petitions_evaluation import COMMUNE
 from office.feedback import identity
@@ -13,9 +12,6 @@ from office.feedback.intake import Report, receive
 from office.feedback.rules import Channel
 from office.kit.changes import change
 from office.petitions.directory import Directory
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
 
 SAID = "Cụ nói cột điện đầu ngõ nghiêng hẳn về phía nhà dân từ sau cơn bão."
 

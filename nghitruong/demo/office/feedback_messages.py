@@ -1,15 +1,11 @@
 """Lets a visitor of the demonstration be a reporter."""
 
-from typing import TYPE_CHECKING
-
 from sqlalchemy import select
 
+from hub.web.users import Site
 from office.feedback.links import link_url
 from office.feedback.rules import State
 from office.feedback.tables import Reporter, cases, reporters
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
 
 
 def link_to_judge(site: Site) -> str:

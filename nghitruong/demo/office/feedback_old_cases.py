@@ -1,13 +1,13 @@
 """Three cases from a made-up older system, read as any file is."""
 
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 import msgspec
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import LANGUAGES
 from hub.clock import localtime
+from hub.web.users import Site
 from office.feedback.old_cases.lookup import NameLookup
 from office.feedback.old_cases.old_case import OldCase
 from office.feedback.old_cases.operations import store
@@ -16,9 +16,6 @@ from office.feedback.old_cases.schema import RowForm, schema
 from office.kit.changes import change
 from office.kit.imports.draft import ImportDraft
 from office.petitions.directory import Directory
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
 
 AGO = timedelta(days=800)  # before every period that the command centre compares
 FILE = """Mã;Ngày gửi;Nội dung;Lĩnh vực;Vĩ độ;Kinh độ;Trạng thái;Ngày đóng

@@ -1,10 +1,10 @@
 """Made-up reports of past months, so that the command centre has figures."""
 
 import random
-from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from datetime import date, timedelta
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.auth import service
 from office.feedback import store
@@ -12,17 +12,11 @@ from office.feedback.deadlines import CaseDeadlines
 from office.feedback.intake import new_case, new_code
 from office.feedback.rules import Channel, State, Step, Verdict
 from office.feedback.tables import cases
+from office.kit.changes import Change
 from office.kit.derived_columns import derived_values
 from office.kit.rights.tables import unit
+from office.maps.shapes import Point
 from office.places.tables import KINDS, communes
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
-    from office.maps.shapes import Point
 
 DAY = timedelta(days=1)
 FIRST_AGO, LAST_AGO = 430, 10  # one report a day

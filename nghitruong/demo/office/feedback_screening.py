@@ -1,18 +1,14 @@
 """A report that repeats another, one with words of an emergency, and a deadline by kind."""
 
-from typing import TYPE_CHECKING
-
 from sqlalchemy import select
 
+from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from office.feedback import identity
 from office.feedback.intake import CITIZEN, Report, receive
 from office.feedback.rules import State
 from office.feedback.tables import cases, limits
 from office.kit.changes import change
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
 
 SAID = {
     "power": "Dây điện đứt rơi xuống đường sau cơn gió. Tôi là Lê Văn Tám, gọi 0900 000 099.",

@@ -3,17 +3,14 @@
 import csv
 from datetime import timedelta
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from hub.auth import accounts
+from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK, days_ago
 from office.incoming import book
 from office.incoming.book import assign
 from office.kit.changes import change
 from office.kit.rights import Actor
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
 
 LAST_ON_PAPER = "4210"
 

@@ -1,9 +1,8 @@
 """Ties the embankment, the resettlement and the doctors to their petitions."""
 
-from typing import TYPE_CHECKING
-
 from sqlalchemy import select
 
+from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import change
 from office.kit.jobs import enqueue
@@ -11,9 +10,6 @@ from office.ledger.suggestions import Link
 from office.ledger.sync import FOLLOW
 from office.ledger.tables import links
 from office.petitions.tables import petitions
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
 
 # A question's topic, and how its petitions begin. The newest ones are left for the visitor to tie.
 TAKEN_UP = {

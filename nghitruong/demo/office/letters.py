@@ -1,9 +1,9 @@
 """A dozen made-up letters, at every step of their way."""
 
 import tomllib
-from datetime import timedelta
+from datetime import date, timedelta
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from sqlalchemy import select
 
@@ -11,8 +11,9 @@ from hub.auth.audit import ActingUser
 from hub.auth.service import DAY
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
+from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.letters import operations, scans
 from office.letters.identity import Identities, Writer
 from office.letters.rules import Act
@@ -22,12 +23,6 @@ from office.outgoing import operations as outgoing
 from office.outgoing.recipients import Delivery, deliveries_of, note_delivery
 from office.outgoing.series import next_number
 from office.outgoing.tables import outgoing as papers
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from hub.web.users import Site
-    from office.kit.changes import Change
 
 ADMINISTRATOR, SENIOR = ActingUser("QT01", ""), ActingUser("VP02", "")
 

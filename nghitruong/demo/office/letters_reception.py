@@ -4,24 +4,20 @@ import csv
 from datetime import date, datetime, timedelta
 from itertools import cycle, groupby
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from hub.clock import localtime
 from hub.meeting.base import SECOND
+from hub.meeting.people import Person
 from hub.meeting.rules.day_count import HALL_ZONE
+from hub.settings import Settings
+from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from office.deadlines.calculator import Deadlines
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.letters.reception import operations, schedule
 from office.letters.reception.rules import Repeat, Result, State, recurring
 from office.letters.reception.tables import visits
 from office.members.rules import roster_of
-
-if TYPE_CHECKING:
-    from hub.meeting.people import Person
-    from hub.settings import Settings
-    from hub.web.users import Site
-    from office.kit.changes import Change
 
 DAY = timedelta(days=1)
 USUAL = {"starts": "07:30", "ends": "11:30", "kind": "regular", "note": ""}

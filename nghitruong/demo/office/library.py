@@ -1,12 +1,12 @@
 """The demo's library. Its invented acts are read as imported files are."""
 
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, toml
 from sqlalchemy import select
 
 from hub.clock import localtime
+from hub.web.users import Site
 from nghitruong.demo.office.portal import set_demo_look
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import Change, change
@@ -15,9 +15,6 @@ from office.library.reading.acts import read_act
 from office.library.reading.paragraphs import paragraphs_of
 from office.library.review import confirm_acts, confirm_relation, confirm_relations
 from office.record.life.tables import links
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
 
 
 class DemoAct(Struct, frozen=True):

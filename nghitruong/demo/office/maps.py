@@ -2,11 +2,12 @@
 
 import io
 import json
+from collections.abc import Iterator
 from itertools import pairwise
 from math import sin
-from typing import TYPE_CHECKING
 
 from db.engine import write
+from hub.web.users import Site
 from nghitruong.demo.office.feedback_past import centre_of
 from nghitruong.demo.office.maps_tiles import AREA, LINE, POINT, Feature, archive_of
 from nghitruong.demo.office.maps_villages import names_in
@@ -15,15 +16,10 @@ from office.kit.changes import change
 from office.kit.files.content import save_file
 from office.kit.files.file_types import detect_type
 from office.kit.jobs import Job, JobKind, enqueue
+from office.maps.shapes import Position
 from office.maps.uploads import Arrival
 from office.places.queries import gazetteer
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.web.users import Site
-    from office.maps.shapes import Position
-    from office.places.rules import Commune
+from office.places.rules import Commune
 
 # Half the distances of `centre_of`, and how far a corner reaches into the next row.
 ACROSS, DOWN, TIP = 0.0235, 0.0225, 0.006

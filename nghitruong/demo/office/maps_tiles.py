@@ -3,16 +3,12 @@
 import gzip
 import io
 from collections import defaultdict
+from collections.abc import Iterable
 from itertools import pairwise
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
-from office.maps.shapes import box_of
+from office.maps.shapes import Position, box_of
 from office.maps.tiles import tile_at, tiles_over
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from office.maps.shapes import Position
 
 POINT, LINE, AREA = 1, 2, 3
 EXTENT = 4096

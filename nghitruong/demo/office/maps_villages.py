@@ -1,17 +1,13 @@
 """Three villages in each made-up commune."""
 
-from typing import TYPE_CHECKING
-
+from hub.web.users import Site
 from nghitruong.demo.office.feedback import HOME
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import change
 from office.kit.derived_columns import derived_values
 from office.maps.tables import villages
 from office.places.queries import gazetteer
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
-    from office.places.rules import Commune
+from office.places.rules import Commune
 
 NAMES = ("Thượng", "Hạ", "Đoài", "Cầu Ngói", "Gò Mít", "Bàu Sen", "Chợ Mai")
 

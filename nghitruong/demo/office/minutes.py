@@ -1,9 +1,8 @@
 """Three changes by hand in the demonstration's minutes. A job makes them: it reads the journal."""
 
-from typing import TYPE_CHECKING
-
 from db.engine import write
 from hub.auth.audit import ActingUser
+from hub.web.users import Site
 from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import SessionArgs
@@ -13,9 +12,6 @@ from office.record.loader import account_in
 from office.record.minutes import operations
 from office.record.minutes.operations import LineEdit
 from office.record.minutes.queries import minutes_of
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
 
 ADDED = (
     ("speech:", "Đại biểu đề nghị làm rõ nguồn vốn.", "Ghi theo ý, đại biểu đã xem và đồng ý."),

@@ -1,13 +1,12 @@
 """Issues one of the made-up council's resolutions, and publishes what has come of its work."""
 
-from typing import TYPE_CHECKING
-
 from msgspec import convert
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.engine import write
 from hub.clock import localtime
+from hub.web.users import Site
 from nghitruong.demo.office import tasks_sources as giving
 from nghitruong.demo.office.outcomes_additions import (
     Files,
@@ -47,11 +46,6 @@ from office.signing.operations import Signing
 from office.tasks import reports
 from office.tasks.rules import Status
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.users import Site
 
 ITEM = giving.ARTICLE.partition(":")[0]  # the resolution that has tasks
 REPORTS = {  # by how a task's title begins

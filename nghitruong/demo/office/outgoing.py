@@ -1,21 +1,17 @@
 """The made-up council's last papers. Its series go on from its register on paper."""
 
 import tomllib
+from datetime import date
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK, days_ago
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.outgoing import operations
 from office.outgoing.numbers import continue_series_from
 from office.outgoing.recipients import Delivery, deliveries_of, note_delivery
 from office.outgoing.series import next_number
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from hub.web.users import Site
-    from office.kit.changes import Change
 
 
 def add_demo_papers(site: Site) -> None:

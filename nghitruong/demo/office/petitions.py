@@ -3,12 +3,13 @@
 import csv
 from datetime import date, timedelta
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from hub.clock import localtime
+from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from office.deadlines.calculator import Deadlines
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.derived_columns import derived_values
 from office.kit.rights.tables import unit
 from office.petitions import store
@@ -17,10 +18,6 @@ from office.petitions.likeness.jobs import sweep
 from office.petitions.rules import Level, Result, Source, State, deadline_code
 from office.petitions.tables import answers
 from office.petitions.usual_fields import store_usual_fields, usual_fields
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
-    from office.kit.changes import Change
 
 Line = dict[str, str]
 DAY = timedelta(days=1)

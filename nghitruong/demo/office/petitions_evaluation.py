@@ -1,12 +1,13 @@
 """What the places of the made-up province were told, and what they said."""
 
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from sqlalchemy import select
 
 from hub.auth import accounts
 from hub.clock import localtime
+from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from nghitruong.demo.office.units import ADMINISTRATOR
 from office.kit.changes import change
@@ -18,9 +19,6 @@ from office.petitions.evaluation.places import places_of
 from office.petitions.rules import Confirmation, Result
 from office.petitions.tables import Petition, petitions
 from office.units.appointments import POST, appoint
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
 
 COMMUNE = accounts.NewAccount(person="uuloc.hanh", name="Lê Thị Mỹ Hạnh")
 HEARD = {

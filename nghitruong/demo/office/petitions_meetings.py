@@ -2,24 +2,21 @@
 
 from datetime import timedelta
 from itertools import groupby
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.clock import localtime
+from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.petitions import store as petition_records
 from office.petitions.meetings import inviting, store
 from office.petitions.meetings.rules import Stage
 from office.petitions.tables import petitions
 from office.places.queries import gazetteer
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
-    from office.kit.changes import Change
-    from office.places.rules import Commune
+from office.places.rules import Commune
 
 SURE, ASKED = Stage.CONFIRMED, Stage.PLANNED
 # Days from today, hour, commune and stage: whatever the weekday, the week shows several.

@@ -1,12 +1,13 @@
 """The letters by which the made-up council sent what is still unanswered."""
 
+from collections.abc import Sequence
 from itertools import groupby
-from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
+from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.database.records import fetch_all
 from office.outgoing import operations
 from office.paperwork.drafts import say
@@ -16,12 +17,6 @@ from office.petitions.sending.batches import Kind
 from office.petitions.sending.operations import SERIES, note_letter
 from office.petitions.tables import Petition, petitions
 from office.units.addresses import remember_address
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from hub.web.users import Site
-    from office.kit.changes import Change
 
 
 def add_demo_letters(site: Site) -> None:

@@ -3,15 +3,12 @@
 import csv
 from datetime import date
 from pathlib import Path
-from typing import TYPE_CHECKING
 
+from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import change
 from office.kit.derived_columns import derived_values
 from office.places.tables import communes
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
 
 PRESENT = {"first_day": date(2025, 7, 1), "last_day": None}
 PAST = {"first_day": None, "last_day": date(2025, 6, 30)}

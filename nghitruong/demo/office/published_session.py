@@ -2,13 +2,13 @@
 
 import tomllib
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.engine import write
 from hub.meeting.base import SECOND
+from hub.web.users import Site
 from nghitruong.demo.office.documents import CLERK, MAKE
 from nghitruong.demo.office.transcripts import add_made_up_text
 from office.kit.changes import change
@@ -21,11 +21,6 @@ from office.publishing.sessions.jobs import prepare_session
 from office.publishing.sessions.public import SESSIONS
 from office.record.loader import account_in
 from office.record.transcripts.speeches import speeches_of
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.users import Site
 
 PAUSE = 3 * SECOND  # the hub and its screens start first
 

@@ -1,20 +1,17 @@
 """Resolutions of the made-up council from before this record began, and one that is proposed."""
 
 from datetime import date, timedelta
-from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
 from hub.clock import localtime
+from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import Change, change
 from office.record.life.operations import mark
 from office.record.life.rules import BASED_ON, Stage, entered_key
 from office.record.life.tables import entered, links
 from office.supervision.tables import supervisions
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
 
 DAY = timedelta(days=1)
 AID = "Quy định mức hỗ trợ khôi phục sản xuất nông nghiệp sau thiên tai"

@@ -2,12 +2,13 @@
 
 import tomllib
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from db.engine import write
 from hub.auth.audit import ActingUser
 from hub.meeting.base import SECOND
 from hub.meeting.people import Role
+from hub.web.users import Site
 from nghitruong.demo.texts import read_text
 from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, enqueue
@@ -26,9 +27,6 @@ from office.record.resolutions.tables import relations
 from office.record.resolutions.text.final_text import Edit
 from office.record.resolutions.text.pieces import parse_blocks
 from office.record.resolutions.voted_draft import VotedDraft
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
 
 PAUSE = 3 * SECOND  # the hub and its screens start first
 

@@ -1,23 +1,18 @@
 """A notice of the made-up council that waits for the chair's signature."""
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct
 
 from hub.auth.audit import ActingUser
 from hub.meeting.base import HALL
+from hub.web.users import Site
 from office.kit.changes import change
-from office.kit.jobs import JobKind, enqueue
+from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.rendering import paper_mark
 from office.official.document import Official, Paragraph, Signer
 from office.official.files import place_of
 from office.outgoing.operations import active_edition
 from office.outgoing.series import NOTICE
 from office.paperwork.submitting import submit_typeset, typeset
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
-    from office.kit.jobs import Job
 
 BY = ActingUser("VP01", "")
 SUBJECT = "notice:demonstration"

@@ -1,16 +1,17 @@
 """The made-up council's supervisions, each at another step. The second is on its visits."""
 
 import tomllib
-from datetime import timedelta
+from datetime import date, timedelta
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.clock import localtime
+from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.derived_columns import empty_text_values
 from office.kit.rights.bodies import Body
 from office.outgoing.series import TYPE_CODES
@@ -24,12 +25,6 @@ from office.supervision.tables import bodies, members, supervisions
 from office.tasks import extensions, reports
 from office.tasks.operations import NewTask, give
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from hub.web.users import Site
-    from office.kit.changes import Change
 
 DAY = timedelta(days=1)
 

@@ -4,22 +4,19 @@ import io
 import tomllib
 from datetime import timedelta
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from hub.auth import service
 from hub.clock import localtime
 from hub.meeting.base import SECOND
+from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.supervision.permissions import delegation_of
 from office.supervision.visits import notes, notifications, store
 from office.supervision.visits.devices import note_device
 from office.supervision.visits.rules import State
 from office.supervision.visits.tables import visits
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
-    from office.kit.changes import Change
 
 SUPERVISION = 2
 HOUR = 3600 * SECOND

@@ -1,11 +1,11 @@
 """The made-up council's programme, with a change in draft and a proposal that repeats a subject."""
 
 from datetime import date, timedelta
-from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
 from hub.clock import localtime
+from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import change
 from office.supervision.rules import COUNCIL
@@ -14,9 +14,6 @@ from office.supervision.tables import supervisions
 from office.supervision.year import operations
 from office.supervision.year.rules import State
 from office.supervision.year.store import load_programmes
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
 
 NEED = "Cử tri kiến nghị nhiều lần qua các kỳ tiếp xúc."
 # Subject, proposer, supervised body, and the round that it is accepted for.

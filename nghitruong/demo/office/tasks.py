@@ -1,15 +1,15 @@
 """What the Standing Committee of the made-up council has asked for, and how far each is."""
 
 import csv
-from datetime import timedelta
+from datetime import date, timedelta
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from db.engine import write
 from hub.auth import service
 from hub.clock import localtime
+from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.hooks import Origin
 from office.kit.jobs import enqueue
 from office.kit.rights.bodies import Body
@@ -18,12 +18,6 @@ from office.tasks import extensions, reports
 from office.tasks.kpi.sessions import COUNT
 from office.tasks.operations import NewTask, give
 from office.tasks.rules import Source
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from hub.web.users import Site
-    from office.kit.changes import Change
 
 Line = dict[str, str]
 DAY = timedelta(days=1)

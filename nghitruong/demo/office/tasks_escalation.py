@@ -1,11 +1,11 @@
 """How the made-up council has pressed the bodies that are late."""
 
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
 from hub.clock import localtime
+from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import change
 from office.paperwork.drafts import say
@@ -13,9 +13,6 @@ from office.tasks.escalation import explanations, operations
 from office.tasks.escalation.rules import EXPLAINING_LIMITS, Rung
 from office.tasks.store import overdue
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
 
 DAY = timedelta(days=1)
 WHY = (

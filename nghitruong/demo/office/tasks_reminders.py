@@ -1,12 +1,12 @@
 """The reminders that the demonstration's tasks have had, and one official's coming absence."""
 
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
 from hub.clock import localtime
+from hub.web.users import Site
 from nghitruong.demo.office.units import ASSISTANT, OFFICIAL
 from office.kit.changes import change
 from office.tasks.reminders import leave
@@ -14,9 +14,6 @@ from office.tasks.reminders.reminders import Schedules
 from office.tasks.reminders.tables import reminded
 from office.tasks.store import IS_OPEN
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
 
 DAY = timedelta(days=1)
 

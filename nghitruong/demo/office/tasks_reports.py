@@ -1,10 +1,9 @@
 """The health department of the demonstration has a report that came back, and one in draft."""
 
-from typing import TYPE_CHECKING
-
 from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
+from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from nghitruong.demo.office.units import OFFICIAL
 from office.kit.changes import change
@@ -12,9 +11,6 @@ from office.kit.rights.bodies import Body
 from office.tasks import reports
 from office.tasks.rules import Status
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from hub.web.users import Site
 
 SENT = "Sở đã yêu cầu các trạm y tế kiểm kê. Nhìn chung thuốc thiết yếu đủ dùng trong quý."
 RETURNED = "Chưa có bảng số liệu theo từng trạm. Đề nghị nêu rõ trạm nào thiếu thuốc gì."

@@ -1,12 +1,13 @@
 """Gives tasks for some of the made-up council's decisions; the others wait for the visitor."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.engine import write
 from hub.clock import localtime
 from hub.meeting.base import SECOND
+from hub.web.users import Site
 from nghitruong.demo.office import resolutions
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import change
@@ -21,13 +22,6 @@ from office.petitions.tables import petitions
 from office.tasks.giving.operations import give_ready
 from office.tasks.giving.sheet import Sheet
 from office.tasks.giving.sources import passages_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.web.users import Site
 
 ARTICLE = "i35:2"
 PROMISED = ("Hoàn thành kè", "Giao đất cho 42 hộ")

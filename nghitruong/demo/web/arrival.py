@@ -1,13 +1,10 @@
 """What must be true of the running hall before a visitor is led into it."""
 
 from time import monotonic
-from typing import TYPE_CHECKING
 
+from nghitruong.app.application import Application
+from nghitruong.demo.links import DemoLinks
 from nghitruong.demo.web.tasks import TASKS, preparation
-
-if TYPE_CHECKING:
-    from nghitruong.app.application import Application
-    from nghitruong.demo.links import DemoLinks
 
 LONGEST_WAIT_SECONDS = 60.0
 AWAITING_SOUND = frozenset({"missing", "starting", "nothing", "soundless"})

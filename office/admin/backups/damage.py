@@ -5,7 +5,8 @@ known by their digests. A rendition is the record of a file uploaded for a docum
 """
 
 from contextlib import suppress
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
 from sqlalchemy import Connection, column, or_, select, table
 from sqlalchemy.exc import DBAPIError
@@ -19,9 +20,6 @@ from office.kit.database.migrate import load_metadata
 from office.kit.database.verify import VerifiedOffice, verify_files
 from office.kit.files.content import is_intact, storage_key
 from office.kit.files.tables import files
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 # By name, since a backup's schema may be older than the code's.
 _RENDITIONS = table("rendition", column("id"), column("name"))

@@ -5,25 +5,21 @@ is the key of the row that an erasure request is about. `staged` is the folder i
 was unpacked.
 """
 
+from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING
 
 from sqlalchemy import column, select, table
 from sqlalchemy.exc import DBAPIError
 
 from db.engine import OFFICE_FILE, read_only_engine
+from hub.auth.keys import Key
 from hub.record.backup_writer import BackupWriteError
 from hub.record.installations import backups_of, owners
 from hub.record.packing import unpacked
 from hub.record.replay import VerificationError
 from office.kit.database.backup import extract
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.auth.keys import Key
 
 # By name, since a backup's schema may be older than the code's.
 _REQUESTS = table("erasure_request", column("subject"), column("state"))

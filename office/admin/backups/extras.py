@@ -12,9 +12,10 @@ import hashlib
 import os
 import shutil
 import time
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, NamedTuple
+from typing import Annotated, NamedTuple
 
 from msgspec import DecodeError, Meta, Struct, json
 
@@ -22,14 +23,10 @@ from hub import progress
 from hub.meeting.media.clips import MADE
 from hub.record import backups, encrypted_backups, installations
 from hub.record.backup_writer import BackupMismatch, BackupWriteError
+from hub.record.encryption import EncryptedFiles
+from hub.settings import Settings
 from office.kit.files.content import is_intact
 from office.kit.zalo.tokens import PENDING_FILE
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from hub.record.encryption import EncryptedFiles
-    from hub.settings import Settings
 
 SHARED = "nghitruong.extras"
 STAGED = "extras"  # in the folder where a restore is prepared

@@ -10,10 +10,11 @@ earlier backups is to store them more compactly.
 import errno
 import math
 import os
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec import json
 from sqlalchemy.exc import DBAPIError
@@ -27,6 +28,7 @@ from hub.errors import UserError
 from hub.record import backups, disks, encrypted_backups, installations
 from hub.record.backup_writer import (
     BackupMismatch,
+    Heads,
     copy_database,
     copy_file,
     take_backup,
@@ -37,6 +39,7 @@ from hub.record.folder import RecordLocation
 from hub.record.integrity import NotReadable
 from hub.record.packing import lock_backups, pack_backups
 from hub.record.replay import VerificationError
+from hub.settings import Settings
 from office.admin.backups import extras
 from office.admin.backups.readable import readable_backups
 from office.admin.backups.trusted import back_up_trusted
@@ -49,12 +52,6 @@ from office.kit.database.backup import (
 )
 from office.kit.database.backup_files import FileCopier, TablesOutdated, write_errors
 from office.kit.database.verify import VerifiedOffice
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
-    from hub.record.backup_writer import Heads
-    from hub.settings import Settings
 
 
 class TidyResult(NamedTuple):

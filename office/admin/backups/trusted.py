@@ -1,16 +1,12 @@
 """Takes the certificates of the authorities trusted for signatures into a backup, and back."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
+from pathlib import Path
 
 from hub.catalogue import terminal_language, text
 from hub.record import backups
 from hub.record.backup_writer import BackupWriteError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-    from pathlib import Path
-
-    from hub.settings import Settings
+from hub.settings import Settings
 
 OPEN_FILE, OPEN_FOLDER = 0o644, 0o755  # they are public, and root may restore them for the hub
 

@@ -5,9 +5,10 @@ failed verification.
 """
 
 import math
+from collections.abc import Iterator
 from contextlib import contextmanager
+from pathlib import Path
 from threading import Lock
-from typing import TYPE_CHECKING
 
 from db.engine import live_engine
 from hub import progress
@@ -17,26 +18,20 @@ from hub.clock import Clock
 from hub.errors import UserError
 from hub.meeting.base import HUB_ACTOR
 from hub.record import disks, installations
-from hub.record.backup_writer import BackupMismatch, BackupWriteError
+from hub.record.backup_writer import BackupMismatch, BackupWriteError, Heads
 from hub.record.dump import NoTool, ToolFailed
 from hub.record.failures import ReadFailure, classify_failure
 from hub.record.integrity import NotReadable
 from hub.record.replay import VerificationError
 from hub.record.restore import stage
+from hub.settings import Settings
 from office.admin.backups import meter
 from office.admin.backups.operations import BackupRun
 from office.kit.database.backup import RECHECK_SECONDS, extract
+from office.kit.database.verify import VerifiedOffice
 from office.kit.files.store import require_disk_space
 from office.kit.jobs import Job, Outcome, Retry
 from office.kit.jobs.display import in_language
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from hub.record.backup_writer import Heads
-    from hub.settings import Settings
-    from office.kit.database.verify import VerifiedOffice
 
 KEEP = 14 * 24
 WAIT_SECONDS = 1800

@@ -2,17 +2,13 @@
 
 import json
 import shlex
+from collections.abc import Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from hub.addresses import LOOPBACK, is_missing_address, strip_default_port
+from hub.settings import Settings
 from office.admin.health.findings import Finding, Status
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.settings import Settings
 
 # `deploy/autoplay` writes the same list for every browser.
 POLICY = Path("/etc/chromium/policies/managed/nghitruong.json")

@@ -8,12 +8,13 @@ rehearsal.
 """
 
 import os
+from collections.abc import Iterator
 from itertools import combinations
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec import json
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, func, select
 
 from db.audit import audit
 from hub.auth import recovery, shared_recovery
@@ -25,13 +26,7 @@ from hub.record import backups, disks, installations
 from office.admin.backups.readable import readable_backups
 from office.admin.backups.status import BACKUPS_PATH
 from office.admin.health.findings import TRIAL, Finding, Status, ok, warning
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import ColumnElement
-
-    from office.admin.health.installation import Installation
+from office.admin.health.installation import Installation
 
 HOUR = 60 * MINUTE
 MAX_BACKUP_AGE = 26 * HOUR  # a daily backup passes too

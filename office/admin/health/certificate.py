@@ -1,5 +1,6 @@
 """Check the certificates of a hub that serves HTTPS itself."""
 
+from collections.abc import Iterator
 from datetime import timedelta
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
@@ -9,8 +10,6 @@ from hub.clock import localtime
 from office.admin.health.findings import Finding, Status, ok, problem, warning
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-
     from office.admin.health.installation import Installation
 
 CERTIFICATE_PATH = "/office/admin/certificate"

@@ -8,10 +8,11 @@ one machine. The recovery sheet is the printed code that decrypts the keys in a 
 import os
 import shlex
 import sqlite3
+from collections.abc import Callable, Iterator
+from pathlib import Path
 from time import monotonic
-from typing import TYPE_CHECKING
 
-from sqlalchemy import ColumnElement, func, select
+from sqlalchemy import ColumnElement, Engine, func, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.audit import audit
@@ -22,6 +23,7 @@ from db.shares import network_share_type
 from hub.addresses import is_missing_address
 from hub.auth import keys
 from hub.auth.audit import AuditAction
+from hub.auth.backups import Backups
 from hub.auth.service import MINUTE
 from hub.catalogue import text
 from hub.clock import machine_time
@@ -31,7 +33,7 @@ from hub.meeting.sitting.hours import FIRST_DAY
 from hub.record.failures import ReadFailure, classify_failure
 from hub.record.integrity import NotReadable, check_version
 from hub.record.replay import VerificationError
-from hub.settings import BadSettings, load
+from hub.settings import BadSettings, Settings, load
 from office.admin.backups.status import BACKUPS_PATH, RECOVERY_PATH, backup_status
 from office.admin.connections import ConnectionStatus, declared_connections, format_error
 from office.admin.health.autoplay import check_autoplay
@@ -44,6 +46,7 @@ from office.admin.health.backup_evidence import (
     check_sheet,
 )
 from office.admin.health.findings import SKIPPED, TRIAL, Finding, Status, ok, problem, warning
+from office.admin.health.installation import Installation
 from office.admin.health.journal import check_journal
 from office.admin.health.recordings import check_recordings
 from office.admin.pages import CONNECTIONS_PATH, MODELS_PATH, SERVER_JOBS_PATH
@@ -67,16 +70,6 @@ from office.kit.text import format_timestamp
 from office.ml_models.choices import PURPOSES
 from office.ml_models.status import model_status
 from office.rewording.tables import Kind, entries, searches
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-    from pathlib import Path
-
-    from sqlalchemy import Engine
-
-    from hub.auth.backups import Backups
-    from hub.settings import Settings
-    from office.admin.health.installation import Installation
 
 JOB_FAULTS = ("jobs.fault", "jobs.too_slow")
 MARGIN_MB = 256  # so that the alert comes before uploads and recordings stop

@@ -4,23 +4,27 @@ The dossier describes the system for the approval of its security level. A measu
 requirement of that level. `DOTS` is a blank to be filled in by hand.
 """
 
+from collections.abc import Callable, Iterator
 from functools import partial
 from importlib.metadata import version
-from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from sqlalchemy import func, select
 
 from db.accounts import account
 from hub.catalogue import text
+from hub.settings import Settings
+from hub.web.requests import PageRequest
 from office.admin.connections import declared_connections
-from office.admin.health.measures import Verdict
+from office.admin.health.installation import Installation
+from office.admin.health.measures import LevelReport, Measure, Verdict
 from office.admin.health.support import distribution_name
 from office.kit.council.profile import module_on
 from office.kit.stored_settings.allowed import GROUPS
 from office.kit.text import format_timestamp
 from office.official.document import (
     DOTS,
+    Block,
     Paragraph,
     Printout,
     Style,
@@ -31,16 +35,7 @@ from office.official.document import (
 from office.official.texts import dated, place_of
 from office.registers.books import paper_mark
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
-    from office.admin.health.installation import Installation
-    from office.admin.health.measures import LevelReport, Measure
-    from office.official.document import Block
-
-    Translate = Callable[..., str]
+type Translate = Callable[..., str]
 
 ADDRESS_SUFFIXES = ("_url", "_host", "_issuer")
 MODULES_WITH_PERSONAL_DATA = ("petitions", "letters", "feedback")

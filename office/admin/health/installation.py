@@ -1,11 +1,12 @@
 """The installation that the checks look at, through read-only connections."""
 
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import cache
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import MsgspecError
-from sqlalchemy import inspect, select
+from sqlalchemy import Engine, Row, Select, Table, inspect, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from db import journal
@@ -17,15 +18,9 @@ from hub.clock import localtime
 from hub.meeting.registry import decode_event
 from hub.meeting.sitting.schedule import Schedule
 from hub.meeting.sitting.session import SessionPlanned
+from hub.settings import Settings
 from office.kit.stored_settings.store import with_stored
 from office.kit.stored_settings.tables import stored_setting
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
-    from sqlalchemy import Engine, Row, Select, Table
-
-    from hub.settings import Settings
 
 SET_UP_PERIOD = 3 * DAY  # until then, unfinished set-up is only a warning
 SCAN_SECONDS = 2.0

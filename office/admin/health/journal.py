@@ -4,7 +4,7 @@ A journal is a session's log of events in the database. Its tail is a copy of it
 the hub saves in its data folder so that a loss can be noticed.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 import msgspec
 from sqlalchemy import select
@@ -16,12 +16,8 @@ from hub.auth.service import DAY
 from hub.journal_repair import TailState, compare_tail
 from hub.journal_tail import saved_tails
 from office.admin.health.findings import Finding, Status, ok, problem, warning
+from office.admin.health.installation import Installation
 from office.kit.text import format_timestamp
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from office.admin.health.installation import Installation
 
 PROBLEM_PERIOD = DAY  # a loss raises an alert for this long, and is then a warning
 WARNING_PERIOD = 30 * DAY

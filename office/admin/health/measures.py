@@ -6,14 +6,15 @@ Its verdict is met, not met, or left to the council. A finding is one result of 
 
 import sqlite3
 from collections import Counter
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 from datetime import timedelta
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from msgspec import Struct, structs
-from sqlalchemy import func, select
+from sqlalchemy import Connection, Engine, func, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.audit import audit
@@ -26,9 +27,11 @@ from hub.auth.service import DAY
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.kinds import Stage
+from hub.settings import Settings
 from office.admin.audit.forwarding import forwarding_state
 from office.admin.backups.status import BACKUPS_PATH
-from office.admin.health.findings import Status
+from office.admin.health.findings import Report, Status
+from office.admin.health.installation import Installation
 from office.admin.health.plain_connections import unencrypted_connections
 from office.admin.pages import CONNECTIONS_PATH, SECURITY_PATH, SETTINGS_PATH
 from office.kit.council.profile import LOOK_PAGE
@@ -37,15 +40,6 @@ from office.publishing.look.public import look_of
 from office.record.recordings.queries import retention_days
 from office.record.recordings.retention import WARNING, KeepReason, read_meetings, recordings_of
 from office.submissions.data_requests import count_overdue
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-
-    from sqlalchemy import Connection, Engine
-
-    from hub.settings import Settings
-    from office.admin.health.findings import Report
-    from office.admin.health.installation import Installation
 
 BACKUP_CHECKS = ("backup", "backup_schedule", "backup_encryption")
 CHECKS_USED = ("database", "files", *BACKUP_CHECKS, "certificate", "scanner", "disk", "journal")

@@ -1,8 +1,8 @@
 """Say that hourly backups hold no recordings, and warn until they are copied to the disk."""
 
 import shlex
+from collections.abc import Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from hub.auth import shared_recovery
 from hub.meeting.media.clips import MADE
@@ -10,11 +10,7 @@ from hub.record import disks
 from office.admin.backups import extras
 from office.admin.backups.status import BACKUPS_PATH
 from office.admin.health.findings import Finding, Status, ok, warning
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from office.admin.health.installation import Installation
+from office.admin.health.installation import Installation
 
 
 def check_recordings(installation: Installation) -> Iterator[Finding]:

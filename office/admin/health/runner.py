@@ -4,10 +4,10 @@ A finding is one result of a health check. A province's server hosts many counci
 """
 
 import sqlite3
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import closing
 from threading import Lock, Thread
 from time import monotonic
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 from sqlalchemy.exc import SQLAlchemyError
@@ -15,15 +15,11 @@ from sqlalchemy.exc import SQLAlchemyError
 from hub.catalogue import text
 from hub.meeting.kinds import Stage
 from hub.meeting.sitting.hours import clock_shape
+from hub.web.users import Site
 from office.admin.health.checks import CHECKS, clock_problem, damaged_database
 from office.admin.health.findings import SKIPPED, Finding, Report, problem
 from office.admin.health.installation import Installation
 from office.admin.pages import OWN_PC_PAGES
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Iterator
-
-    from hub.web.users import Site
 
 TIMEOUT = 25.0  # seconds, for all checks
 # On a province's server, these are all that a council can fix itself. By prefix.

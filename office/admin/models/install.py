@@ -7,14 +7,17 @@ A model's purpose is what it is used for, such as "speech". One model is install
 """
 
 import shutil
+from collections.abc import Sequence
 from contextlib import suppress
+from pathlib import Path
 from subprocess import DEVNULL, TimeoutExpired
-from typing import IO, TYPE_CHECKING
+from typing import IO
 
 from msgspec import json
 
 from hub.errors import UserError
 from hub.progress import step
+from hub.settings import Settings
 from office.kit.processes import (
     Child,
     ChildTimeout,
@@ -26,14 +29,8 @@ from office.kit.processes import (
 from office.ml_models import conversion, files, store
 from office.ml_models.archive import unpack
 from office.ml_models.choices import Choice, choices_for
+from office.ml_models.files import Progress
 from office.ml_models.processor import require_processor
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from pathlib import Path
-
-    from hub.settings import Settings
-    from office.ml_models.files import Progress
 
 CONVERSION_SECONDS = 3600.0
 

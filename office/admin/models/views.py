@@ -4,14 +4,16 @@ These are machine-learning models. A model's purpose is what it is used for, suc
 is installed for each.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from sqlalchemy import Select, select
+from starlette.responses import Response
 
 from db.engine import write
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
 from hub.web.download import download, safe_name
+from hub.web.requests import PageRequest
 from office.accounts.reauthentication import is_confirmed
 from office.admin.log import log_action
 from office.admin.models.jobs import DOWNLOAD, RECEIVE, DownloadArgs
@@ -29,11 +31,6 @@ from office.ml_models.choices import PURPOSES, choices_for
 from office.ml_models.files import MAX_MEGABYTES, standard_name
 from office.ml_models.processor import require_processor
 from office.ml_models.status import model_status
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 
 def show(request: PageRequest, error: UserError | None = None) -> Response:

@@ -1,31 +1,24 @@
 """Makes and checks the API keys with which other systems call the portal."""
 
 import secrets
+from datetime import date
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING
 
-from sqlalchemy import Text, func, select
+from sqlalchemy import ColumnElement, Connection, Text, func, select
 
 from hub.auth.posts import PostRole
 from hub.clock import localtime, machine_time
 from office.centre.api_keys.tables import ApiKey, api_keys
 from office.feedback.store import today_of
+from office.kit.changes import Change
 from office.kit.database.records import fetch_first
 from office.kit.database.tables import changed_rows, changes
 from office.kit.fingerprints import digest_of
-from office.kit.rights import Policy, actor_of
+from office.kit.rights import Actor, Policy, actor_of
 from office.kit.rights.closed_accounts import account_is_open
 from office.kit.rights.departures import unit_heads
 from office.kit.rights.tables import post
 from office.kit.roles import ADMINISTRATOR
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from office.kit.changes import Change
-    from office.kit.rights import Actor
 
 ENDING = 4  # characters by which a person tells keys apart
 USUAL_AN_HOUR, MOST_AN_HOUR = 600, 100_000

@@ -1,25 +1,20 @@
 """The page on which keys are made and revoked."""
 
-from typing import TYPE_CHECKING
-
 from sqlalchemy import select
+from starlette.responses import Response
 
 from hub.auth import accounts
+from hub.web.requests import PageRequest
 from office.centre.api_keys import keys
 from office.centre.api_keys.tables import ApiKey, api_keys
 from office.feedback import store
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all, get_or_404
 from office.kit.formats import parse_id
 from office.kit.forms import ChoiceField, Form, NumberField, TextField
 from office.kit.forms.fields import Invalid
 from office.kit.rendering import render
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 PATH = "/office/centre/keys"
 SHOWN = 500

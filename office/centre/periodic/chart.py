@@ -5,16 +5,13 @@ due case are on time, unproven (closed without evidence), late and overdue.
 """
 
 import io
-from typing import TYPE_CHECKING
 
 from PIL import Image, ImageDraw
 
 from office.centre import charts
+from office.centre.rules import Count, Debt
 from office.record.annexes.charts import BLACK, GREY, TEXT, WHITE, WIDTH, font, png_of
 from office.record.annexes.contents import Chart
-
-if TYPE_CHECKING:
-    from office.centre.rules import Count, Debt
 
 LABELS, BAR, ROW, HIGH, GAP, STEP = 420, 1030, 44, 32, 5, 10
 SCALE_X, SCALE_Y, DOT = WIDTH / charts.WIDTH, 1.6, 9

@@ -7,25 +7,22 @@ time, unproven (closed without evidence), late and overdue. A reason is the end 
 """
 
 from collections import Counter
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
 
 from sqlalchemy import false, select
 
 from db.engine import chunked
 from hub.catalogue import text
+from office.centre.figures import Figures
 from office.centre.holders import handovers_since
+from office.centre.periods import Period
 from office.centre.rules import CLASSES, Category, Work
 from office.centre.work_kinds import shape_of
 from office.feedback.rules import State as CaseState
 from office.feedback.screening.tables import moved_to_petitions
 from office.kit.formats import format_number
 from office.petitions.rules import State as PetitionState
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from office.centre.figures import Figures
-    from office.centre.periods import Period
 
 EARLIER = "earlier"  # overdue since before the period
 Cases = dict[str, list[int]]  # the ids behind each figure

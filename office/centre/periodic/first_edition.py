@@ -6,14 +6,11 @@ nothing here is ever corrected.
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
 
 from hub.catalogue import text
+from office.centre.periodic.snapshot import FrozenReport
 from office.kit.formats import format_number
 from office.petitions.report.paper import OFFICIAL
-
-if TYPE_CHECKING:
-    from office.centre.periodic.snapshot import FrozenReport
 
 _NAMED = 3
 _say = partial(text, OFFICIAL)

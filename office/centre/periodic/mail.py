@@ -4,11 +4,11 @@ The plan lists the addresses, and says how many days after the end of a month, a
 its report goes out.
 """
 
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+from datetime import date, timedelta
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.engine import write
 from hub.auth.audit import ActingUser
@@ -28,19 +28,11 @@ from office.centre.periodic.tables import (
 from office.centre.periods import MONTH, PROVINCE, QUARTER, YEAR, Period
 from office.kit.changes import change
 from office.kit.database.records import fetch_all, fetch_first
-from office.kit.jobs import JobKind, enqueue
+from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.notices.mail import is_closed_address
 from office.kit.notices.rules import DIGEST_HOUR
 from office.kit.notices.sender import Enclosure, deliver_mail, mail_job, send_all
 from office.petitions.report.paper import OFFICIAL
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.kit.jobs import Job
 
 KINDS = {"month": MONTH, "quarter": QUARTER, "year": YEAR}
 BY_ITSELF = ActingUser("hub", "")

@@ -6,26 +6,32 @@ such as a petition, a letter or a task. A body is the authority responsible for 
 it while it is overdue. A share is the percentage of due cases that were done on time.
 """
 
+from collections.abc import Iterator, Mapping
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from hub.catalogue import text
 from hub.clock import localtime
 from office.centre.charts import lay_out_trend
 from office.centre.periodic import differences, first_edition
+from office.centre.periodic.snapshot import FrozenReport, OverdueCase, Revised
 from office.centre.rules import CLASSES, Count, sum_of
 from office.kit.formats import format_number
 from office.kit.tables.cells import format_value
-from office.official.document import Annex, Cell, Official, Paragraph, Picture, Signer, Style, Table
+from office.official.document import (
+    Annex,
+    Block,
+    Cell,
+    Official,
+    Paragraph,
+    Picture,
+    Signer,
+    Style,
+    Table,
+)
 from office.official.files import MAKERS, place_of
 from office.petitions.report.paper import OFFICIAL
 from office.petitions.report.workbook import Sheets, as_workbook
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from office.centre.periodic.snapshot import FrozenReport, OverdueCase, Revised
-    from office.official.document import Block
 
 FORMATS = ("pdf", "docx", "xlsx")
 OWING, OWING_WITH_TIES = 3, 6  # bodies named in the text

@@ -7,10 +7,9 @@ overdue cases. A scope is one commune, one body or the whole province.
 
 from datetime import date
 from hashlib import sha256
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, json
-from sqlalchemy import func, literal_column, select
+from sqlalchemy import Connection, func, literal_column, select
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -20,20 +19,15 @@ from office.centre.holders import handovers_of
 from office.centre.overview import count_months
 from office.centre.periodic.differences import Cases, Difference, cases_behind, explain
 from office.centre.periodic.tables import reports
-from office.centre.periods import Period
+from office.centre.periods import Period, Scope
 from office.centre.rows import days_late, rows_of
 from office.centre.rules import Category, Count, Debt, Handover, Month, Work, rank_debts, sum_of
 from office.centre.work_kinds import shape_of
+from office.kit.changes import Change
 from office.kit.database.records import fetch_first
 from office.kit.text import gist
 from office.petitions.report.paper import OFFICIAL
 from office.places.tables import KINDS, StoredCommune, communes
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.centre.periods import Scope
-    from office.kit.changes import Change
 
 LISTED = 100  # overdue cases of one kind of work, the oldest first
 EDITION = 2  # of the wording; see `first_edition.py`

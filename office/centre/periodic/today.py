@@ -1,24 +1,18 @@
 """Reminds the office of a report that will be mailed without a comment unless it is prepared."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.web.requests import PageRequest
 from office.centre.links import desk_link
 from office.centre.periodic.mail import coming, plan_of
 from office.centre.periodic.tables import reports
+from office.centre.periods import Period
 from office.kit.rights.groups import OFFICE
 from office.kit.today import Todo
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.centre.periods import Period
 
 
 def today(request: PageRequest) -> Iterator[Todo]:

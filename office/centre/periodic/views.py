@@ -5,12 +5,15 @@ A report is frozen when its figures are counted once and stored, never to change
 
 import re
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
+from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
+from hub.web.users import Site
 from office.centre.charts import lay_out_trend
 from office.centre.figures import Figures
 from office.centre.links import DESK, REPORTS, desk_link
@@ -19,6 +22,7 @@ from office.centre.periodic.differences import in_words
 from office.centre.periodic.tables import ReportMail, StoredReport, mails, plans, reports
 from office.centre.periods import parse_period, parse_scope
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.database.records import Record, fetch_all, get_or_404
 from office.kit.download import download, make_file
 from office.kit.formats import parse_id
@@ -30,15 +34,6 @@ from office.kit.rendering import paper_mark, render
 from office.kit.tables.cells import tidy
 from office.paperwork.store import last_editions
 from office.petitions.report.paper import OFFICIAL
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from hub.web.users import Site
-    from office.kit.changes import Change
-
 
 ROWS, LONGEST_COMMENT = 30, 4000
 _other = reports.alias()

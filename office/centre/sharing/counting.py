@@ -4,12 +4,16 @@ The totals are four counts that a commune's council may share with its superior,
 council: sessions, resolutions, petitions and overdue work.
 """
 
-from typing import TYPE_CHECKING
+from datetime import date
+
+from sqlalchemy import Connection, Engine
 
 from db.summaries import read_outline_rows
 from hub.meeting.kinds import Mark
 from hub.meeting.sitting.outline import outline_of
+from hub.meeting.state.meeting import Meeting
 from hub.record.sketch import council_journals, sketch_in
+from hub.settings import Settings
 from office.centre.figures import Figures
 from office.centre.periods import YEAR, Period
 from office.centre.rules import Work
@@ -19,14 +23,6 @@ from office.outgoing.operations import State
 from office.outgoing.series import NORMATIVE, RESOLUTION
 from office.outgoing.tables import outgoing
 from office.registers.books import count_of
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection, Engine
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.settings import Settings
 
 # A session's papers are late before one session only, which says little about a commune.
 OWED = [work for work in Work if work is not Work.DOCUMENTS]

@@ -4,10 +4,11 @@ The totals are four counts that a commune's council may share with its superior,
 council: sessions, resolutions, petitions and overdue work.
 """
 
+from collections.abc import Collection, Mapping
 from datetime import timedelta
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -27,19 +28,11 @@ from office.exchange.level_messages import (
 from office.exchange.levels import superior_of
 from office.exchange.outbox import QUEUED
 from office.exchange.tables import OutboxMessage, outbox
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.council.profile import current_profile
 from office.kit.database.records import fetch_first
-from office.kit.jobs import JobKind
+from office.kit.jobs import Job, JobKind
 from office.kit.tables.cells import format_value
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
-    from office.kit.jobs import Job
 
 IS_TOTALS = outbox.c.topic == "totals"
 

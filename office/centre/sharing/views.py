@@ -4,20 +4,16 @@ The totals are four counts that a commune's council may share with its superior,
 council: sessions, resolutions, petitions and overdue work.
 """
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
+from hub.web.requests import PageRequest
 from office.centre.sharing.counting import count_totals
 from office.centre.sharing.operations import last_sent, share, shared_names
 from office.exchange.levels import Relation, is_listed_as, superior_of
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.council.profile import current_profile
 from office.kit.rendering import render
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 PATH = "/office/sharing"
 

@@ -5,25 +5,20 @@ screen that is paired with the hub, and has no person signed in.
 """
 
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 from sqlalchemy.exc import SQLAlchemyError
+from starlette.responses import Response
 
 from hub.auth import pairing
+from hub.auth.sessions import Session
 from hub.errors import NotFound
+from hub.web.requests import PageRequest
+from hub.web.users import Site
 from office.accounts.paths import DEVICES
 from office.centre.wall.tables import allowed
 from office.kit.changes import change
 from office.kit.roles import TECHNICAL
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.auth.sessions import Session
-    from hub.web.requests import PageRequest
-    from hub.web.users import Site
 
 PATH = "/office/wall-displays"
 ON_DISPLAY = "/display/centre"

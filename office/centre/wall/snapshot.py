@@ -5,17 +5,19 @@ everything that it shows. After each count the hub must rest in proportion to th
 count took.
 """
 
+from datetime import date
 from threading import Lock
 from time import perf_counter
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 from weakref import WeakKeyDictionary
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, Engine, func, select
 
 from hub.clock import localtime
 from hub.errors import UserError
 from hub.meeting.base import SECOND
 from hub.meeting.conditions import has_open_vote
+from hub.web.users import Site
 from office.centre.decisions import Decision, decisions
 from office.centre.figures import Figures
 from office.centre.overview import Overview, count_overview
@@ -25,13 +27,6 @@ from office.centre.work_kinds import shape_of
 from office.kit.database.tables import changes
 from office.maps.svg import Sketch, sketch_of
 from office.places.queries import gazetteer
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection, Engine
-
-    from hub.web.users import Site
 
 FIRST_WAIT_SECONDS = 20
 

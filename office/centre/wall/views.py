@@ -4,15 +4,17 @@ The wall is the command centre's large screen, which shows figures on all work. 
 paired screen with no person signed in. The desk is the centre's ordinary page.
 """
 
+from collections.abc import Awaitable, Callable
 from functools import partial
-from typing import TYPE_CHECKING
 
 from starlette.concurrency import run_in_threadpool
-from starlette.responses import HTMLResponse
+from starlette.responses import HTMLResponse, Response
 from starlette.status import WS_1008_POLICY_VIOLATION
+from starlette.websockets import WebSocket
 
 from hub.clock import localtime
 from hub.web.rendering import render_to_string, with_cookies
+from hub.web.requests import PageRequest
 from office.centre.case_rows import summarize_publicly
 from office.centre.charts import lay_out_trend
 from office.centre.filters import PageScope
@@ -28,14 +30,6 @@ from office.kit.paging import Paginator
 from office.kit.rendering import static_url, templates
 from office.kit.shell import describe_sitting
 from office.official.texts import place_of
-
-if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable
-
-    from starlette.responses import Response
-    from starlette.websockets import WebSocket
-
-    from hub.web.requests import PageRequest
 
 FOR_PEOPLE = f"{DESK}/wall"
 ROWS = 8

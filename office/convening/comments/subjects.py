@@ -1,11 +1,11 @@
 """What can be commented on, in the agenda's order. A secret item is left out, comments and all."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlencode
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import Select, select
+from sqlalchemy import ColumnElement, Connection, Select, select
 
 from hub.catalogue import text
 from hub.meeting.kinds import ItemStage, Stage
@@ -15,11 +15,7 @@ from office.documents.access import select_versions
 from office.documents.tables import VersionDetails, documents, versions
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import fetch_all
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection
-
-    from office.session.access import SessionContext
+from office.session.access import SessionContext
 
 
 class CommentSubject(Struct, kw_only=True):

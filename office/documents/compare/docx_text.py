@@ -1,26 +1,22 @@
 """Extracts all text of a Word file, with the same reader as for drafts and resolutions."""
 
 import re
-from typing import TYPE_CHECKING, NamedTuple
-from xml.etree.ElementTree import SubElement
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
+from xml.etree.ElementTree import Element, SubElement
 
 from hub.errors import UserError
 from office.documents.compare.breaks import DRAFT_LABEL, RULE
 from office.kit.fonts import clean_for_print
 from office.kit.old_fonts import Passage, Run, to_unicode
+from office.kit.tables.formats.book import Span
 from office.kit.tables.formats.docx import margins_of, open_docx
 from office.kit.tables.formats.docx_paragraphs import find_nearest
 from office.kit.tables.formats.docx_printed import as_printed
+from office.kit.tables.formats.package import Package
 from office.kit.word_text import gaps
 from office.official.word.losses import mark_gaps
 from office.official.word.reader import PARAGRAPHS_LIMIT, read_with
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-    from xml.etree.ElementTree import Element
-
-    from office.kit.tables.formats.book import Span
-    from office.kit.tables.formats.package import Package
 
 _PAGE_FIELD = re.compile(r"\s*(PAGE|NUMPAGES|SECTIONPAGES|PAGEREF)\b", re.IGNORECASE)
 _PAGE_LABEL = re.compile(r"(?:Trang)?[\s\d/-]*")

@@ -4,30 +4,25 @@ To issue a version is to release it to its readers. A rendition is the PDF and t
 made from one uploaded file. A comparison's lines are its clauses, each with its old and new text.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Sequence
+from typing import NamedTuple
 
 import msgspec
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
 
 from db.engine import write
+from hub.settings import Settings
 from office.documents.compare.locations import ChangeLocation, locate_changes
 from office.documents.compare.placing import place_both
 from office.documents.compare.reflow import Pages, reflow
 from office.documents.compare.rules import ClauseDiff, compare
 from office.documents.compare.tables import version_changes
+from office.documents.compare.words import VersionText
 from office.documents.tables import DocumentVersion, pages, renditions, versions
 from office.documents.word_files import load_docx
 from office.kit.database.records import fetch_first, fetch_one
 from office.kit.jobs import Job, JobKind, Retry, enqueue
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection, Engine
-
-    from hub.settings import Settings
-    from office.documents.compare.words import VersionText
 
 
 class CountArgs(Struct, frozen=True):

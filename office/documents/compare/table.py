@@ -4,18 +4,16 @@ Its columns are the old draft, the new one, and the office's response to comment
 clause in both versions, and its fate is what became of it, such as changed or added.
 """
 
+from collections.abc import Container, Mapping, Sequence
 from itertools import groupby
 from typing import TYPE_CHECKING
 
 from hub.catalogue import text
-from office.documents.compare.rules import Fate
+from office.documents.compare.clauses import Clause
+from office.documents.compare.rules import ClauseDiff, Fate
 from office.kit.text import capfirst
 
 if TYPE_CHECKING:
-    from collections.abc import Container, Mapping, Sequence
-
-    from office.documents.compare.clauses import Clause
-    from office.documents.compare.rules import ClauseDiff
     from office.kit.export import MarkedText
 
 

@@ -5,13 +5,15 @@ partly taken up, or declined with an explanation.
 """
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct
 from sqlalchemy import select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.documents.access import findable, reader_of, select_versions, version_in_office
 from office.documents.compare.rules import ClauseDiff
 from office.documents.compare.summary import compare_sources, load_source
@@ -26,11 +28,6 @@ from office.kit.formats import parse_id
 from office.kit.processes import apart
 from office.kit.rendering import render
 from office.kit.word_text.gaps import GAP
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 VERDICTS = ("taken", "partly", "explained")
 LONGEST = 4000

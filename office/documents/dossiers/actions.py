@@ -4,29 +4,29 @@ A version goes from draft to submitted, approved and issued, which releases it t
 Moving files its document under another agenda item.
 """
 
-from typing import TYPE_CHECKING
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.documents.dossiers import paths
 from office.documents.dossiers.context import places_in, render_page
-from office.documents.dossiers.folders import folders_of, in_session, version_status, versions_where
+from office.documents.dossiers.folders import (
+    DossierVersion,
+    folders_of,
+    in_session,
+    version_status,
+    versions_where,
+)
 from office.documents.dossiers.rules import Act, VersionStatus, may
 from office.documents.operations import move
 from office.documents.rules import State
 from office.documents.tables import documents, versions
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.formats import parse_id
 from office.kit.notices import notify
-from office.session.access import get_session
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.documents.dossiers.folders import DossierVersion
-    from office.kit.changes import Change
-    from office.session.access import SessionContext
+from office.session.access import SessionContext, get_session
 
 MOST_CHOSEN = 500  # they hold the office's write lock for a few seconds
 STEPS = {

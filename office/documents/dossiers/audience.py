@@ -4,22 +4,21 @@ To issue a version is to release it to its readers. A folder holds the documents
 and a paper is one document with its versions.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
+from hub.meeting.people import Group, Person
 from hub.meeting.sitting.names import sort_key
-from office.documents.dossiers.folders import awaits_vote, recipients_by_document
+from hub.meeting.state.meeting import Meeting
+from office.documents.dossiers.folders import (
+    DossierVersion,
+    Folder,
+    awaits_vote,
+    recipients_by_document,
+)
 from office.documents.tables import openings
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.meeting.people import Group, Person
-    from hub.meeting.state.meeting import Meeting
-    from office.documents.dossiers.folders import DossierVersion, Folder
 
 
 class Reach(NamedTuple):

@@ -5,26 +5,28 @@ item, and a paper is one document with its versions. A remark is a message to th
 file: a translation key with its values.
 """
 
+from collections.abc import Collection, Iterable
 from functools import partial
 from textwrap import shorten
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from starlette.responses import Response
 
 from hub.catalogue import catalogue, text
+from hub.meeting.people import Role
+from hub.web.requests import PageRequest
 from office.documents.access import APPROVERS, KEEPERS
 from office.documents.dossiers import paths
-from office.documents.dossiers.folders import partly_sent, version_status
+from office.documents.dossiers.folders import (
+    DossierVersion,
+    FiledDocument,
+    Folder,
+    partly_sent,
+    version_status,
+)
 from office.documents.dossiers.rules import UNSENT, Act, VersionStatus, may, next_act
 from office.kit.rendering import render
 from office.kit.text import format_timestamp
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable
-
-    from starlette.responses import Response
-
-    from hub.meeting.people import Role
-    from hub.web.requests import PageRequest
-    from office.documents.dossiers.folders import DossierVersion, FiledDocument, Folder
 
 
 def render_page(

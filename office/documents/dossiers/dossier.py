@@ -3,31 +3,31 @@
 Dialogs about one of the documents are drawn over the same page.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, Select, func, select
+from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.errors import NotFound
+from hub.web.requests import PageRequest
 from office.documents.access import SHELF
 from office.documents.compare.summary import changes_of
 from office.documents.dossiers.audience import reach_of
 from office.documents.dossiers.context import next_step_context, render_page
-from office.documents.dossiers.folders import folder_of, in_session, papers_where
+from office.documents.dossiers.folders import (
+    DossierVersion,
+    FiledDocument,
+    folder_of,
+    in_session,
+    papers_where,
+)
 from office.documents.dossiers.history import document_history
 from office.documents.dossiers.paths import item_in
 from office.documents.dossiers.timeline import timeline_of
 from office.documents.tables import documents, renditions, versions
 from office.kit.formats import parse_id
-from office.session.access import get_session
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Select
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.documents.dossiers.folders import DossierVersion, FiledDocument
-    from office.session.access import SessionContext
+from office.session.access import SessionContext, get_session
 
 
 def index(request: PageRequest) -> Response:

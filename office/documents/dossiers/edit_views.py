@@ -1,28 +1,23 @@
 """Edits a document's title, kind, number, date and author, and its agenda item."""
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from typing import Any
 
+from sqlalchemy import Connection
+from starlette.responses import Response
+
+from hub.web.requests import PageRequest
 from office.documents.dossiers import paths
 from office.documents.dossiers.context import places_in, render_page
 from office.documents.dossiers.dossier import get_version
-from office.documents.dossiers.folders import folders_of
+from office.documents.dossiers.folders import DossierVersion, folders_of
 from office.documents.rules import Kind
 from office.documents.tables import Document, documents
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.database.records import get_or_404
 from office.kit.forms import ChoiceField, DateField, Form, Invalid, TextField
-from office.session.access import get_session
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.documents.dossiers.folders import DossierVersion
-    from office.kit.changes import Change
-    from office.session.access import SessionContext
+from office.session.access import SessionContext, get_session
 
 KINDS = {kind.value: f"documents.kind_{kind}" for kind in Kind}
 

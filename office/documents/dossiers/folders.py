@@ -5,13 +5,14 @@ A paper is one document with its versions. To issue a version is to release it t
 """
 
 from collections import Counter, defaultdict
+from collections.abc import Collection, Iterable
 from datetime import date
 from itertools import groupby, takewhile
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import Select, func, select
+from sqlalchemy import ColumnElement, Connection, Select, func, select
 
 from hub.errors import NotFound
 from hub.meeting.agenda.agenda_tree import headings
@@ -23,6 +24,7 @@ from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.votes.drafts import drafts
 from hub.meeting.votes.effective_results import draft_decided
 from hub.meeting.votes.votes import declared_votes
+from hub.web.requests import PageRequest
 from office.documents.access import KEEPERS, SHELF, Reader, findable, reader_of, select_versions
 from office.documents.dossiers.rules import (
     VersionStatus,
@@ -42,14 +44,7 @@ from office.documents.tables import (
 )
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import fetch_all
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.web.requests import PageRequest
-    from office.session.access import SessionContext
+from office.session.access import SessionContext
 
 _RETURNS = select(returns.c.reason).where(returns.c.version == versions.c.id)
 RETURNED = _RETURNS.order_by(returns.c.id.desc()).limit(1).scalar_subquery().label("returned")

@@ -1,22 +1,16 @@
 """Reads from the change log what happened to some documents: who took which step, and when."""
 
+from collections.abc import Iterable, Iterator
 from itertools import groupby
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
+from office.documents.dossiers.folders import DossierVersion, FiledDocument
 from office.documents.dossiers.tables import reminders, returns
 from office.documents.tables import documents, recipients, versions
-from office.kit.changes import history
+from office.kit.changes import Revision, history
 from office.kit.database.tables import changed_rows, changes
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from sqlalchemy import Connection
-
-    from office.documents.dossiers.folders import DossierVersion, FiledDocument
-    from office.kit.changes import Revision
 
 FACTS = ("kind", "number", "day", "title", "body")
 SETTINGS = {"item": "moved", "offline": "offline"}

@@ -4,17 +4,26 @@ It also sets who receives them and how long tablets may keep offline copies. Bot
 later. `named` holds the recipients of each document that is not for everybody.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Collection
+from typing import NamedTuple
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.meeting.people import Person
 from hub.meeting.state.host_state import BodyKind
+from hub.meeting.state.meeting import Meeting
+from hub.web.requests import PageRequest
 from office.documents.access import APPROVERS, GUESTS, MEMBERS
 from office.documents.dossiers import paths
 from office.documents.dossiers.actions import chosen_ids, selected_versions
 from office.documents.dossiers.audience import by_group
 from office.documents.dossiers.context import render_page
 from office.documents.dossiers.folders import (
+    DossierVersion,
+    FiledDocument,
     folders_of,
     papers_in,
     recipients_by_document,
@@ -26,21 +35,9 @@ from office.documents.operations import address, issue
 from office.documents.rules import Offline, State
 from office.documents.tables import documents
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.meetings.queries import list_bodies
-from office.session.access import get_session, require_unchanged
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.meeting.people import Person
-    from hub.meeting.state.meeting import Meeting
-    from hub.web.requests import PageRequest
-    from office.documents.dossiers.folders import DossierVersion, FiledDocument
-    from office.kit.changes import Change
-    from office.session.access import SessionContext
+from office.session.access import SessionContext, get_session, require_unchanged
 
 KEEP = "keep"  # offered where the documents differ, so that none goes to more people by a slip
 DELEGATES = "delegates"  # the key of the circle of all delegates

@@ -4,11 +4,12 @@ A folder holds the documents of one agenda item, and a paper is one document wit
 view is one tab of the list. A stray folder is one whose item has left the agenda.
 """
 
-from collections.abc import Callable
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Collection, Iterator
 
 from msgspec.structs import replace
+from starlette.responses import Response
 
+from hub.web.requests import PageRequest
 from office.documents.dossiers.audience import before_votes, reach_of
 from office.documents.dossiers.context import next_step_context, render_page
 from office.documents.dossiers.folders import FiledDocument, Folder, folders_of, papers_in
@@ -16,13 +17,6 @@ from office.documents.dossiers.rules import VersionStatus
 from office.documents.rules import Kind
 from office.kit.search.rules import clean_query, parse, terms_of
 from office.session.access import get_session
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 DocumentFilter = Callable[[Folder, FiledDocument], bool]
 BY_STANDING = {

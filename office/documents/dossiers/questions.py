@@ -4,15 +4,19 @@ Returning sends a submitted or approved version back to its author. Withdrawing 
 away from its readers. A dossier is the page of an agenda item's documents.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Callable
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 from sqlalchemy.exc import IntegrityError
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.documents.compare.tables import responses
 from office.documents.dossiers import paths
 from office.documents.dossiers.dossier import get_version, show_dossier
+from office.documents.dossiers.folders import DossierVersion, FiledDocument
 from office.documents.dossiers.tables import returns
 from office.documents.notes.tables import notes
 from office.documents.operations import address, move
@@ -22,20 +26,11 @@ from office.documents.redaction.tables import public_copies
 from office.documents.rules import State
 from office.documents.tables import documents, openings, renditions, versions
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.confirm import MAX_REASON_LENGTH, read_remark
 from office.kit.notices import notify
 from office.kit.rights.departures import owner_or_clerks
 from office.session.access import get_session
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.documents.dossiers.folders import DossierVersion, FiledDocument
-    from office.kit.changes import Change
 
 
 class Confirmation(NamedTuple):

@@ -5,12 +5,14 @@ The documents of a marked agenda item are hidden from everybody, but stay stored
 erased. A rendition is the PDF and the page pictures made from one uploaded file.
 """
 
+from collections.abc import Collection
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from sqlalchemy import select
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.documents.access import KEEPERS, select_versions
 from office.documents.compare.tables import responses
 from office.documents.dossiers import paths
@@ -21,19 +23,12 @@ from office.documents.operations import mark_paper_item
 from office.documents.pipeline import erase, is_erasing
 from office.documents.tables import VersionDetails, documents, paper_items, versions
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.jobs import Retry
 from office.kit.redaction import redact_rows
 from office.kit.shortcuts import truthy_or_404
 from office.session.access import SessionContext, get_session
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 NAMELESS = {"title": "…", "number": "", "body": "", "day": None}
 

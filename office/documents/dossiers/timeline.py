@@ -3,19 +3,22 @@
 A folder holds the documents of one agenda item, and a paper is one document with its versions.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator
+from datetime import date
+from typing import NamedTuple
 
 from hub.clock import localtime
 from hub.meeting.kinds import ItemStage
-from office.documents.dossiers.folders import day_of, is_decided, is_voted_on, voting_item
+from hub.meeting.state.meeting import Meeting
+from office.documents.dossiers.folders import (
+    FiledDocument,
+    Folder,
+    day_of,
+    is_decided,
+    is_voted_on,
+    voting_item,
+)
 from office.documents.rules import Kind, State
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import date
-
-    from hub.meeting.state.meeting import Meeting
-    from office.documents.dossiers.folders import FiledDocument, Folder
 
 BEFORE = (Kind.DRAFT_RESOLUTION, Kind.APPRAISAL, Kind.SUBMISSION, Kind.VERIFICATION)
 

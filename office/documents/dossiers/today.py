@@ -5,18 +5,20 @@ left the agenda. A partial one was released, but not to all the delegates who ne
 """
 
 from collections import Counter
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.base import HALL
 from hub.meeting.kinds import Stage
+from hub.web.requests import PageRequest
 from office.documents.access import APPROVERS, KEEPERS
 from office.documents.dossiers import paths
 from office.documents.dossiers.audience import before_votes, reach_of
 from office.documents.dossiers.folders import (
+    Folder,
     count_by_status,
     day_of,
     folders_of,
@@ -30,16 +32,7 @@ from office.documents.dossiers.lists import BY_STANDING
 from office.documents.rules import opening_day
 from office.documents.tables import documents
 from office.kit.today import Todo
-from office.session.access import get_next_session, upcoming_sessions
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.documents.dossiers.folders import Folder
-    from office.session.access import SessionContext
+from office.session.access import SessionContext, get_next_session, upcoming_sessions
 
 
 def today(request: PageRequest) -> Iterator[Todo]:

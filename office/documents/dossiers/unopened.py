@@ -1,34 +1,32 @@
 """Shows who has not opened a version, by delegate group, and sends them a reminder."""
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
+from starlette.responses import Response
 
 from hub.auth.service import MINUTE
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.meeting.people import Person
+from hub.web.requests import PageRequest
 from office.documents.dossiers import paths
 from office.documents.dossiers.audience import audience_of, by_group, openers_of, reach_of
 from office.documents.dossiers.context import render_page
 from office.documents.dossiers.dossier import get_version
-from office.documents.dossiers.folders import awaits_vote, day_of, folder_of, voting_item
+from office.documents.dossiers.folders import (
+    DossierVersion,
+    awaits_vote,
+    day_of,
+    folder_of,
+    voting_item,
+)
 from office.documents.dossiers.tables import reminders
 from office.documents.rules import State
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.notices import notify
 from office.kit.notices.mail import RECEIVES_MAIL
 from office.kit.notices.tables import mailbox
-from office.session.access import get_session
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.meeting.people import Person
-    from hub.web.requests import PageRequest
-    from office.documents.dossiers.folders import DossierVersion
-    from office.kit.changes import Change
-    from office.session.access import SessionContext
+from office.session.access import SessionContext, get_session
 
 PAUSE_MINUTES = 60  # two clerks must not mail the same people twice
 

@@ -4,15 +4,16 @@ A rendition is the PDF and the page pictures made from one uploaded file.
 """
 
 from itertools import groupby
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.auth.rights import LEADING
 from hub.auth.service import Door
 from hub.errors import NotFound, UserError
 from hub.meeting.sitting.schedule import Timing
+from hub.web.requests import PageRequest
 from office.documents.access import KEEPERS, findable, reader_of, version_in_office
 from office.documents.compare.summary import changes_of
 from office.documents.content import GRID, Word
@@ -35,12 +36,6 @@ from office.kit.registry import load_sections
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.search.rules import Query, clean_query, highlight, parse
 from office.session.access import get_session_by_number
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 
 def read(request: PageRequest) -> Response:

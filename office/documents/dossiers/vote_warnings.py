@@ -3,20 +3,17 @@
 To issue a version is to release it to its readers.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterable
+from typing import NamedTuple
 
 from hub.meeting.kinds import VoteStage
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.drafts import drafts
 from hub.meeting.votes.texts import text_items
 from hub.meeting.votes.votes import UNDECIDED, put_by
+from office.documents.dossiers.folders import DossierVersion
 from office.documents.rules import State
 from office.documents.vote_texts import KINDS, dossiers_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.meeting import Meeting
-    from office.documents.dossiers.folders import DossierVersion
 
 
 class VoteWarning(NamedTuple):

@@ -4,15 +4,12 @@ Its index collects and sorts every match, where SQLite's stops once the list is 
 costs as much as collecting hundreds of matches, so it pays only for very common terms.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import Text, func, literal_column, select
+from sqlalchemy import Connection, Select, Text, func, literal_column, select
 
 from office.documents.fulltext.tables import page_terms
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Select
 
 MOST_READ = 200  # pages whose terms are read before the index is asked after all
 MOST_PASSED = 20_000  # pages that are looked at to find so many that the reader may see

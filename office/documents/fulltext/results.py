@@ -4,17 +4,18 @@ A place is a matching page. It is close if it fits the search well. A scope is t
 the council's term of office, or all sessions.
 """
 
+from collections.abc import Iterator
 from datetime import date
 from functools import partial
 from textwrap import shorten
-from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 
 from hub.catalogue import text
 from hub.meeting.state.meeting import Meeting
+from hub.web.requests import PageRequest
 from hub.web.users import known_outlines
 from office.documents.access import SHELF, findable, reader_of
 from office.documents.fulltext.search import Filters, PageMatch, find
@@ -25,13 +26,6 @@ from office.kit.search.rules import Query, clean_query, parse
 from office.kit.search.sources import Hit
 from office.kit.sessions import next_session
 from office.session.access import get_next_session
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import ColumnElement
-
-    from hub.web.requests import PageRequest
 
 VERSIONS = "/office/documents/versions"
 SCOPES = ("session", "term", "archive")

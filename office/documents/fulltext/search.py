@@ -5,13 +5,14 @@ words under which a page is indexed. `SHELF` joins each version to its document 
 rendition, the pages made from its file. `span` limits the search to a range of page ids.
 """
 
+from collections.abc import Iterator
 from datetime import date
 from functools import cache, partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import and_, exists, func, select, true
+from sqlalchemy import ColumnElement, Connection, Select, and_, exists, func, select, true
 
 from office.documents.fulltext.recent import recent_pages
 from office.documents.fulltext.rules import page_terms_of, page_tiers, passage
@@ -28,20 +29,12 @@ from office.kit.search.index import (
     select_matches,
     store_terms,
 )
-from office.kit.search.question import KEYWORDS
-from office.kit.search.rules import terms_of
+from office.kit.search.question import KEYWORDS, Question
+from office.kit.search.rules import Query, terms_of
 from office.kit.search.scoring import TAIL
 from office.kit.search.sources import joined
 from office.kit.search.tables import search_terms
 from office.similarity.questions import read_question
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import ColumnElement, Connection, Select
-
-    from office.kit.search.question import Question
-    from office.kit.search.rules import Query
 
 MOST_TITLES, MOST_PAGES = 20, 50
 MAX_RANKED = 20

@@ -4,11 +4,14 @@ A form that is sent twice has no second effect. An arrival is a file that was ha
 session. Its stage says how far it has got.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from starlette.responses import Response
 
 from db.engine import write
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from hub.web.typed_text import within
 from office.documents.intake.agenda import points_of
 from office.documents.intake.auto_file import queue_sorting
@@ -19,7 +22,7 @@ from office.documents.intake.proposals import (
     move_to_stage,
     propose,
 )
-from office.documents.intake.queue import TROUBLE, intake_path, retained_renditions
+from office.documents.intake.queue import TROUBLE, Arrival, intake_path, retained_renditions
 from office.documents.intake.review import OTHER_ITEM, FactsForm
 from office.documents.intake.tables import Stage
 from office.documents.intake.views import get_arrival, render_view
@@ -30,12 +33,6 @@ from office.kit.changes import change
 from office.kit.files.tables import uploads
 from office.kit.tables.cells import tidy
 from office.session.access import SessionContext, get_session
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.documents.intake.queue import Arrival
 
 LONGEST_REASON = 500
 

@@ -4,19 +4,13 @@ A point is an agenda item with its number and title. The web process stores the 
 background worker has no live session.
 """
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
 
 from db.engine import write
 from hub.meeting.kinds import ItemStage
+from hub.meeting.state.meeting import Meeting
 from office.documents.intake.guessing.items import Point
 from office.documents.intake.tables import agendas
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Engine
-
-    from hub.meeting.state.meeting import Meeting
 
 
 def points_of(meeting: Meeting) -> list[Point]:

@@ -6,23 +6,20 @@ Nothing is written under a name from the archive.
 import re
 import shutil
 import zlib
+from collections.abc import Iterator
 from io import BytesIO
 from tempfile import TemporaryFile
-from typing import IO, TYPE_CHECKING, NamedTuple
+from typing import IO, NamedTuple
 from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile, ZipInfo
 
 from hub.errors import UserError
+from hub.settings import Settings
 from hub.web.download import safe_name
 from office.documents.intake.mail.parser import attached_documents, is_mail
 from office.documents.intake.names import decode_name
 from office.kit.files.file_types import detect_type
 from office.kit.files.quota import require_quota
 from office.kit.files.store import CHUNK_SIZE, require_disk_space
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.settings import Settings
 
 # What Windows, macOS and word processors leave in folders. The page's script uses it too.
 JUNK = r"(^|/)(__MACOSX/|\.[^./]|~\$|~[^/]*\.tmp$|Thumbs\.db$|desktop\.ini$)"

@@ -5,10 +5,8 @@ rendition, the pages made from it. A twin is another file of the session with th
 another draft of it.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import to_builtins
-from sqlalchemy import func, select
+from sqlalchemy import Connection, Engine, func, select
 
 from db.engine import write
 from hub.auth.audit import ActingUser
@@ -21,6 +19,7 @@ from office.documents.intake.proposals import doubt_of, file_as_document, move_t
 from office.documents.intake.queue import (
     STAGE,
     WITH_RENDITION,
+    Arrival,
     find_arrival,
     of_session,
 )
@@ -32,11 +31,6 @@ from office.kit.changes import change
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.queue import queue_time
 from office.kit.jobs.tables import State, jobs
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Engine
-
-    from office.documents.intake.queue import Arrival
 
 AGAIN = 2 * SECOND
 _READING = STAGE.in_([Stage.READING])

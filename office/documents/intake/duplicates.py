@@ -5,10 +5,9 @@ file.
 """
 
 from pathlib import PurePath
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, convert, structs
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from office.documents.intake.guessing.heading import Heading, read_heading
 from office.documents.intake.guessing.items import terms_of
@@ -20,15 +19,10 @@ from office.documents.intake.guessing.likeness import (
     titles_agree,
 )
 from office.documents.intake.guessing.lines import lines_of
-from office.documents.intake.queue import active_versions, in_stage, list_arrivals
+from office.documents.intake.queue import Arrival, active_versions, in_stage, list_arrivals
 from office.documents.intake.tables import Stage, arrivals
 from office.documents.tables import pages, renditions, versions
 from office.kit.tables.words import normalize_text
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.documents.intake.queue import Arrival
 
 CANDIDATES, FIRST_PAGE_SHARE, COMPARED_PAGES = 4, 0.35, 200
 

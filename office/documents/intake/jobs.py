@@ -1,10 +1,10 @@
 """The job that takes in an upload once it is complete."""
 
+from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec import convert
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.engine import write
 from hub.errors import UserError
@@ -13,17 +13,10 @@ from office.documents.intake.operations import Delivery, admit, take
 from office.kit.files.store import open_store, store_errors
 from office.kit.files.tables import uploads
 from office.kit.files.upload_jobs import open_upload
-from office.kit.files.uploads import part_key
+from office.kit.files.uploads import UploadRow, part_key
 from office.kit.jobs import Job, JobKind, Outcome
 from office.kit.jobs.args import UploadArgs
 from office.kit.jobs.queue import replace_args
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection
-
-    from office.kit.files.uploads import UploadRow
 
 
 def receive_upload(keep: Callable[[Job, UploadRow, Piece], None], job: Job[UploadArgs]) -> None:

@@ -5,15 +5,16 @@ To admit it is to record it as a row of `arrivals`. A rendition is the PDF and t
 made from one uploaded file.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 from msgspec import Struct, to_builtins
-from sqlalchemy import exists, select
+from sqlalchemy import Connection, Engine, exists, select
 
 from db.engine import write
 from hub.clock import machine_time
 from hub.errors import UserError
 from hub.meeting.base import HUB_ACTOR
+from hub.settings import Settings
 from hub.web.download import safe_name
 from office.documents.content import Remark
 from office.documents.intake.agenda import stored_agenda
@@ -27,13 +28,6 @@ from office.documents.tables import renditions, versions
 from office.kit.files.content import save_file
 from office.kit.files.file_types import with_extension
 from office.kit.files.tables import files
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection, Engine
-
-    from hub.settings import Settings
 
 
 class Delivery(Struct, frozen=True, kw_only=True):

@@ -5,31 +5,24 @@ agenda item that it may belong to. A twin is another file of the session with th
 another draft of it. A doubt is a reason why a clerk must look at it.
 """
 
+from collections.abc import Sequence
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.errors import UserError
 from office.documents.access import secret_items_marker
 from office.documents.intake.duplicates import Twin, current_twin, document_of, heading_of
 from office.documents.intake.guessing.heading import Heading
-from office.documents.intake.guessing.items import Offer, offers
+from office.documents.intake.guessing.items import Offer, Point, offers
 from office.documents.intake.guessing.likeness import Likeness
+from office.documents.intake.queue import Arrival
 from office.documents.intake.tables import Stage, arrivals
 from office.documents.operations import Facts, add_document, add_version, refuse_paper_item
 from office.documents.tables import Document, documents, paper_items, renditions
+from office.kit.changes import Change
 from office.kit.database.records import fetch_first
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-
-    from office.documents.intake.guessing.items import Point
-    from office.documents.intake.queue import Arrival
-    from office.kit.changes import Change
 
 # Remarks that need nobody's look at intake.
 HARMLESS = ("pipeline.scan", "pipeline.unlocked", "redaction.signed_author")

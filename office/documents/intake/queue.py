@@ -5,10 +5,10 @@ filed. A rendition is the PDF and the page pictures made from one uploaded file.
 """
 
 from collections import Counter
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import convert
-from sqlalchemy import case, exists, func, select
+from sqlalchemy import ColumnElement, Connection, Select, case, exists, func, select
 
 from office.documents.access import select_versions
 from office.documents.content import Remark
@@ -18,9 +18,6 @@ from office.documents.tables import documents, renditions, versions
 from office.kit.database.records import Record, fetch_all, fetch_first
 from office.kit.files.tables import uploads
 from office.kit.jobs.tables import ACTIVE, jobs
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, Select
 
 TROUBLE = (Stage.FAILED, Stage.REFUSED, Stage.ERASED)
 WITH_RENDITION = arrivals.outerjoin(renditions)

@@ -6,26 +6,19 @@ a new version, or set aside. A twin is another file of the session with the same
 another draft of it.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import structs
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from hub.web.requests import PageRequest
 from office.documents.intake.agenda import points_of
 from office.documents.intake.guessing.items import Offer
-from office.documents.intake.proposals import Way, propose
+from office.documents.intake.proposals import Proposal, Way, propose
+from office.documents.intake.queue import Arrival
 from office.documents.intake.upload_views import document_in
 from office.documents.rules import Kind
 from office.documents.tables import pages, renditions
 from office.kit.forms import ChoiceField, DateField, Form, LongTextField, TextField
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.documents.intake.proposals import Proposal
-    from office.documents.intake.queue import Arrival
-    from office.session.access import SessionContext
+from office.session.access import SessionContext
 
 OTHER_ITEM = "*"
 KINDS = {kind.value: f"documents.kind_{kind}" for kind in Kind}

@@ -7,10 +7,11 @@ is to release it to its readers.
 
 import os
 import secrets
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Iterator, Sequence
+from pathlib import Path
 
 from msgspec import Struct
-from sqlalchemy import func, select
+from sqlalchemy import Connection, Engine, func, select
 
 from db.engine import write
 from hub.auth.audit import ActingUser
@@ -18,6 +19,7 @@ from hub.catalogue import text
 from hub.catalogue.errors import describe_os_error
 from hub.clock import machine_time
 from hub.errors import UserError
+from hub.settings import Settings
 from office.documents.intake.agenda import stored_agenda
 from office.documents.intake.archives import Piece, is_junk, size_refusal
 from office.documents.intake.auto_file import needs_sorting, queue_sorting_if_needed
@@ -32,6 +34,7 @@ from office.documents.intake.proposals import (
     propose,
 )
 from office.documents.intake.queue import (
+    Arrival,
     active_versions,
     in_stage,
     list_arrivals,
@@ -46,15 +49,6 @@ from office.documents.tables import VersionDetails, renditions, versions
 from office.kit.changes import change
 from office.kit.database.records import fetch_all
 from office.kit.pieces import pieces
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-    from pathlib import Path
-
-    from sqlalchemy import Connection, Engine
-
-    from hub.settings import Settings
-    from office.documents.intake.queue import Arrival
 
 
 class Result(Struct, frozen=True, kw_only=True):

@@ -4,14 +4,15 @@ A delivery says who sends the files, and for which session, agenda item or docum
 """
 
 import secrets
-from typing import TYPE_CHECKING
 
 from msgspec import to_builtins
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from db.engine import write
 from hub.errors import UserError
 from hub.meeting.base import SECOND
+from hub.web.requests import PageRequest
 from office.documents.access import findable, reader_of, select_versions
 from office.documents.intake.agenda import points_of, store_agenda
 from office.documents.intake.archives import Piece, size_refusal
@@ -26,12 +27,6 @@ from office.kit.files.tables import uploads
 from office.kit.files.uploads import error_response, start_upload
 from office.kit.formats import parse_id
 from office.session.access import SessionContext, get_session
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 STALLED = 20 * SECOND
 

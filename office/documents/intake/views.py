@@ -4,15 +4,17 @@ An arrival is a file that was handed in for a session. Its stage says how far it
 a tab of the page, which lists the files in some stages.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
 from urllib.parse import urlencode
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 from starlette.responses import Response
 
 from db.engine import write
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.documents.access import findable, reader_of, select_versions
 from office.documents.intake import upload_views
 from office.documents.intake.agenda import points_of
@@ -46,13 +48,6 @@ from office.kit.rendering import render
 from office.kit.sessions import next_session
 from office.kit.today import Todo
 from office.session.access import SessionContext, get_session
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
 
 # The first that has any files opens by itself.
 VIEWS = {

@@ -4,12 +4,13 @@ Notes are stored sealed, that is encrypted. Ink is what the person drew on a pag
 """
 
 from itertools import groupby
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, json
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.documents.access import SHELF, readable_in_meeting, reader_of
 from office.documents.notes.notebook import Notebook
 from office.documents.notes.tables import notes
@@ -21,12 +22,6 @@ from office.kit.download import download, make_file
 from office.kit.files.content import read_stored_file
 from office.kit.formats import parse_id
 from office.kit.responses import json_errors
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 MOST_PICTURES = 60  # further ink is drawn on white
 

@@ -6,24 +6,18 @@ note that belongs to no document.
 """
 
 import secrets
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import json
-from sqlalchemy import exists, func, or_, select
+from sqlalchemy import ColumnElement, Connection, Select, exists, func, or_, select
 
+from hub.auth.keys import Key
 from hub.errors import UserError
-from office.documents.access import SHELF, not_withheld, once_issued
+from office.documents.access import SHELF, Reader, not_withheld, once_issued
 from office.documents.notes.rules import outcome
-from office.documents.notes.shapes import Saved
+from office.documents.notes.shapes import Edit, Saved
 from office.documents.notes.tables import notes
 from office.documents.tables import documents, openings, versions
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, Select
-
-    from hub.auth.keys import Key
-    from office.documents.access import Reader
-    from office.documents.notes.shapes import Edit
 
 # Of one person in one session; the speeches of all sessions count as one more.
 MOST_NOTES = 2000

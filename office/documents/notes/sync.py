@@ -3,26 +3,22 @@
 A revision is a number that rises with each save. Notes are stored sealed, that is encrypted.
 """
 
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 from msgspec import DecodeError, Meta, Raw, Struct, json
-from sqlalchemy import func
+from sqlalchemy import Connection, func
+from starlette.responses import Response
 
 from db.engine import write
 from hub.errors import NotFound, UserError
 from hub.web.rendering import error_message
+from hub.web.requests import PageRequest
 from office.documents.access import reader_of
 from office.documents.notes.notebook import Notebook
 from office.documents.notes.shapes import Edit, Id, Revision
 from office.documents.notes.tables import notes
 from office.documents.tables import documents
 from office.kit.responses import json_errors, json_response
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 MOST_EDITS = 20  # at a time: all writers of the office wait meanwhile
 

@@ -6,17 +6,20 @@ is a few pages in one response.
 
 import secrets
 import time
+from collections.abc import Iterable, Iterator, Sequence
 from threading import Lock
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import json
 from sqlalchemy import select
 from starlette.responses import Response
 
 from hub.auth import offline_keys
+from hub.auth.keys import Key
 from hub.errors import NotFound
 from hub.meeting.state.meeting import Meeting
 from hub.web.rendering import with_cookies
+from hub.web.requests import PageRequest
 from hub.web.users import set_copies_cookie
 from office.documents.access import readable, reader_of, version_for
 from office.documents.offline import rules
@@ -28,12 +31,6 @@ from office.kit.formats import parse_id
 from office.kit.responses import json_errors, json_response
 from office.kit.sessions import screen_session
 from office.roster.partings import list_partings
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-
-    from hub.auth.keys import Key
-    from hub.web.requests import PageRequest
 
 PACK = 4  # pages: about half a megabyte
 AT_ONCE = 6

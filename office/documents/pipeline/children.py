@@ -1,7 +1,8 @@
 """The child process that parses a document, and the errors that its failures become."""
 
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from typing import IO, TYPE_CHECKING
+from typing import IO
 
 from msgspec import msgpack
 
@@ -10,10 +11,6 @@ from office.documents import rendering
 from office.documents.rendering.messages import ENDED_FROM_OUTSIDE, Answer, receive, send
 from office.kit import processes
 from office.kit.jobs import Retry
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
 
 MEMORY = 1024 << 20
 SECONDS = 300  # for one task, such as a page, at the worker's low priority

@@ -1,15 +1,10 @@
 """Builds a table of contents from headings such as "Chương I" and "Điều 3"."""
 
 import re
+from collections.abc import Iterable, Iterator
 from itertools import islice
-from typing import TYPE_CHECKING
 
-from office.documents.content import Heading
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from office.documents.content import Word
+from office.documents.content import Heading, Word
 
 MOST, LONGEST = 1000, 120
 _NUMBER = r"(\d+[a-zđ]?|[IVXLC]+)"

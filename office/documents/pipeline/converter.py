@@ -7,18 +7,15 @@ encodings.
 
 import re
 import shutil
-from typing import IO, TYPE_CHECKING, NamedTuple
+from collections.abc import Callable
+from typing import IO, NamedTuple
 
 from hub.errors import UserError
 from office.documents.content import Remark
 from office.documents.pipeline import libre_office, parts
+from office.documents.pipeline.children import DocumentParser
 from office.documents.rendering.messages import Survey
 from office.documents.rendering.packages import PreparedPackage
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from office.documents.pipeline.children import DocumentParser
 
 PHOTOS = ("png", "jpg", "gif", "tif", "webp", "heic")
 # The part of LibreOffice that opens each type.

@@ -5,15 +5,16 @@ with passages blacked out.
 """
 
 import logging
-from typing import TYPE_CHECKING
+from collections.abc import Collection
 
 from msgspec import Struct, to_builtins
-from sqlalchemy import bindparam, select
+from sqlalchemy import Connection, Engine, bindparam, select
 
 from db.engine import write
 from hub.auth.audit import ActingUser
 from hub.auth.service import MINUTE
 from hub.clock import machine_time
+from hub.settings import Settings
 from office.documents.content import Remark
 from office.documents.dossiers.bundle.storage import drop_bundles
 from office.documents.notes.tables import notes
@@ -32,13 +33,6 @@ from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.tables import jobs
 from office.kit.pieces import pieces
 from office.kit.registry import secrecy_slices
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Connection, Engine
-
-    from hub.settings import Settings
 
 log = logging.getLogger(__name__)
 

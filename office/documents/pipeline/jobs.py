@@ -6,13 +6,14 @@ that parses them. A job's lease is its worker's right to run it, which is lost i
 cancelled.
 """
 
+from collections.abc import Iterator
 from contextlib import AbstractContextManager, closing, contextmanager, suppress
 from io import BytesIO
 from itertools import chain
 from time import monotonic
-from typing import IO, TYPE_CHECKING
+from typing import IO
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 from sqlalchemy.exc import NoResultFound
 
 from db.engine import write
@@ -30,19 +31,12 @@ from office.documents.rendering.messages import RenderedPage, Survey
 from office.documents.tables import pages, renditions
 from office.kit.database.records import fetch_first
 from office.kit.files import viruses
-from office.kit.jobs import Retry
+from office.kit.jobs import Job, Retry
+from office.kit.jobs.args import RenditionArgs
 from office.kit.jobs.kinds import Interrupted
 from office.kit.jobs.queue import give_way
 from office.kit.notices import notify
 from office.kit.registry import job_kinds
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from office.kit.jobs import Job
-    from office.kit.jobs.args import RenditionArgs
 
 TURN_SECONDS = 20.0  # then other jobs go first: two long scans would hold up the whole office
 

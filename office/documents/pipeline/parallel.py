@@ -2,18 +2,14 @@
 
 import os
 from collections import deque
+from collections.abc import Generator, Iterator, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import ExitStack
 from queue import SimpleQueue
-from typing import TYPE_CHECKING
 
 from office.documents.pipeline.children import SECONDS, DocumentParser, start_parser
+from office.documents.pipeline.converter import Workspace
 from office.documents.rendering.messages import RenderedPage, Survey
-
-if TYPE_CHECKING:
-    from collections.abc import Generator, Iterator, Sequence
-
-    from office.documents.pipeline.converter import Workspace
 
 MAX_PROCESSES = 4  # each needs up to 300 MB with its tesseract
 MIN_PAGES = 2  # left after the first scanned one; fewer do not repay the start of a process

@@ -1,13 +1,14 @@
 """Queues the job that makes a file's rendition, its PDF and page pictures, or queues it again."""
 
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import to_builtins
-from sqlalchemy import exists, func, select
+from sqlalchemy import Connection, Select, exists, func, select
 
 from hub.auth.keys import load_key
 from hub.errors import UserError
+from hub.settings import Settings
 from office.documents.content import Remark
 from office.documents.pipeline.parts import OCR, missing_parts
 from office.documents.pipeline.tables import unfinished
@@ -16,11 +17,6 @@ from office.documents.tables import pages, renditions
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
 from office.kit.jobs.args import RenditionArgs
 from office.kit.jobs.tables import ACTIVE, jobs
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Select
-
-    from hub.settings import Settings
 
 PASSWORD_KEYS = ("pipeline.password", "pipeline.wrong_password")  # the right password mends these
 # Failures that lie in the file, or that nobody can mend here: another try ends the same way.

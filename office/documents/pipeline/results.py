@@ -4,29 +4,22 @@ Together they are its rendition. A remark is a message to the clerk about a file
 with its values.
 """
 
+from collections.abc import Iterator
 from itertools import chain, pairwise
-from typing import TYPE_CHECKING
 
 from msgspec import to_builtins
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
-from office.documents.content import Remark, Word, page_list
+from office.documents.content import Heading, Remark, Word, page_list
 from office.documents.fulltext.tables import page_terms
 from office.documents.page_tiles import delete_tiles
 from office.documents.pipeline.contents import contents_of
 from office.documents.pipeline.tables import RenditionWork, unfinished
 from office.documents.redaction.remarks import audit_findings
+from office.documents.rendering.messages import RenderedPage
 from office.documents.tables import pages, renditions
 from office.kit.database.records import fetch_one
 from office.kit.search.index import index
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from office.documents.content import Heading
-    from office.documents.rendering.messages import RenderedPage
 
 
 def note_pdf(

@@ -4,19 +4,15 @@ A page that hides something is replaced by its picture, taken from the file's re
 pages. A remark is a message to the clerk about a file: a translation key with its values.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection, Mapping, Sequence
 
 from office.documents.content import Area, Findings, Hidden, Remark
 from office.documents.page_tiles import tile_rows
+from office.documents.pipeline.children import DocumentParser
 from office.documents.queries import get_page
 from office.documents.redaction import remarks
 from office.kit.files.content import read_stored_file
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping, Sequence
-
-    from office.documents.pipeline.children import DocumentParser
-    from office.kit.jobs import Job
+from office.kit.jobs import Job
 
 
 def clean(

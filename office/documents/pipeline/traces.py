@@ -2,9 +2,9 @@
 
 import json
 import re
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import Text, func, or_, select, text
+from sqlalchemy import Column, Connection, Engine, Text, func, or_, select, text
 
 from db.engine import truncate_wal, write
 from db.postgres import OFFICE_WAIT_MS
@@ -14,9 +14,6 @@ from office.kit.files.tables import files, uploads
 from office.kit.jobs import Retry
 from office.kit.jobs.tables import jobs
 from office.kit.notices.tables import notice
-
-if TYPE_CHECKING:
-    from sqlalchemy import Column, Connection, Engine
 
 NO_NAME = "…"
 MERGE_PAGES = 250  # of a full-text index in one transaction: 1 MB

@@ -3,24 +3,19 @@
 The bench is a `Workspace`: two temporary files and the child process that parses them.
 """
 
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from tempfile import TemporaryFile
-from typing import IO, TYPE_CHECKING
+from typing import IO
 
-from sqlalchemy import select
+from sqlalchemy import Engine, select
 
+from hub.settings import Settings
 from office.documents.pipeline.children import start_parser
 from office.documents.pipeline.converter import Workspace
 from office.kit.files.content import save_file, storage_key
 from office.kit.files.store import open_store, require_disk_space, store_errors
 from office.kit.files.tables import files
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
 
 
 @contextmanager

@@ -6,12 +6,9 @@ A chart has no words, yet the hall display must show it.
 import io
 import re
 import threading
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 from office.documents.content import GRID
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
 
 Rows = tuple[tuple[int, int], ...]
 

@@ -1,13 +1,10 @@
 """Decides what may be shown on the hall's screens: only what everybody in the session may read."""
 
-from typing import TYPE_CHECKING
+from sqlalchemy import Engine
 
 from hub.meeting.people import Role
 from office.documents.access import Reader, readable, select_versions
 from office.documents.tables import versions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Engine
 
 
 def least_privileged_reader(session: int, closed_item: str | None = None) -> Reader:

@@ -1,7 +1,6 @@
 """The routes for presenting. A display gets only the page that is now being presented."""
 
 import secrets
-from typing import TYPE_CHECKING
 
 from starlette.responses import Response
 
@@ -9,21 +8,19 @@ from hub.errors import NotFound, UserError
 from hub.meeting.base import HALL, HUB_ACTOR, CommandContext
 from hub.meeting.conditions import business_room
 from hub.meeting.sitting.presentations import Present, capacity_of
+from hub.web.requests import PageRequest
 from hub.web.users import csrf_token
 from office.documents.access import readable, reader_of, version_for
 from office.documents.page_responses import described_page, picture_of
 from office.documents.presenting.presentable import least_privileged_reader
 from office.documents.queries import find_page
 from office.documents.shelf.lists import shelf_of
+from office.documents.tables import RenditionPage, VersionWithOutline
 from office.kit.formats import parse_id
 from office.kit.responses import json_errors, json_response
 from office.kit.sessions import screen_session
 from office.kit.shortcuts import or_404
 from office.session.access import command_context
-
-if TYPE_CHECKING:
-    from hub.web.requests import PageRequest
-    from office.documents.tables import RenditionPage, VersionWithOutline
 
 
 @json_errors

@@ -5,7 +5,7 @@ page pictures made from one uploaded file. A remark is a message to the clerk ab
 translation key with its values.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import to_builtins
 from sqlalchemy import select
@@ -16,9 +16,7 @@ from office.documents.redaction.copies import set_copy
 from office.documents.redaction.tables import audits
 from office.documents.tables import renditions
 from office.kit.database.records import Record, fetch_first
-
-if TYPE_CHECKING:
-    from office.kit.jobs import Job
+from office.kit.jobs import Job
 
 UNCHECKED = (
     select(*renditions.c["id", "source", "pdf", "remarks"])

@@ -5,10 +5,10 @@ rendition is the PDF and the page pictures made from one uploaded file.
 """
 
 from collections import defaultdict
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from msgspec import convert
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.engine import write
 from hub.errors import UserError
@@ -20,11 +20,6 @@ from office.documents.tables import renditions
 from office.kit.database.records import fetch_first
 from office.kit.jobs import Job, JobKind, Retry
 from office.kit.jobs.args import RenditionArgs
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection
 
 
 def copy_of(connection: Connection, rendition: int) -> PublicCopy | None:

@@ -5,24 +5,19 @@ remark is a message to the clerk about a file: a translation key with its values
 `Workspace`: two temporary files and the child process that parses them.
 """
 
+from collections.abc import Callable
 from time import monotonic
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Engine
 
 from hub.errors import UserError
+from hub.settings import Settings
 from office.documents.content import Findings, Hidden, Remark
 from office.documents.pipeline import workspace
 from office.documents.pipeline.converter import OFFICE, Workspace, convert
 from office.documents.redaction import remarks
 from office.documents.rendering.messages import Survey
-from office.kit.jobs import Retry
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
-    from office.kit.jobs import Job
+from office.kit.jobs import Job, Retry
 
 ATTACHMENT_SECONDS = 45  # a clerk waits for the page
 

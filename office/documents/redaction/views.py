@@ -4,14 +4,17 @@ The result is the public copy, the PDF that the public gets. Blacking out breaks
 signature, so the clerk may publish a signed original instead.
 """
 
+from collections.abc import Iterator
 from pathlib import PurePath
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, select
+from starlette.responses import Response
 
 from db.engine import write
 from hub.catalogue import LANGUAGES, text
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.documents.access import findable, reader_of, version_for
 from office.documents.content import GRID, Word
 from office.documents.dossiers.paths import READ, item_path, public_copy_path, read_path
@@ -32,14 +35,6 @@ from office.kit.jobs.display import describe
 from office.kit.jobs.queue import latest_job
 from office.kit.rendering import render
 from office.kit.roles import RECORD_KEEPERS
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import ColumnElement, Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 PATH = f"{READ}/public-copy"
 SIDES = ("left", "top", "width", "height")

@@ -7,20 +7,17 @@ field. A secrecy stamp, such as "MẬT", marks a state secret.
 import ctypes
 import re
 import unicodedata
+from collections.abc import Callable
 from contextlib import ExitStack, closing
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+import pypdfium2 as pdfium
 from pypdfium2 import raw
 
 from office.documents.rendering.appearances import Appearances, Style, rect_of
 from office.documents.rendering.layout import Box
 from office.documents.rendering.stamps import has_stamp
 from office.documents.rendering.text_layer import upright_matrix
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    import pypdfium2 as pdfium
 
 MOST_ANNOTATIONS = 5000  # of one page
 MOST_OPTIONS = 5000

@@ -5,15 +5,13 @@ recognised by the names of their fonts.
 """
 
 import re
-from typing import IO, TYPE_CHECKING, Any, NamedTuple
+from collections.abc import Iterator
+from typing import IO, Any, NamedTuple
 
 from lxml import etree
 
 from office.kit.old_fonts import Passage, Run, to_unicode
 from office.kit.old_fonts.encodings import encoding_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 Element = Any  # lxml has no types
 _ODF = "{{urn:oasis:names:tc:opendocument:xmlns:{}:1.0}}".format

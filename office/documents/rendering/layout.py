@@ -1,12 +1,10 @@
 """Puts words into lines and lines into paragraphs, by where they stand on the upright page."""
 
 import re
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
 
 from office.documents.content import GRID, Word
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
 
 _NUMBER = r"(\d{1,2}(\.\d+)*\.|[a-zđ]\)|[IVX]+\.|[-–+•*✓☐])"
 _BEGINNING = re.compile(rf"({_NUMBER}|Điều \d+\w?[.:]) \S")

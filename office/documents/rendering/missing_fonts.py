@@ -3,18 +3,13 @@
 No machine has those fonts any more.
 """
 
-from typing import TYPE_CHECKING
-
+import pypdfium2 as pdfium
 from PIL import Image, ImageDraw, ImageFont
 from pypdfium2 import raw
 
+from office.documents.rendering.layout import Line
 from office.documents.rendering.text_layer import font_name
 from office.kit.old_fonts.encodings import encoding_of
-
-if TYPE_CHECKING:
-    import pypdfium2 as pdfium
-
-    from office.documents.rendering.layout import Line
 
 SIZE = 64  # at which a word is drawn before it is fitted into its box
 

@@ -6,19 +6,15 @@ that may be a letter drawn as a shape.
 
 import ctypes
 import math
+from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import cached_property
-from typing import TYPE_CHECKING
 
+import pypdfium2 as pdfium
 from pypdfium2 import raw
 
 from office.documents.rendering.layout import Box, Line
 from office.documents.rendering.text_layer import upright_matrix
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    import pypdfium2 as pdfium
 
 DEPTH = 8  # a flattened signature has its image five forms deep
 M_SEGMENTS = 12  # the outline of an "M" has at least so many

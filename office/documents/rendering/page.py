@@ -7,8 +7,8 @@ old Vietnamese font encodings.
 
 from contextlib import nullcontext
 from io import BytesIO
-from typing import TYPE_CHECKING
 
+import pypdfium2 as pdfium
 from PIL import Image
 
 from office.documents.rendering import ocr, pictures, scans
@@ -21,11 +21,7 @@ from office.documents.rendering.objects import PageObjects
 from office.documents.rendering.stamps import has_stamp
 from office.documents.rendering.text_layer import in_unicode, lines_on
 from office.documents.rendering.tiles import tile_scale, tiles_of
-
-if TYPE_CHECKING:
-    import pypdfium2 as pdfium
-
-    from office.kit.old_fonts import Passage
+from office.kit.old_fonts import Passage
 
 OCR_SIDES = (2339, 3508)  # A4's long side at 200 and 300 dpi
 A4_INCHES = 11.69

@@ -5,9 +5,10 @@ from which old Vietnamese encodings are recognised.
 """
 
 import re
+from collections.abc import Iterator
 from contextlib import closing
 from itertools import islice
-from typing import IO, TYPE_CHECKING
+from typing import IO
 
 import pypdfium2 as pdfium
 from msgspec.structs import replace
@@ -17,17 +18,13 @@ from hub.errors import UserError
 from office.documents.content import GRID, Heading
 from office.documents.rendering.annotations import flatten
 from office.documents.rendering.geometry import annotation_areas, draw_bar
+from office.documents.rendering.layout import Box
 from office.documents.rendering.messages import RenderedPage, Survey
 from office.documents.rendering.page import process_page
 from office.documents.rendering.stamps import has_stamp
 from office.documents.rendering.text_layer import in_unicode, lines_on, passage_of
 from office.documents.rendering.visibility import Visibility
 from office.kit.old_fonts import Passage, Run, to_unicode
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from office.documents.rendering.layout import Box
 
 MOST_PAGES = 3000
 MOST_BOOKMARKS = 1000

@@ -4,8 +4,8 @@ Nothing else of the old one is kept.
 """
 
 import math
+from collections.abc import Sequence
 from io import BytesIO
-from typing import TYPE_CHECKING
 
 from fpdf import FPDF
 from fpdf.enums import TextMode
@@ -13,9 +13,6 @@ from PIL import Image
 
 from office.documents.content import GRID, Area, Word
 from office.kit.fonts import font_path, supported_characters
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
 
 MARK = "BẢN SAO đã lược bỏ một số thông tin, không có chữ ký số · Redacted COPY, not signed"
 MARK_HEIGHT = 14  # points

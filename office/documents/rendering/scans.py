@@ -7,14 +7,14 @@ shapes of the size of letters or words.
 import re
 from typing import TYPE_CHECKING
 
+from PIL import Image
+
 from office.documents.rendering import pictures
 from office.documents.rendering.layout import Line, join_boxes
 from office.documents.rendering.shapes import print_on
 from office.kit.old_fonts import readable_words
 
 if TYPE_CHECKING:
-    from PIL import Image
-
     from office.documents.rendering.objects import PageObjects
 
 FEW_WORDS = 60  # a digital signature or a scanner's footer, not the page's text

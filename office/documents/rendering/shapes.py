@@ -5,12 +5,11 @@ A mask is a grey picture whose pixels are zero where there is no ink.
 
 import re
 from bisect import bisect_left
+from collections.abc import Iterator
 from operator import itemgetter
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-
     from PIL import Image
 
 Area = tuple[int, int, int, int]

@@ -5,16 +5,13 @@ picture of one line.
 """
 
 from itertools import islice, pairwise
-from typing import TYPE_CHECKING
 
 from PIL import Image, ImageOps
 
 from office.documents.rendering import ocr
 from office.documents.rendering.layout import Box, join_boxes
+from office.documents.rendering.shapes import Area
 from office.documents.rendering.stamps import has_stamp
-
-if TYPE_CHECKING:
-    from office.documents.rendering.shapes import Area
 
 SMALLEST = 12  # the height of a capital of 8 points, in pixels
 LEAST_INK = 0.09

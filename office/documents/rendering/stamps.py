@@ -5,12 +5,8 @@ A stamp gives one of three levels of state secret: "MẬT", "TỐI MẬT" or "TU
 
 import re
 import unicodedata
-from typing import TYPE_CHECKING
 
-from office.documents.rendering.layout import Box, join_boxes
-
-if TYPE_CHECKING:
-    from office.documents.rendering.layout import Line
+from office.documents.rendering.layout import Box, Line, join_boxes
 
 _TYPED = re.compile("(TUYỆT|TỐI)?MẬT")
 # OCR confuses accents. "MẶT" and "MẤT" are everyday words, so they count only in a frame.

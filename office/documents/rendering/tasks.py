@@ -8,11 +8,11 @@ from typing import IO, TYPE_CHECKING, Any
 
 from office.documents.content import Area, Findings, Word
 from office.documents.rendering import packages, photos
+from office.documents.rendering.messages import RenderedPage, Survey
 from office.documents.rendering.pdf import Pdf, unlock
 
 if TYPE_CHECKING:
     from office.documents.rendering.cleaning.pdf import Cleaner
-    from office.documents.rendering.messages import RenderedPage, Survey
 
 
 class Tasks:

@@ -9,8 +9,9 @@ import ctypes
 import math
 import re
 import unicodedata
+from collections.abc import Iterator
 from itertools import groupby
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 import pypdfium2 as pdfium
 from pypdfium2 import raw
@@ -20,9 +21,6 @@ from office.kit.old_fonts import Passage, Run, to_unicode
 from office.kit.old_fonts.encodings import DECODED, TCVN3, encoding_of
 from office.kit.word_text.indices import LOWERED, RAISED, shifted
 from office.kit.word_text.symbols import decode_printed
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 MOST_LETTERS = 100_000  # of one page
 # In heights of a letter. pdfium guesses spaces between the letters of a spaced heading too.

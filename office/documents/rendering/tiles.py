@@ -2,19 +2,15 @@
 
 import math
 from io import BytesIO
-from typing import TYPE_CHECKING
 
 import pypdfium2 as pdfium
+from PIL import Image
 from pypdfium2 import raw
 
 from office.documents.rendering import pictures
+from office.documents.rendering.layout import Line
 from office.documents.rendering.missing_fonts import repaint
-
-if TYPE_CHECKING:
-    from PIL import Image
-
-    from office.documents.rendering.layout import Line
-    from office.documents.rendering.objects import PageObjects
+from office.documents.rendering.objects import PageObjects
 
 TILE = 1024  # its longest side, in pixels
 MAP_SCALE = 2.5  # pixels a point, so a label of 6 points has 15

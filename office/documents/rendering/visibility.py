@@ -10,10 +10,11 @@ in drawing order.
 import ctypes
 import unicodedata
 from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import closing
 from functools import cached_property
 from itertools import groupby
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 import pypdfium2 as pdfium
 from PIL import Image, ImageChops, ImageFilter, ImageStat
@@ -30,9 +31,6 @@ from office.documents.rendering.geometry import (
     share_within,
 )
 from office.documents.rendering.text_layer import MOST_LETTERS, upright_matrix
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
 
 SCALE, LONGEST_SIDE = 1.25, 3000  # pixels for a point, and of a whole page
 FAINT = 12  # of 255: a smaller difference in shade can't be read

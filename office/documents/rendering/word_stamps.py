@@ -9,8 +9,10 @@ Vietnamese encodings are decoded.
 
 import re
 import struct
+from collections.abc import Iterator
 from contextlib import suppress
-from typing import IO, TYPE_CHECKING
+from typing import IO
+from xml.etree.ElementTree import Element
 from zipfile import ZipFile
 
 from office.documents.rendering.stamps import has_stamp_in_text, is_secret_watermark
@@ -18,17 +20,11 @@ from office.kit.old_fonts import Passage, Run, to_unicode
 from office.kit.old_fonts.encodings import DECODED
 from office.kit.tables.formats import DAMAGED
 from office.kit.tables.formats.docx import margins_of, paragraph_reader
-from office.kit.tables.formats.docx_paragraphs import find_nearest
+from office.kit.tables.formats.docx_paragraphs import Paragraphs, find_nearest
 from office.kit.tables.formats.docx_printed import as_printed
 from office.kit.tables.formats.markup import child
 from office.kit.tables.formats.package import Package
 from office.kit.tables.problems import Unreadable
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from xml.etree.ElementTree import Element
-
-    from office.kit.tables.formats.docx_paragraphs import Paragraphs
 
 _WORD_ART = re.compile(rb"textpath|prstTxWarp prst=.(?!textNoShape)")
 _FONT = re.compile(r"font-family:\s*[\"']?([^\"';]+)")

@@ -4,13 +4,16 @@
 council's drafts that it appraises, that is, examines before the session.
 """
 
+from collections.abc import Mapping
 from itertools import groupby
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Connection, func, select
 
+from hub.web.users import Site
 from office.documents.access import (
     SHELF,
+    Reader,
     readable,
     readable_in_meeting,
     select_versions,
@@ -21,14 +24,6 @@ from office.documents.compare.summary import changes_of
 from office.documents.rules import Kind, State
 from office.documents.tables import VersionDetails, openings, paper_items, renditions, versions
 from office.kit.database.records import fetch_all, fetch_first
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.web.users import Site
-    from office.documents.access import Reader
 
 FACTS = ("item", "kind", "day", "title", "body", "offline")
 

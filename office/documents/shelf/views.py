@@ -4,14 +4,15 @@ Each checks again that the user may read the version.
 """
 
 from pathlib import PurePath
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 from starlette.responses import Response
 
 from db.engine import write
 from hub.errors import NotFound, UserError
 from hub.web.rendering import error_message
+from hub.web.requests import PageRequest
 from hub.web.users import csrf_token
 from office.documents.access import findable, reader_of, select_versions, to_appraise, version_for
 from office.documents.compare.summary import stored_places
@@ -24,11 +25,6 @@ from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.responses import compressed_json, json_errors, json_response
 from office.kit.shortcuts import or_404
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
 
 
 @json_errors

@@ -1,13 +1,11 @@
 """Which element holds which field, in the order of writing. Reader and writer both follow it."""
 
+from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from office.exchange.edxml import messages, values
 from office.exchange.edxml.values import BIT, COUNT, DAY, IDENTIFIER, MOMENT, TEXT, Spelling
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
 
 
 class Field(NamedTuple):

@@ -7,20 +7,15 @@ bodies.
 
 import re
 from collections import defaultdict
-from typing import TYPE_CHECKING
+from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from office.exchange.organs.tables import DirectoryEntry, organs
 from office.kit.council.profile import current_profile
 from office.kit.database.records import fetch_all
 from office.kit.tables.words import normalize_text
 from office.official.texts import territory_of
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
 
 SHORT = {"uy ban nhan dan": "ubnd", "hoi dong nhan dan": "hdnd", "mat tran to quoc": "mttq"}
 PURPOSE = re.compile(r"\((?:để|đ/|b/c|báo cáo)[^)]*\)", re.IGNORECASE)

@@ -5,21 +5,26 @@ exchange. The province sends statuses, which say that it arrived or was refused,
 answer or return it; a higher `revision` is newer.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
-from office.exchange.edxml.messages import Organ
+from office.exchange.edxml.messages import Document, Organ, Status
 from office.exchange.edxml.statuses import RECALLS, StatusCode, moves_forward
-from office.exchange.level_messages import PassedPetition, make_document, queue_data
+from office.exchange.level_messages import (
+    PassedAnswer,
+    PassedPetition,
+    Reply,
+    make_document,
+    queue_data,
+)
 from office.exchange.levels import Relation, is_listed_as, superior_of
 from office.exchange.passing.tables import PetitionPass, passes
 from office.exchange.tables import State as PackageState
+from office.kit.changes import Change
 from office.kit.confirm import MAX_REASON_LENGTH
 from office.kit.council.profile import current_profile
 from office.kit.council.workspace import COUNCIL_WORK
@@ -34,13 +39,6 @@ from office.petitions.evaluation.operations import answers_to, give_back
 from office.petitions.likeness.lineage import is_free
 from office.petitions.rules import HAS_ANSWER, WITH_BODY, Level, State, deadline_code
 from office.petitions.tables import Petition, PetitionAnswer, answers
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.exchange.edxml.messages import Document, Status
-    from office.exchange.level_messages import PassedAnswer, Reply
-    from office.kit.changes import Change
 
 
 def may_pass(petition: Petition) -> bool:

@@ -4,11 +4,12 @@ Both travel as packages, the messages of the document exchange. An arrival is th
 petition to the package in which it came.
 """
 
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import date
 from hashlib import sha256
-from typing import TYPE_CHECKING
 
 import msgspec
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.engine import chunked
 from hub.catalogue import text
@@ -18,6 +19,7 @@ from office.exchange.edxml.messages import DocumentReference, Organ
 from office.exchange.edxml.statuses import StatusCode
 from office.exchange.level_messages import (
     PassedAnswer,
+    PassedPetition,
     Reply,
     make_document,
     next_revision,
@@ -28,6 +30,7 @@ from office.exchange.outbox import send_status
 from office.exchange.passing.tables import PetitionArrival, arrivals
 from office.exchange.tables import InboxMessage, inbox
 from office.exchange.tables import State as PackageState
+from office.kit.changes import Change
 from office.kit.council.profile import module_on
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.tables.cells import format_value, tidy
@@ -38,15 +41,6 @@ from office.petitions.meetings.store import round_under_way
 from office.petitions.rules import Level, Result, Source, State
 from office.petitions.tables import Petition, PetitionAnswer, answers, petitions
 from office.privacy.reporters import mask_personal_data
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.exchange.level_messages import PassedPetition
-    from office.kit.changes import Change
 
 ARRIVALS = select(
     arrivals,

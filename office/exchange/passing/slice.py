@@ -1,6 +1,6 @@
 """Registers the pages that pass a petition up or return it, and the hook that replies."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection
 
 from sqlalchemy import select
 
@@ -11,17 +11,13 @@ from office.exchange.passing import views
 from office.exchange.passing.province import reply_to_changes
 from office.exchange.passing.tables import arrivals, passes
 from office.exchange.tables import InboxMessage, inbox, outbox
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.hooks import Section, Slot
 from office.kit.slice import Page, Slice
 from office.kit.subjects import Subject
 from office.petitions.permissions import KEEP
 from office.petitions.store import PATH
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from office.kit.changes import Change
 
 
 def erase_petitions(tx: Change, subjects: Collection[str]) -> None:

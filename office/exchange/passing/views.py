@@ -4,16 +4,19 @@ A commune passes a petition up to its province, which may send it back. It trave
 message of the document exchange. `subject` is the petition's key, such as `petition:12`.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.exchange.levels import superior_of
 from office.exchange.outbox import send_again
 from office.exchange.passing import commune, province
 from office.exchange.tables import Fault, outbox
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.confirm import confirm_action
 from office.kit.council.profile import module_on
 from office.kit.database.records import Record, fetch_first
@@ -26,15 +29,8 @@ from office.petitions import store
 from office.petitions.importing.forms import LONGEST
 from office.petitions.permissions import KEEP, READ
 from office.petitions.store import get_petition
+from office.petitions.tables import Petition
 from office.privacy.detection import require_confirmation
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.petitions.tables import Petition
 
 
 class PassForm(Form):

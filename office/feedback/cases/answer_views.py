@@ -6,35 +6,28 @@ the lead's paper answer (`on_paper`). Proof is a photo of the finished work. `ac
 that the visitor's body no longer leads the case.
 """
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from hub.web.security import WITH_POSITION
 from office.feedback import answers as feedback_answers
 from office.feedback import dispatch, reopening, store
 from office.feedback.cases import proof
 from office.feedback.cases.drafts import VisibleAnswers
-from office.feedback.cases.forms import DECLINED
-from office.feedback.cases.roles import get_access
+from office.feedback.cases.forms import DECLINED, AnswerForm
+from office.feedback.cases.roles import CaseAccess, get_access
 from office.feedback.photos.storage import photos_of
 from office.feedback.positions import public_position
 from office.feedback.rules import AnswerState, State, Step
 from office.feedback.tables import CaseAnswer, answers, photos
 from office.kit.acts import is_resubmission, run_idempotent
-from office.kit.changes import change, revisions
+from office.kit.changes import Change, change, revisions
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.tables.cells import format_value as day_written
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.feedback.cases.forms import AnswerForm
-    from office.feedback.cases.roles import CaseAccess
-    from office.kit.changes import Change
 
 
 def page(

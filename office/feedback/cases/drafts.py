@@ -5,23 +5,17 @@ that must answer. The centre is the staff who screen reports and check the answe
 means that the visitor's body no longer leads the case.
 """
 
-from typing import TYPE_CHECKING
+from sqlalchemy import Connection, select
 
-from sqlalchemy import select
-
+from hub.web.requests import PageRequest
 from office.feedback import answers as feedback_answers
 from office.feedback import store
 from office.feedback.cases.forms import DECLINED, AnswerForm
+from office.feedback.cases.roles import CaseAccess
 from office.feedback.rules import AnswerState
 from office.feedback.tables import CaseAnswer, answers, photos
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.feedback.cases.roles import CaseAccess
-    from office.kit.changes import Change
 
 
 class VisibleAnswers:

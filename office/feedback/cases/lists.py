@@ -5,12 +5,14 @@ answer. The centre is the staff who screen reports and check the answers. A case
 was answered without a photo or the reporter's confirmation.
 """
 
+from collections.abc import Iterator, Sequence
+from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING
 
-from sqlalchemy import Select, exists, func, select
+from sqlalchemy import ColumnElement, Connection, Select, exists, func, select
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.assignments.kinds import Worklist
 from office.feedback.cases.proof import UNPROVEN
 from office.feedback.permissions import ANSWER, READ, SCREEN
@@ -21,18 +23,10 @@ from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import fetch_all
 from office.kit.rights import actor_of, may, permitted
 from office.kit.search.index import MAX_HITS
+from office.kit.search.rules import Query
 from office.kit.search.sources import Hit, joined
 from office.kit.tables.words import normalize_text
 from office.kit.today import Todo
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.search.rules import Query
 
 C = cases.c
 VIEWS = {

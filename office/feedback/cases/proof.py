@@ -5,28 +5,22 @@ that must answer. The centre is the staff who screen reports and check the answe
 `covered` is the copy that the centre has approved, with faces and number plates painted over.
 """
 
+from collections.abc import Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
-from sqlalchemy import exists, select
+from sqlalchemy import Connection, exists, select
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.feedback import answers as feedback_answers
 from office.feedback import notifications, store
 from office.feedback.intake import add_photos
 from office.feedback.photos.storage import awaits_review, store_photo
 from office.feedback.rules import AnswerState, State, Step, metres
 from office.feedback.tables import CaseAnswer, CasePhoto, FeedbackCase, answers, cases, photos
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.files.content import read_stored_file
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 MOST_PHOTOS = 6  # for one answer
 MOST_COMPARED = 20  # of the reporters' photos

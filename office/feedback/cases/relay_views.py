@@ -4,9 +4,11 @@ The centre is the staff who screen reports and check the answers. The lead is th
 must answer. It never sees the reporter's own words.
 """
 
-from typing import TYPE_CHECKING
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.feedback import additions, notifications, store
 from office.feedback.cases.forms import RelayForm
 from office.feedback.cues import warnings_in
@@ -14,17 +16,11 @@ from office.feedback.permissions import SCREEN
 from office.feedback.rules import Step
 from office.feedback.screening.action_views import last_step_id
 from office.feedback.screening.queries import ReporterTexts, get_permitted_case
+from office.feedback.tables import FeedbackCase
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.formats import parse_id
 from office.kit.rendering import render
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.feedback.tables import FeedbackCase
-    from office.kit.changes import Change
 
 
 def page(request: PageRequest) -> Response:

@@ -5,26 +5,23 @@ opens one case without an account. `on_paper` means that the office's staff ente
 the agency.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable
+from typing import Any
+
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.feedback import answers, dispatch, store
 from office.feedback.cases.forms import ExtensionForm, NotOursForm, QuestionForm
 from office.feedback.cases.roles import get_access
 from office.feedback.rules import days_late
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
+from office.kit.forms import Form
 from office.kit.rendering import render
 
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.forms import Form
-
-    Work = Callable[[Change, int, dict[str, Any]], None]
+type Work = Callable[[Change, int, dict[str, Any]], None]
 
 
 ACTS: dict[str, tuple[type[Form], Work]] = {

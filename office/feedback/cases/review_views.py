@@ -5,12 +5,12 @@ must answer. Proof is a photo of the finished work, and it has `passed` once the
 it.
 """
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.feedback import additions, store
 from office.feedback import answers as feedback_answers
 from office.feedback.cases import proof
@@ -20,17 +20,11 @@ from office.feedback.previews import preview_url
 from office.feedback.rules import AnswerState, State, format_code
 from office.feedback.tables import answers, cases
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.privacy.detection import require_confirmation
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 OFFICIAL_LANGUAGE = "vi"  # what a body is told, whichever language the clerk has chosen
 

@@ -5,9 +5,13 @@ agency that must answer. The centre is the staff who screen reports and check th
 a secret URL that opens one case without an account.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
+from sqlalchemy import Connection
+
+from hub.auth.audit import ActingUser
 from hub.errors import NotFound
+from hub.web.requests import PageRequest
 from office.assignments.links import link_holder
 from office.feedback import store
 from office.feedback.answer_links import LINKS
@@ -19,12 +23,6 @@ from office.kit.changes import history
 from office.kit.formats import parse_id
 from office.kit.rights import actor_of, may, require
 from office.kit.rights.bodies import Body
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.auth.audit import ActingUser
-    from hub.web.requests import PageRequest
 
 
 class CaseAccess(NamedTuple):

@@ -6,15 +6,16 @@ advance, so a slip can be printed offline. `sending` is the key of the form that
 """
 
 import re
-from typing import TYPE_CHECKING
 
 from msgspec import structs
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from hub.auth.keys import Key
 from hub.auth.service import DAY
 from hub.clock import localtime
 from hub.errors import UserError
 from hub.meeting.base import SECOND
+from hub.web.requests import PageRequest
 from hub.web.typed_text import within
 from office.feedback import dispatch, identity, store
 from office.feedback.counter import slips
@@ -25,20 +26,13 @@ from office.feedback.intake import KINDS, Report, clean_input, receive
 from office.feedback.photos.storage import store_photo
 from office.feedback.rules import OPEN, Channel, code_in
 from office.feedback.tables import FeedbackCase, cases
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.formats import parse_id
 from office.kit.forms.fields import normalize_phone
 from office.kit.tables.cells import tidy
 from office.maps.queries import villages_of
 from office.places.queries import gazetteer
 from office.privacy.detection import flagged_kinds
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.auth.keys import Key
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 LONGEST_LINE = 200
 _SENDING = re.compile(r"[0-9a-f]{16,40}")

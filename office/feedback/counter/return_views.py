@@ -7,13 +7,14 @@ answers. A look is a logged viewing of a reporter's identity.
 """
 
 from base64 import b64encode
-from typing import TYPE_CHECKING
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
+from starlette.responses import Response
 
 from hub.auth.service import DAY
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.feedback import answers, dispatch, identity, store
 from office.feedback.counter import slips
 from office.feedback.counter.tables import visits
@@ -22,20 +23,13 @@ from office.feedback.public import PublicCase, ViewerKind, main_case, public_cas
 from office.feedback.rules import GROUNDS, RATINGS, State, Step, format_code
 from office.feedback.tables import FeedbackCase, Reporter, reporters, steps
 from office.kit.acts import run_idempotent
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.database.records import fetch_first
 from office.kit.files.content import read_stored_file
 from office.kit.formats import parse_id
 from office.kit.forms.fields import normalize_phone
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 MOST_WRONG = 5  # for one case and day
 SHOWN_PHOTOS = 2  # of each side

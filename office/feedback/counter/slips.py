@@ -7,16 +7,18 @@ A slip is the receipt for a report made at a counter. `seal` is the server's sec
 """
 
 import re
-from datetime import datetime, time, timedelta
+from datetime import date, datetime, time, timedelta
 from hmac import compare_digest
-from typing import TYPE_CHECKING
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
+from hub.auth.keys import Key
 from hub.auth.service import DAY
 from hub.clock import localtime
 from hub.meeting.base import SECOND
+from hub.settings import Settings
 from hub.web.links import qr_data_uri
+from hub.web.requests import PageRequest
 from office.feedback import identity
 from office.feedback.counter.tables import codes
 from office.feedback.deadlines import CaseDeadlines
@@ -24,15 +26,6 @@ from office.feedback.intake import KINDS, new_code
 from office.feedback.rules import format_code
 from office.kit.formats import format_weekday
 from office.kit.tables.cells import format_value
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.auth.keys import Key
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
 
 BLOCK, MOST_UNUSED = 20, 200  # the latter for one person and day
 DAYS_WITHOUT_NETWORK = 14

@@ -5,15 +5,15 @@ receipt for a report made at a counter, with a look-up code and a secret number.
 codes in blocks, so that it can print slips offline.
 """
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from db.engine import write
 from hub.auth.posts import PostRole
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.web.rendering import error_message
+from hub.web.requests import PageRequest
 from hub.web.users import csrf_token
 from office.feedback import store, switches
 from office.feedback.counter import operations, slips
@@ -36,12 +36,6 @@ from office.kit.text import gist
 from office.maps.queries import villages_of
 from office.petitions.likeness.reasons import reason_for
 from office.places.queries import gazetteer
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 COUNTER = f"{store.PATH}/counter"
 MOST_COMPARED, MOST_OFFERED = 50, 2

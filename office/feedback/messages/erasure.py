@@ -1,10 +1,9 @@
 """Erases a reporter's contact 90 days after the case has ended."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 from itertools import batched
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.engine import write
 from hub.clock import localtime
@@ -14,11 +13,6 @@ from office.feedback.rules import OPEN
 from office.feedback.tables import FeedbackCase, cases, reporters
 from office.kit.database.records import fetch_all
 from office.kit.jobs import Job, JobKind
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
 
 KEPT = timedelta(days=90)
 BATCH = 200

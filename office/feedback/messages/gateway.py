@@ -6,14 +6,11 @@ from contextlib import closing
 from functools import partial
 from http import HTTPStatus
 from http.client import HTTPConnection, HTTPException, HTTPSConnection
-from typing import TYPE_CHECKING
 from urllib.parse import quote_plus, urlsplit
 
+from hub.settings import Settings
 from office.kit.connections.tls import tls_context
 from office.kit.jobs import Retry
-
-if TYPE_CHECKING:
-    from hub.settings import Settings
 
 TIMEOUT, LONGEST_ANSWER = 20, 16_384
 UNREACHABLE = "messages.gateway_unreachable"

@@ -7,30 +7,23 @@ history. A sweep looks through the rows added since the last one. In a queue, `l
 reporter's id. `decides` marks the first reporter, who alone says whether the case is solved.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Sequence
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Connection, Table, func, select
 
 from db.engine import write
 from hub.auth.service import DAY, MINUTE
 from hub.errors import UserError
+from hub.settings import Settings
 from office.feedback import identity, store
 from office.feedback.messages.tables import mails, swept, texts, zalo_news
 from office.feedback.rules import Channel, Reason, State, Step
 from office.feedback.tables import CaseStep, Reporter, reporters
 from office.kit.database.records import fetch_all
+from office.kit.database.rows import Values
+from office.kit.jobs import Job
 from office.kit.notices.sender import RETRY_PERIOD
 from office.kit.zalo.consent import get_consent, mobile_number
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
-    from sqlalchemy import ColumnElement, Connection, Table
-
-    from hub.settings import Settings
-    from office.kit.database.rows import Values
-    from office.kit.jobs import Job
-
 
 BATCH = 100  # rows under one write lock
 RECEIPTS_A_DAY = 5  # to one address: anybody's can be typed in

@@ -6,9 +6,9 @@ case's look-up number.
 
 from datetime import timedelta
 from functools import partial
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import Row, func, select
 
 from db.engine import write
 from hub.auth.service import DAY
@@ -27,9 +27,6 @@ from office.kit.notices.outbox import Outbox, next_mail
 from office.kit.notices.sender import deliver_mail
 from office.kit.zalo.consent import mobile_number
 from office.kit.zalo.outbox import send_to_citizen
-
-if TYPE_CHECKING:
-    from sqlalchemy import Row
 
 _ENDED = State.ANSWERED, State.DECLINED
 _TRUE_IN = {"question": (State.ASKING,), "answer": _ENDED, "followed": _ENDED}

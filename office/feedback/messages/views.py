@@ -1,26 +1,20 @@
 """Shows the staff whether mails and texts to reporters are being sent. It shows no address."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Table, select
+from starlette.responses import Response
 
 from hub.auth.service import MINUTE
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.web.requests import PageRequest
 from office.feedback.messages.sender import MAILS, TEXTS
 from office.feedback.store import PATH
 from office.feedback.tables import cases, reporters
 from office.kit.database.records import Record, fetch_all
 from office.kit.rendering import render
 from office.kit.today import Todo
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection, Table
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 PAGE = f"{PATH}/messages"
 CHANNELS = {"mail": MAILS, "text": TEXTS}

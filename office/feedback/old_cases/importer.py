@@ -4,12 +4,13 @@ An old case is a citizen's report that is imported from another system. Its iden
 which it is recognized in a later import.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 from sqlalchemy import select
 
 from hub.clock import localtime
+from hub.web.requests import PageRequest
 from office.feedback import identity
 from office.feedback import store as feedback_store
 from office.feedback.old_cases.lookup import NameLookup
@@ -20,15 +21,11 @@ from office.feedback.old_cases.schema import RowForm, schema
 from office.feedback.old_cases.tables import origins
 from office.feedback.permissions import SCREEN
 from office.feedback.tables import cases
-from office.kit.imports.draft import ImportRecord
+from office.kit.changes import Change
+from office.kit.imports.draft import ImportDraft, ImportRecord
 from office.kit.imports.importer import Importer
+from office.kit.rights import Actor
 from office.petitions.directory import Directory
-
-if TYPE_CHECKING:
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.imports.draft import ImportDraft
-    from office.kit.rights import Actor
 
 PATH = f"{feedback_store.PATH}/old-cases"
 

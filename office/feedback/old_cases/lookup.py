@@ -4,8 +4,9 @@ The row is a citizen's report that is imported from another system. Its kind is 
 "road", and its body is the agency that must answer.
 """
 
+from collections.abc import Callable, Iterable
+from datetime import date
 from difflib import get_close_matches
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
@@ -16,16 +17,11 @@ from office.kit.fingerprints import fingerprint_of
 from office.kit.tables.cells import abbreviate_value
 from office.kit.tables.findings import literal_choice
 from office.kit.tables.review import Choice, Question
+from office.kit.tables.rows import Row
 from office.kit.tables.words import normalize_text, search_words
 from office.petitions.directory import Directory
+from office.places.rules import Commune
 from office.privacy.strangers import without_people
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-    from datetime import date
-
-    from office.kit.tables.rows import Row
-    from office.places.rules import Commune
 
 MOST_QUESTIONS, MOST_OFFERED = 60, 5
 STANDING_CHOICES = [Choice(status, key) for status, key in rules.STANDINGS.labels.items()]

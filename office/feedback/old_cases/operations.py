@@ -6,28 +6,24 @@ import recognizes it.
 """
 
 import secrets
-from typing import TYPE_CHECKING, Any
+from collections.abc import Sequence
+from datetime import datetime
+from typing import Any
 
 from sqlalchemy import select
 
 from hub.catalogue import LANGUAGES, text
 from office.feedback.deadlines import CaseDeadlines
 from office.feedback.intake import clean_input, new_case, new_code
+from office.feedback.old_cases.old_case import OldCase
 from office.feedback.old_cases.rules import ImportedStatus
 from office.feedback.old_cases.tables import origins
 from office.feedback.rules import AnswerState, Channel, Reason, State, Step
 from office.feedback.tables import answers, cases, reporters, steps
-from office.kit.changes import revisions
+from office.kit.changes import Change, revisions
 from office.kit.derived_columns import derived_values, empty_text_values
 from office.kit.fingerprints import digest_of
 from office.kit.text import gist
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import datetime
-
-    from office.feedback.old_cases.old_case import OldCase
-    from office.kit.changes import Change
 
 
 def store(tx: Change, rows: Sequence[tuple[OldCase, bool]]) -> None:

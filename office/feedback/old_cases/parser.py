@@ -5,8 +5,8 @@ a sheet. `row.why` says why a row is left out, and `row.wanted` that the clerk w
 """
 
 import zlib
+from datetime import date, datetime
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec.structs import replace
@@ -15,6 +15,7 @@ from hub.catalogue import text
 from office.feedback.identity import Contact
 from office.feedback.intake import LONGEST_WORDS
 from office.feedback.old_cases import dump, rules
+from office.feedback.old_cases.lookup import NameLookup
 from office.feedback.old_cases.old_case import OldCase
 from office.feedback.old_cases.rules import ImportedStatus
 from office.kit.fingerprints import fingerprint_of
@@ -23,20 +24,15 @@ from office.kit.imports.deadlines import settle_deadline
 from office.kit.imports.draft import DUPLICATE, ImportDraft, ImportRecord
 from office.kit.imports.readers import FormReader
 from office.kit.imports.surroundings import exclude_state_headings, follow_headings
+from office.kit.tables.blocks import Block
 from office.kit.tables.cells import abbreviate_value, format_value
 from office.kit.tables.messages import format_problem
 from office.kit.tables.problems import Severity
 from office.kit.tables.review import UNDECIDED
+from office.kit.tables.rows import Row
 from office.kit.tables.timestamps import parse_timestamp
 from office.kit.tables.words import normalize_text
 from office.privacy.detection import mask_everybody
-
-if TYPE_CHECKING:
-    from datetime import date, datetime
-
-    from office.feedback.old_cases.lookup import NameLookup
-    from office.kit.tables.blocks import Block
-    from office.kit.tables.rows import Row
 
 DAYS = ("received", "due", "closed", "updated")
 UNENDED = (ImportedStatus.NEW, ImportedStatus.OPEN)

@@ -2,15 +2,12 @@
 
 import re
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING
 
 from office.feedback.intake import KINDS
 from office.kit.imports.statuses import Statuses
 from office.kit.tables.states import DONE, Stage
 from office.kit.tables.words import first_matching_key
-
-if TYPE_CHECKING:
-    from office.maps.shapes import Point
+from office.maps.shapes import Point
 
 
 class ImportedStatus(StrEnum):

@@ -4,11 +4,11 @@ An old case is a citizen's report that is imported from another system. Its orig
 and row. Faults are the warnings about that row.
 """
 
-from typing import TYPE_CHECKING
-
 from sqlalchemy import true
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.feedback import store
 from office.feedback.old_cases.importer import IMPORTER, PATH
 from office.feedback.old_cases.operations import take_back
@@ -16,18 +16,12 @@ from office.feedback.old_cases.tables import CaseOrigin, origins
 from office.feedback.permissions import SCREEN
 from office.feedback.rules import format_code
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undoable_changes
-from office.kit.changes import revisions
+from office.kit.changes import Change, revisions
 from office.kit.database.records import get_or_404
 from office.kit.formats import parse_id
 from office.kit.jobs.display import recent_jobs
 from office.kit.lists import Exporter, ListColumn, Listing, ListPage
 from office.kit.rendering import render
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 class _CodeColumn(ListColumn):

@@ -6,11 +6,12 @@ with faces and number plates painted over. `apart` runs a function in a child pr
 """
 
 import io
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
 
 from hub.errors import UserError
+from hub.settings import Settings
 from office.feedback.photos.comparison import is_copy
 from office.feedback.photos.metadata import clean_photo, strip_small_jpeg
 from office.feedback.tables import CasePhoto, photos
@@ -19,13 +20,6 @@ from office.kit.files.content import save_file
 from office.kit.files.quota import require_quota
 from office.kit.files.store import require_disk_space
 from office.kit.processes import apart
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection, Engine
-
-    from hub.settings import Settings
 
 
 def store_photo(

@@ -5,11 +5,14 @@ number plates. The lead is the body (agency) that must answer.
 """
 
 import io
-from typing import TYPE_CHECKING
 from urllib.parse import urlencode
+
+from starlette.responses import Response
 
 from db.engine import write
 from hub.errors import NotFound, UserError
+from hub.settings import Settings
+from hub.web.requests import PageRequest
 from office.feedback import store
 from office.feedback.permissions import ANSWER, READ, SCREEN
 from office.feedback.photos.redaction import COLUMNS, ROWS, Box, boxes_in, cover_regions
@@ -23,12 +26,6 @@ from office.kit.formats import parse_id
 from office.kit.processes import apart
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
 
 
 def page(request: PageRequest, refusal: UserError | None = None) -> Response:

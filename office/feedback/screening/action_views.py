@@ -5,9 +5,13 @@ history. The queue holds the reports that wait for screening. A revision is one 
 and after a logged change.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.feedback import store
 from office.feedback.permissions import SCREEN
 from office.feedback.rules import Reason, State
@@ -16,18 +20,11 @@ from office.feedback.screening.queries import Leads, ReporterTexts, get_permitte
 from office.feedback.store import PATH, WORK
 from office.feedback.tables import FeedbackCase, cases, steps
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
-from office.kit.changes import revisions
+from office.kit.changes import Change, Revision, revisions
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form
 from office.kit.lists.page import parse_ids
 from office.kit.notices.tables import notice
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change, Revision
 
 QUEUE_PATH = f"{PATH}/screen"
 MOST_SKIPPED = 100

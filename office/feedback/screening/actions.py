@@ -6,13 +6,15 @@ complaint or denunciation, which has its own register. A form's `beside` are fur
 for personal data.
 """
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from collections.abc import Callable
+from typing import Any, NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.auth import accounts
 from hub.catalogue import LANGUAGES, text
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.feedback import answers as feedback_answers
 from office.feedback import dispatch, notifications, public, store
 from office.feedback.cues import EMERGENCY_NUMBERS
@@ -28,20 +30,13 @@ from office.feedback.screening.queries import (
 from office.feedback.screening.tables import moved
 from office.feedback.screening.to_petition import move_to_petitions, petition_form, petition_of
 from office.feedback.tables import FeedbackCase, answers
+from office.kit.changes import Change
 from office.kit.council.profile import module_on
+from office.kit.forms import Form
 from office.kit.rights.actors import people_in_units
 from office.kit.rights.bodies import Body
 from office.kit.rights.tables import unit
 from office.privacy.detection import is_confirmed, require_confirmation
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.forms import Form
 
 WITH_LEAD = State.HANDLING, State.ASKING
 

@@ -5,19 +5,14 @@ screen reports and check the answers. `NEEDS` names the kinds of work that wait 
 the status that is shown for a case.
 """
 
-from typing import TYPE_CHECKING
+from datetime import date
 
-from sqlalchemy import exists, func
+from sqlalchemy import ColumnElement, exists, func
 
 from office.feedback.additions import TO_RELAY
 from office.feedback.rules import VERDICT_PERIOD, AnswerState, Mark, State, Verdict
 from office.feedback.store import overdue
 from office.feedback.tables import answers, cases, photos
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import ColumnElement
 
 UNSCREENED = cases.c.state == State.RECEIVED
 _HANDLING = cases.c.state == State.HANDLING

@@ -3,17 +3,14 @@
 To screen a citizen's report is to read it, approve its text and choose who answers.
 """
 
-from typing import TYPE_CHECKING
+from datetime import datetime
+
+from sqlalchemy import Connection
 
 from hub.clock import localtime
 from office.deadlines.calculator import Deadlines
 from office.feedback import switches
 from office.feedback.screening.rules import screen_by
-
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from sqlalchemy import Connection
 
 
 def due_by(connection: Connection, received_at: int) -> datetime:

@@ -4,11 +4,13 @@ A case is a citizen's report of a local problem, such as a pothole. The centre i
 screen reports and check the answers.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.auth import accounts
+from hub.web.requests import PageRequest
 from office.feedback import public, store
 from office.feedback.permissions import READ, SCREEN
 from office.feedback.photos.storage import photos_of
@@ -24,12 +26,6 @@ from office.kit.hooks import Slot
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 MOST_MERGED = 50
 

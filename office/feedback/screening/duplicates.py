@@ -4,15 +4,18 @@ A case is a citizen's report of a local problem, such as a pothole. The centre i
 screen reports and check the answers. A kind is a category such as "road".
 """
 
-from datetime import timedelta
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator
+from datetime import date, timedelta
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from hub.web.requests import PageRequest
 from office.feedback import store
 from office.feedback.answers import last_answer
 from office.feedback.rules import OPEN, AnswerState, metres
 from office.feedback.screening.people import first_contacts
+from office.feedback.screening.queries import ReporterTexts
 from office.feedback.similar import rank_reports, screened_text, villages_differ
 from office.feedback.store import COUNTED, IS_OPEN, NEAR_DAYS
 from office.feedback.tables import CaseAnswer, FeedbackCase, cases, reporters
@@ -21,15 +24,6 @@ from office.kit.tables.words import normalize_text
 from office.petitions.likeness.places import Places
 from office.petitions.likeness.reasons import Reason, reason_for
 from office.places.queries import gazetteer
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.feedback.screening.queries import ReporterTexts
 
 MOST_BY_POSITION, MOST_BY_TEXT = 4, 3
 MOST_READ = 200

@@ -4,11 +4,10 @@ A letter is a complaint or denunciation. Their register seals (encrypts) the rep
 writer is the encrypted identity of a person in it. The lead is the body (agency) that must answer.
 """
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import LANGUAGES, text
+from hub.settings import Settings
 from office.documents.pipeline.erasure import discard
 from office.documents.pipeline.traces import overwrite_deleted
 from office.feedback import identity, store
@@ -26,7 +25,7 @@ from office.feedback.tables import (
     reporters,
     steps,
 )
-from office.kit.changes import history, revisions
+from office.kit.changes import Change, history, revisions
 from office.kit.citizen_words import Whose, erase_rows
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import FilesArgs
@@ -41,12 +40,6 @@ from office.letters.rules import PROTECTED, Source, first_eligibility
 from office.letters.sealing import letter_entered
 from office.privacy.detection import mask_flagged
 from office.privacy.reporters import extract_reporter_name, mask_personal_data, numbers_in
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
 
 
 def _finish(job: Job[FilesArgs]) -> None:

@@ -5,11 +5,13 @@ screen reports and check the answers. The lead is the body (agency) that must an
 its texts for personal data, except the fields in `unscreened`.
 """
 
+from collections.abc import Mapping, Sequence
 from difflib import get_close_matches
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from hub.web.requests import PageRequest
 from office.feedback import store
 from office.feedback.intake import KINDS
 from office.feedback.rules import AnswerState, Reason, State
@@ -26,13 +28,6 @@ from office.maps.queries import commune_at, villages_of
 from office.petitions.directory import Directory
 from office.privacy.forms import ScreenedForm
 from office.privacy.reporters import numbers_in
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
 
 KIND_WORDS = {kind: f"feedback.kind_{kind}" for kind in KINDS}
 YES_NO = {"no": "screening.no", "yes": "screening.yes"}

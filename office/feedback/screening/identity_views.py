@@ -3,14 +3,14 @@
 A reporter is the citizen who reported a problem (a case). A look is one logged viewing.
 """
 
-from typing import TYPE_CHECKING
-
 from sqlalchemy import false, select
+from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.auth.posts import PostRole
 from hub.errors import UserError
 from hub.web.rendering import format_timestamp
+from hub.web.requests import PageRequest
 from office.feedback import identity, store
 from office.feedback.permissions import SCREEN
 from office.feedback.rules import code_in, format_code
@@ -27,11 +27,6 @@ from office.letters.identity import REASON
 from office.letters.oversight import look_filters
 from office.letters.permissions import REVIEW
 from office.privacy.reporters import extract_reporter_name, mask_personal_data
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 OVERSEERS = REVIEW.allowed | {PostRole.OFFICE_HEAD}
 PAGE_SIZE = 100

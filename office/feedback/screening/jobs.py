@@ -5,9 +5,8 @@ the clock, so that the wait is added to its deadline.
 """
 
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
-from sqlalchemy import func, select
+from sqlalchemy import Engine, func, select
 
 from hub.auth.audit import ActingUser
 from hub.clock import localtime
@@ -17,9 +16,6 @@ from office.feedback.rules import State, Step
 from office.feedback.tables import cases, steps
 from office.kit.changes import change
 from office.kit.jobs import Job, JobKind
-
-if TYPE_CHECKING:
-    from sqlalchemy import Engine
 
 
 def end_waits(office: Engine, now: int) -> None:

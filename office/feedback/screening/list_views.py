@@ -4,8 +4,11 @@ The centre is the staff who screen citizens' reports, and the list shows those r
 """
 
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
+from sqlalchemy import ColumnElement
+from starlette.responses import Response
+
+from hub.web.requests import PageRequest
 from office.feedback import dispatch, store, switches
 from office.feedback.permissions import READ, SCREEN
 from office.feedback.rules import Reason, State
@@ -21,20 +24,12 @@ from office.kit.acts import (
     submission_key,
     undoable_changes,
 )
-from office.kit.changes import change
+from office.kit.changes import Change, change
+from office.kit.jobs import JobKind
 from office.kit.jobs.display import recent_jobs
 from office.kit.lists import chosen_ids, update_saved_views
 from office.kit.rendering import render
-from office.kit.rights import actor_of, permitted, require
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.jobs import JobKind
-    from office.kit.rights import Actor
+from office.kit.rights import Actor, actor_of, permitted, require
 
 
 def visible(request: PageRequest) -> ColumnElement[bool]:

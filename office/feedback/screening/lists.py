@@ -5,11 +5,12 @@ a case. A need is a kind of work that waits for the centre. A selection is the u
 search words and order.
 """
 
+from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import false, func, or_, select
+from sqlalchemy import ColumnElement, Connection, Select, false, func, or_, select
 
 from hub.catalogue import text
 from office.feedback.permissions import READ
@@ -35,11 +36,6 @@ from office.kit.lists.listing import Selection, TitledColumn
 from office.kit.rights.tables import OUTSIDE_KINDS, unit
 from office.kit.search.sources import joined
 from office.places.queries import gazetteer
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import ColumnElement, Connection, Select
 
 SHAPES = {
     **dict.fromkeys((Mark.ASKING, Mark.WAITING), "wait"),

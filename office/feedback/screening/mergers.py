@@ -4,21 +4,17 @@ A body is an agency that answers citizens' reports (cases). A link is a secret U
 case without an account.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Row, select
 
 from office.feedback import notifications, store
 from office.feedback.rules import AnswerState, Step
 from office.feedback.tables import FeedbackCase, answers, cases, limits, steps
+from office.kit.changes import Change
 from office.kit.rights.actors import people_in_units
 from office.kit.rights.tables import unit
 from office.kit.unit_merge import belongs_to_body, reassign_rows, select_rows
-
-if TYPE_CHECKING:
-    from sqlalchemy import Row
-
-    from office.kit.changes import Change
 
 
 def on_unit_merged(tx: Change, old: Row[Any], heir: Row[Any]) -> dict[str, int]:

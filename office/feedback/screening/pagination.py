@@ -4,20 +4,14 @@ A case is a citizen's report of a local problem, such as a pothole. A selection 
 filters, search words and order.
 """
 
+from collections.abc import Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
-from sqlalchemy import Text, cast, func, select
+from sqlalchemy import ColumnElement, Connection, Text, cast, func, select
 
 from office.feedback.tables import cases
 from office.kit.lists import ListPage
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from office.kit.lists.listing import Selection
+from office.kit.lists.listing import Selection
 
 NEAR_START = 2000  # rows; a few recent cases would be the last that the other end reaches
 

@@ -4,21 +4,15 @@ Only the staff's own actions use this. If joining a case did, anybody could type
 and learn from the count whether its owner has reported.
 """
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.errors import UserError
+from hub.settings import Settings
 from office.feedback import identity, store
 from office.feedback.tables import Reporter, reporters
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.zalo.consent import mobile_number
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
 
 
 def recount(tx: Change, settings: Settings, case_id: int) -> None:

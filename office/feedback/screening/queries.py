@@ -7,12 +7,15 @@ the case is solved.
 """
 
 from collections import Counter
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
+from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import LANGUAGES, text
 from hub.errors import UserError
+from hub.settings import Settings
+from hub.web.requests import PageRequest
 from office.feedback import additions, identity, store
 from office.feedback.cues import cues_in, warnings_in
 from office.feedback.previews import preview_url
@@ -21,7 +24,7 @@ from office.feedback.store import COUNTED
 from office.feedback.tables import TYPED, FeedbackCase, Reporter, cases
 from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
-from office.kit.rights import actor_of, require
+from office.kit.rights import Policy, actor_of, require
 from office.kit.rights.tables import OUTSIDE_KINDS, Unit, unit
 from office.kit.tables.words import normalize_text
 from office.petitions.triage.phrases import TokenizedText
@@ -29,16 +32,6 @@ from office.places.queries import gazetteer
 from office.privacy.detection import mask_everybody
 from office.privacy.redaction import MASK
 from office.privacy.reporters import extract_reporter_name, mask_personal_data
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
-    from office.kit.rights import Policy
 
 MOST_REPORTERS_SHOWN, PRECEDENTS = 20, 30
 

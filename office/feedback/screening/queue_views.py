@@ -5,14 +5,15 @@ To screen a citizen's report (case) is to approve its text and route it to its l
 """
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import func, select
-from starlette.responses import HTMLResponse
+from sqlalchemy import Connection, func, select
+from starlette.responses import HTMLResponse, Response
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import describe_deadline
 from office.feedback import dispatch, store
 from office.feedback.deadlines import CaseDeadlines
@@ -29,18 +30,11 @@ from office.feedback.screening.queries import Leads, ReporterTexts, get_permitte
 from office.feedback.store import PATH
 from office.feedback.tables import FeedbackCase, cases, limits
 from office.kit.acts import run_idempotent
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.formats import parse_id
 from office.kit.hooks import Slot
 from office.kit.registry import load_sections
 from office.kit.rendering import render
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 def count_unscreened(connection: Connection) -> int:

@@ -1,18 +1,14 @@
 """The text and title that a reporter's words suggest, and when screening is due."""
 
 import re
-from datetime import datetime, time, timedelta
+from collections.abc import Callable
+from datetime import date, datetime, time, timedelta
 from itertools import count
 from textwrap import shorten
-from typing import TYPE_CHECKING
 
 from office.kit.tables.words import normalize_text
 from office.kit.text import capfirst
 from office.privacy.redaction import MASK
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from datetime import date
 
 LONGEST_TITLE = 90
 OFFICE_HOURS = ((time(7, 30), time(11, 30)), (time(13), time(17)))

@@ -5,12 +5,13 @@ the working days to answer, for an agency (body), a category of report (kind) or
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec import convert, structs
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.auth.posts import PostRole
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines
 from office.feedback import switches
 from office.feedback.messages.sender import MAILS, TEXTS
@@ -19,19 +20,13 @@ from office.feedback.screening.queries import Leads
 from office.feedback.store import PATH
 from office.feedback.tables import limits
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.formats import parse_id
 from office.kit.forms import ChoiceField, DialField, Field, Form, Invalid, NameField, NumberField
 from office.kit.forms.views import render_form, save_form
 from office.kit.rights.tables import unit
 from office.kit.roles import ORGANIZERS
 from office.maps.queries import has_map
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 SETTINGS = f"{PATH}/settings"
 SETTERS = ORGANIZERS | {PostRole.OFFICE_HEAD}

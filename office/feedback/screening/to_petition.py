@@ -1,23 +1,17 @@
 """Moves a report that is really a voter's petition to the register of petitions."""
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import LANGUAGES, text
+from hub.web.requests import PageRequest
 from office.feedback import dispatch
 from office.feedback.rules import Reason
 from office.feedback.screening.queries import ReporterTexts
 from office.feedback.screening.tables import moved_to_petitions
+from office.feedback.tables import FeedbackCase
+from office.kit.changes import Change
 from office.petitions import online
 from office.petitions import store as petitions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.feedback.tables import FeedbackCase
-    from office.kit.changes import Change
 
 
 def petition_of(connection: Connection, case: FeedbackCase) -> int | None:

@@ -4,11 +4,13 @@ The centre is the staff who screen citizens' reports (cases). A need is a kind o
 for it, such as a request for more time.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from typing import Any
 
 from sqlalchemy import Select, func, select
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.feedback.permissions import SCREEN
 from office.feedback.screening import queue_views
 from office.feedback.screening.action_views import QUEUE_PATH
@@ -19,11 +21,6 @@ from office.feedback.tables import cases
 from office.kit.council.cached_sql import cached_sql
 from office.kit.rights import Actor, actor_of, permitted
 from office.kit.today import Todo
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.web.requests import PageRequest
 
 LISTED_NEEDS = ("urgent", "screening", "extension", "person", "photos", "relay")  # not the answers
 DATED_NEEDS = ("urgent", "extension", "person", "relay")  # the case's deadline runs meanwhile

@@ -10,7 +10,7 @@ that is recorded in the change log.
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import batched
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 from msgspec import Struct
@@ -18,14 +18,12 @@ from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.acts.idempotency import is_resubmission, record_batches, submission_key
 from office.kit.acts.tables import action_batches
 from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
 from office.kit.rights import Actor, actor_of
-
-if TYPE_CHECKING:
-    from hub.web.requests import PageRequest
 
 BATCH_SIZE = 100  # items that the request itself handles
 JOB_BATCH_SIZE = 25

@@ -4,23 +4,17 @@ A change is a transaction that is recorded in the change log. Each submission is
 key, with a row for each batch of its work; most have only one.
 """
 
-from typing import TYPE_CHECKING, cast
+from collections.abc import Callable
+from typing import cast
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from hub.auth.audit import ActingUser
 from hub.auth.service import DAY
+from hub.web.requests import PageRequest
 from office.kit.acts.tables import action_batches
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.fingerprints import fingerprint_of
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection
-
-    from hub.auth.audit import ActingUser
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 RETENTION = 30 * DAY
 

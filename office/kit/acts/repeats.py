@@ -7,24 +7,19 @@ link that works without one.
 import time
 from contextlib import suppress
 from hashlib import sha256
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Select, select
 from sqlalchemy.exc import DBAPIError
+from starlette.responses import Response
 
 from db.engine import write
 from hub.errors import UserError
 from hub.meeting.base import SECOND
+from hub.web.requests import PageRequest
 from office.kit.acts.idempotency import RETENTION, submission_key
 from office.kit.acts.tables import action_batches
 from office.kit.fingerprints import fingerprint_of
-
-if TYPE_CHECKING:
-    from sqlalchemy import Select
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.slice import Handler
+from office.kit.slice import Handler
 
 WAIT_SECONDS = 60
 POLL_SECONDS = 0.2

@@ -4,20 +4,16 @@ An action is all that one submission of a form did, and `key` identifies that su
 consists of one or more changes, which are transactions recorded in the change log.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, Table, func, select
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.acts.idempotency import run_idempotent
 from office.kit.acts.tables import action_batches
+from office.kit.changes import Change
 from office.kit.database.tables import changed_rows, changes
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Table
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 class ActionSummary(NamedTuple):

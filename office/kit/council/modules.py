@@ -4,8 +4,9 @@ A module is a group of features that a council can switch off. It consists of sl
 office's feature packages.
 """
 
+from collections.abc import Mapping
 from functools import cache
-from typing import TYPE_CHECKING
+from re import Pattern
 from urllib.parse import urlsplit
 
 from starlette.routing import compile_path
@@ -13,10 +14,6 @@ from starlette.routing import compile_path
 from office.kit.council.profile import current_profile
 from office.kit.registry import missing_module, slices
 from office.slices import SLICES
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from re import Pattern
 
 
 def routes_off() -> Mapping[str, str]:

@@ -1,13 +1,11 @@
 """Gives code that has no connection access to the database of the running page or job."""
 
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from sqlalchemy import Connection, Engine
+from sqlalchemy import Connection, Engine
 
 _served: ContextVar[tuple[Engine, dict[object, Any]] | None] = ContextVar("served", default=None)
 

@@ -4,15 +4,13 @@ from contextlib import suppress
 from typing import TYPE_CHECKING
 from weakref import WeakKeyDictionary
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from office.kit.council.profile import NO_PROFILE, CouncilLevel, Profile
 from office.kit.council.tables import looks
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection, Engine
-
     from office.kit.changes import Change
 
 _PROFILE = select(*(looks.c[name] for name in Profile.__struct_fields__))

@@ -7,12 +7,12 @@ A backup is a folder with SQLite files, or a PostgreSQL dump. Two small text fil
 beside it: one lists the digests of its files, and one has the digest of its last logged change.
 """
 
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Engine, select
 from sqlalchemy.exc import DBAPIError
 
 from db.engine import OFFICE_FILE, read_only_engine, write
@@ -21,8 +21,10 @@ from hub.record import backups, encrypted_backups
 from hub.record.backup_writer import BackupMismatch, copy_pages, copy_record
 from hub.record.backups import SHARED_FILES
 from hub.record.dump import ToolFailed
+from hub.record.encryption import EncryptedFiles
 from hub.record.replay import VerificationError
 from hub.record.transfer import give_to_owner
+from hub.settings import Settings
 from office.kit.database.backup_files import FileCopier, copy_stored_file, write_errors
 from office.kit.database.engine import open_office
 from office.kit.database.migrate import applied_migrations
@@ -36,16 +38,7 @@ from office.kit.database.verify import (
     verify_tables,
 )
 from office.kit.files.content import is_intact
-from office.kit.files.store import FolderStore, open_store
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from sqlalchemy import Engine
-
-    from hub.record.encryption import EncryptedFiles
-    from hub.settings import Settings
-    from office.kit.files.store import Store
+from office.kit.files.store import FolderStore, Store, open_store
 
 RECHECK_SECONDS = 120.0  # for reading the files of earlier backups again
 

@@ -14,31 +14,25 @@ import random
 import shutil
 import sqlite3
 import time
+from collections.abc import Iterator, Mapping, Set
 from contextlib import contextmanager, suppress
+from pathlib import Path
 from tempfile import TemporaryFile
-from typing import TYPE_CHECKING
 
+from sqlalchemy import Connection
 from sqlalchemy.exc import DBAPIError
 
 from db.engine import OFFICE_FILE, office_engine, read_only_engine, write
 from hub import progress
 from hub.record import backups
 from hub.record.backup_writer import BackupMismatch, BackupWriteError
+from hub.record.encryption import EncryptedFiles
 from hub.record.replay import VerificationError
+from hub.settings import Settings
 from office.kit.database.verify import file_sizes, needed_files
 from office.kit.files.availability import has_files
 from office.kit.files.content import is_intact, storage_key
-from office.kit.files.store import FolderStore, open_store
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Set
-    from pathlib import Path
-
-    from sqlalchemy import Connection
-
-    from hub.record.encryption import EncryptedFiles
-    from hub.settings import Settings
-    from office.kit.files.store import Store
+from office.kit.files.store import FolderStore, Store, open_store
 
 MEGABYTE = 1 << 20
 RESERVED_BYTES = MEGABYTE  # for the sidecar files written after a backup is verified

@@ -1,20 +1,15 @@
 """Open the office database for a hub, a command or a worker."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
+from pathlib import Path
 
-from sqlalchemy import event
+from sqlalchemy import Connection, Engine, ExceptionContext, event
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import office_engine
 from db.integrity import is_corruption
 from hub.errors import UserError
 from office.kit.database.migrate import find_migrations, upgrade
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from sqlalchemy import Connection, Engine, ExceptionContext
 
 
 class DamagedOffice(UserError, SQLAlchemyError):

@@ -6,25 +6,20 @@ migration that needs another package's table declares `depends_on = ["kit.rights
 A slice is a feature package of the office, and the kit is `office.kit`.
 """
 
+from collections.abc import Iterator, Mapping
 from functools import cache
 from importlib import import_module
 from pathlib import Path
 from runpy import run_path
 from threading import Lock
-from typing import TYPE_CHECKING
 
-from sqlalchemy import Column, MetaData, Table, Text, inspect, select
+from sqlalchemy import Column, Connection, MetaData, Table, Text, inspect, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import locked
 from db.postgres import disable_timeouts
 from db.tables import office
 from hub.errors import UserError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from sqlalchemy import Connection
 
 ROOT = Path(__file__).parents[2]
 migrations = Table("office_migration", MetaData(), Column("name", Text, primary_key=True))

@@ -4,22 +4,16 @@ A record only holds values. It loads no related rows and saves nothing; write wi
 `tests/office/kit/database/test_records.py` compares every record with its table.
 """
 
+from collections.abc import Mapping
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, ClassVar, Self
+from typing import Any, ClassVar, Self
 
 from msgspec import Struct
 from msgspec.structs import asdict
-from sqlalchemy import Table, select
+from sqlalchemy import Connection, Executable, Row, Table, select
 
 from hub.errors import NotFound
-from office.kit.database.rows import primary_key_of
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection, Executable, Row
-
-    from office.kit.database.rows import Values
+from office.kit.database.rows import Values, primary_key_of
 
 
 class Record(Struct, frozen=True):

@@ -1,15 +1,11 @@
 """Encode and decode rows as JSON, identically for SQLite and PostgreSQL."""
 
+from collections.abc import Iterable, Mapping, Sequence
 from hashlib import sha256
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
-from sqlalchemy import Date, DateTime, LargeBinary, Numeric, Time, Uuid
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
-
-    from sqlalchemy import ColumnElement, Table
+from sqlalchemy import ColumnElement, Date, DateTime, LargeBinary, Numeric, Table, Time, Uuid
 
 Values = dict[str, Any]
 _NOT_IN_JSON = (Date, DateTime, LargeBinary, Numeric, Time, Uuid)

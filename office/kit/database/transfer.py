@@ -1,11 +1,14 @@
 """Copy all office tables to a SQLite or PostgreSQL database, or load them from a `pg_dump`."""
 
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from datetime import date, datetime, time
 from itertools import batched
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 import sqlalchemy as sa
+from sqlalchemy import Column, Connection, Table
 from sqlalchemy.exc import IntegrityError, NoSuchTableError
 
 from db.engine import office_engine, write
@@ -17,12 +20,6 @@ from hub.record.replay import VerificationError
 from office.kit.database.migrate import find_migrations, load_metadata, migrations, run_missing
 from office.kit.database.tables import changed_rows, file_chunks
 from office.kit.database.verify import BATCH_SIZE, reflect, stream
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Iterator, Sequence
-    from pathlib import Path
-
-    from sqlalchemy import Column, Connection, Table
 
 _FOREIGN_KEYS = """
     SELECT conrelid::regclass::text, quote_ident(conname), pg_get_constraintdef(key.oid)

@@ -4,10 +4,12 @@ A change is one logged transaction, and a revision is what it did to one row. A 
 personal data erased from the log, and is checked against the digest of what remains.
 """
 
+from collections.abc import Callable, Iterator, Mapping
 from itertools import groupby
-from typing import TYPE_CHECKING, Any, NamedTuple
+from pathlib import Path
+from typing import Any, NamedTuple
 
-from sqlalchemy import MetaData, Table, inspect, select
+from sqlalchemy import Column, Connection, Engine, MetaData, Result, Select, Table, inspect, select
 from sqlalchemy.exc import DBAPIError, NoSuchTableError
 
 from hub import progress
@@ -18,12 +20,6 @@ from office.kit.database.migrate import applied_migrations, find_migrations, loa
 from office.kit.database.rows import change_digest, decode, encode, primary_key_of
 from office.kit.database.tables import changed_rows, changes, redactions
 from office.kit.files.tables import attachments, files
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping
-    from pathlib import Path
-
-    from sqlalchemy import Column, Connection, Engine, Result, Select
 
 BATCH_SIZE = 500
 

@@ -6,13 +6,15 @@ or write which rows.
 
 import re
 from collections.abc import Callable, Mapping, Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import ColumnElement, Table, select
+from sqlalchemy import ColumnElement, Connection, Row, Table, select
+from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
-from office.kit.changes import change, history
+from hub.web.requests import PageRequest
+from office.kit.changes import Change, Revision, change, history
 from office.kit.database.records import Record, fetch_all
 from office.kit.database.rows import primary_key_of
 from office.kit.files.content import send_file
@@ -32,14 +34,7 @@ from office.kit.jobs.tables import State, StoredJob, jobs
 from office.kit.rights import Policy, actor_of, may, permitted
 from office.kit.slice import Page
 
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Row
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change, Revision
-
-    AnyRow = Row[*tuple[Any, ...]]
+type AnyRow = Row[*tuple[Any, ...]]
 
 MAX_ATTACHMENTS = 200  # per record
 MAX_TICKS = 1000

@@ -1,30 +1,24 @@
 """Store files by their SHA-256 digest. Content is immutable and stored only once."""
 
 import hashlib
+from collections.abc import Iterable, Iterator
 from functools import partial
 from itertools import chain
 from os import SEEK_END
-from typing import IO, TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import IO, NamedTuple
 
-from sqlalchemy import bindparam, select
+from sqlalchemy import Connection, Engine, bindparam, select
+from starlette.responses import Response
 
 from db.engine import write
+from hub.settings import Settings
+from hub.web.requests import PageRequest
 from office.kit.download import download
 from office.kit.files.file_types import detect_type
-from office.kit.files.store import CHUNK_SIZE, FolderStore, open_store, store_errors
+from office.kit.files.store import CHUNK_SIZE, FolderStore, Store, open_store, store_errors
 from office.kit.files.store import storage_key as storage_key
 from office.kit.files.tables import files
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-    from pathlib import Path
-
-    from sqlalchemy import Connection, Engine
-    from starlette.responses import Response
-
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
-    from office.kit.files.store import Store
 
 _UPDATE = files.update().filter_by(digest=bindparam("which"))
 _SELECT_EXISTING = select(files.c.digest).where(

@@ -1,16 +1,13 @@
 """Encrypt files with the installation's key, in chunks so that any size fits in memory."""
 
+from collections.abc import Iterable, Iterator
 from functools import partial
 from itertools import chain
-from typing import IO, TYPE_CHECKING
+from typing import IO
 
 from hub.auth.keys import Key, is_missing, load_key
 from hub.errors import UserError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from hub.settings import Settings
+from hub.settings import Settings
 
 SEALED = "sealed"  # the upload argument that holds the purpose of the encryption key
 HEADER = b"\0sealed in pieces\0"

@@ -4,13 +4,16 @@ Unlike resumable uploads, this works for people who have a secret link instead o
 """
 
 import io
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from msgspec import Struct
-from sqlalchemy import Table, func, select
+from sqlalchemy import ColumnElement, Connection, Table, func, select
+from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
 from hub.web.download import MEDIA_TYPES, safe_name
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.files.attachments import attach
 from office.kit.files.content import save_file, send_file
@@ -19,15 +22,6 @@ from office.kit.files.quota import require_quota
 from office.kit.files.store import require_disk_space
 from office.kit.files.tables import AttachedFile, attachments, files
 from office.kit.formats import parse_id
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import ColumnElement, Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 MAX_FILES = 40  # per row, including removed files, which still use space
 IMAGE_TYPES = tuple(name for name, kind in MEDIA_TYPES.items() if kind.startswith("image/"))

@@ -1,9 +1,9 @@
 """Periodic jobs that delete unused files and check the integrity of the others."""
 
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import Text, cast, exists, func, or_, select
+from sqlalchemy import ColumnElement, Select, Table, Text, cast, exists, func, or_, select
 
 from db.engine import chunked, write
 from hub.auth.audit import ActingUser
@@ -20,9 +20,6 @@ from office.kit.files.tables import StoredAttachment, StoredFile, attachments, f
 from office.kit.files.uploads import part_key
 from office.kit.jobs import Job, JobKind, Outcome
 from office.kit.pieces import pieces
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Select, Table
 
 UPLOAD_RETENTION = 3 * DAY  # over a weekend
 UNUSED_RETENTION = 30 * DAY  # how long a removed file can be restored

@@ -4,12 +4,13 @@ import atexit
 import errno
 import secrets
 import time
+from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import cache
 from itertools import count
-from typing import IO, TYPE_CHECKING
+from typing import IO
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from db import postgres, replication
@@ -17,11 +18,6 @@ from db.failover import PrimaryFinder
 from db.faults import StorageFault, classify_error
 from office.kit.database.tables import file_chunks as chunks
 from office.kit.files.store import PARTS
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection, Engine
 
 # A vote's commit waits until the standby has received all earlier writes. Chunks are therefore
 # committed separately and kept small: 21 ms at 100 Mbit/s. A shorter chunk ends a file.

@@ -1,14 +1,11 @@
 """A council's disk quota. It refuses only files that come in, never work on what is there."""
 
 from functools import lru_cache
-from typing import TYPE_CHECKING
 
 from hub.errors import UserError
 from hub.quota import Usage
+from hub.settings import Settings
 from office.kit.jobs import Retry
-
-if TYPE_CHECKING:
-    from hub.settings import Settings
 
 _usage_of = lru_cache(maxsize=8)(Usage)
 

@@ -2,19 +2,17 @@
 
 import errno
 import logging
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from datetime import timedelta
 from functools import cache, partial
 from os import SEEK_END
-from typing import IO, TYPE_CHECKING, Any
+from typing import IO, Any
 
 from obstore.exceptions import BaseError
 from obstore.store import S3Store
 
 from office.kit.files.store import CHUNK_SIZE, BucketUnavailable
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 READ_TIMEOUT = "20s"  # without a byte from the server
 REQUEST_TIMEOUT = "360s"  # for one request: S3's smallest part, 5 MiB, at 128 kbit/s

@@ -9,14 +9,11 @@ A province's server hosts many councils, which share a note in its top folder.
 import time
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from msgspec import DecodeError, Struct, json
 
 from hub.auth.keys import write_private
-
-if TYPE_CHECKING:
-    from hub.settings import Settings
+from hub.settings import Settings
 
 FILE = "virus-scanner.json"
 MACHINE_ID = Path("/etc/machine-id")

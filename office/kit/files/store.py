@@ -4,16 +4,13 @@ import errno
 import os
 import secrets
 import shutil
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from typing import IO, TYPE_CHECKING, Protocol
+from pathlib import Path
+from typing import IO, Protocol
 
+from hub.settings import Settings
 from office.kit.jobs import Retry
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from hub.settings import Settings
 
 CHUNK_SIZE = 1 << 20
 PARTS = "parts"  # the folder for upload parts and partly written files

@@ -4,27 +4,20 @@ No CSRF token is needed: only the owner knows the URL, and HTML forms cannot sen
 """
 
 import asyncio
+from collections.abc import AsyncIterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from starlette.concurrency import run_in_threadpool
-from starlette.requests import ClientDisconnect
+from starlette.requests import ClientDisconnect, Request
 from starlette.responses import Response
 
 from db.engine import write
 from hub.errors import UserError
-from hub.web.requests import build_request
+from hub.web.requests import PageRequest, build_request
 from office.kit.files.store import CHUNK_SIZE
 from office.kit.files.tables import uploads
 from office.kit.files.uploads import append, error_response, get_upload
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-
-    from starlette.requests import Request
-
-    from hub.web.requests import PageRequest
 
 VERSION = "1.0.0"
 METHODS = ("OPTIONS", "HEAD", "PATCH", "DELETE")

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from functools import partial
 from tempfile import TemporaryFile
-from typing import IO, TYPE_CHECKING, Any
+from typing import IO, Any
 
 from msgspec import Struct
 from sqlalchemy import select
@@ -23,12 +23,9 @@ from office.kit.files.encryption import SEALED, encrypt_file, key_for
 from office.kit.files.file_types import detect_type, with_extension
 from office.kit.files.store import open_store, require_disk_space, store_errors
 from office.kit.files.tables import uploads
-from office.kit.files.uploads import part_key
+from office.kit.files.uploads import UploadRow, part_key
 from office.kit.jobs import Job, JobKind, Outcome
 from office.kit.jobs.args import UploadArgs
-
-if TYPE_CHECKING:
-    from office.kit.files.uploads import UploadRow
 
 
 class ReceivedFile(Struct, frozen=True):

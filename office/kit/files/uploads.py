@@ -1,37 +1,30 @@
 """Uploads that any hub can resume: the parts are in the store, and the offset in the database."""
 
 import secrets
+from collections.abc import Mapping
 from io import BytesIO
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec.structs import asdict
-from sqlalchemy import select
-from starlette.responses import JSONResponse, PlainTextResponse
+from sqlalchemy import Connection, Row, select
+from starlette.responses import JSONResponse, PlainTextResponse, Response
 
 from db.engine import write
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.settings import Settings
 from hub.web.download import safe_name
+from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.files.encryption import SEALED, key_for
 from office.kit.files.quota import require_quota
 from office.kit.files.store import CHUNK_SIZE, PARTS, open_store, require_disk_space, store_errors
 from office.kit.files.tables import StoredUpload, uploads
-from office.kit.jobs import enqueue
+from office.kit.jobs import JobKind, enqueue
 from office.kit.jobs.args import UploadArgs
 from office.kit.registry import job_kinds
 
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection, Row
-    from starlette.responses import Response
-
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
-    from office.kit.jobs import JobKind
-
-    UploadRow = Row[*tuple[Any, ...]]  # the released `open_upload` and `screen` take raw rows
+type UploadRow = Row[*tuple[Any, ...]]  # the released `open_upload` and `screen` take raw rows
 
 PATH = "/office/uploads/{upload}"
 MAX_OPEN_UPLOADS = 200  # per user

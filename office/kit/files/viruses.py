@@ -3,24 +3,21 @@
 import logging
 import re
 import socket
+from collections.abc import Iterable
 from contextlib import suppress
 from io import BytesIO
 from pathlib import Path
 from threading import BoundedSemaphore
 from time import monotonic
-from typing import IO, TYPE_CHECKING
+from typing import IO
 
 from hub.errors import UserError
+from hub.settings import Settings
 from hub.web.download import safe_name
+from hub.web.requests import Upload
 from office.kit.files import scanner_memory
 from office.kit.files.store import CHUNK_SIZE
 from office.kit.jobs import Retry
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.settings import Settings
-    from hub.web.requests import Upload
 
 log = logging.getLogger(__name__)
 

@@ -6,11 +6,13 @@ page offers beside an error.
 
 import re
 from calendar import monthrange
+from collections.abc import Mapping, Sequence
 from datetime import date
 from difflib import get_close_matches
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import wtforms
+from wtforms.form import BaseForm
 from wtforms.validators import StopValidation, ValidationError
 
 from hub.catalogue import LANGUAGES, is_offered, text
@@ -19,11 +21,6 @@ from office.kit.formats import format_number
 from office.kit.tables.cells import as_date, format_value, tidy
 from office.kit.tables.times import LUNAR_DATE, extract_times
 from office.kit.tables.words import normalize_text
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from wtforms.form import BaseForm
 
 YEARS = range(1900, 2101)
 DASHES = frozenset({"-", "--", "–", "—", "…", "..."})

@@ -1,20 +1,16 @@
 """A translated form that detects concurrent edits."""
 
-from typing import TYPE_CHECKING, Any, cast
+from collections.abc import Mapping
+from typing import Any, cast
 
 import wtforms
 from starlette.datastructures import ImmutableMultiDict
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.edit_conflicts import merged_ticks
 from office.kit.fingerprints import fingerprint_of
-from office.kit.forms.fields import CheckboxesField
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from hub.web.requests import PageRequest
-    from office.kit.forms.fields import Field
+from office.kit.forms.fields import CheckboxesField, Field
 
 
 class Form(wtforms.Form):

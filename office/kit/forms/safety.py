@@ -5,24 +5,21 @@ A refusal is a `UserError`: a message that tells the user why nothing was saved.
 
 import re
 from functools import partial
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 from urllib.parse import urlencode
 
 import msgspec
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from hub.web.typed_text import normalized, with_unsent
 from office.kit.acts.repeats import Unfinished, handle_once, sent_elsewhere
 from office.kit.doubles import CONFIRMED, AlreadyListed, unconfirmed_form
 from office.kit.edit_conflicts import EditConflict, Editing, editing
 from office.kit.refusal_page import nearest_page, render_refusal
 from office.kit.rendering import render
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.slice import Handler
+from office.kit.slice import Handler
 
 SENDING = "_sending"
 _SECRET = re.compile("password|secret|^answer$")  # passwords must arrive byte for byte

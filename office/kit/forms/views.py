@@ -1,19 +1,15 @@
 """Saves a submitted form, or shows it again with its errors."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
+from sqlalchemy import Connection
+from starlette.responses import Response
+
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.forms.form import Form
 from office.kit.rendering import render
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 def save_form[FormT: Form](

@@ -1,17 +1,13 @@
 """Turns an imported row's deadline into a day, or asks about words that were not understood."""
 
-from typing import TYPE_CHECKING
+from datetime import date
 
 from office.kit.fingerprints import fingerprint_of
 from office.kit.tables.cells import abbreviate_value, as_date, format_value
 from office.kit.tables.deadlines import read_deadline
 from office.kit.tables.findings import choices, literal_choice
 from office.kit.tables.review import UNDECIDED
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from office.kit.tables.rows import Row
+from office.kit.tables.rows import Row
 
 
 def settle_deadline(row: Row, field: str) -> date | None:

@@ -6,7 +6,8 @@ out, or empty.
 """
 
 from collections import Counter, defaultdict
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping, Sequence
+from typing import Any
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -16,10 +17,6 @@ from office.kit.fingerprints import fingerprint_of
 from office.kit.tables.messages import format_problem
 from office.kit.tables.problems import Problem, Severity
 from office.kit.tables.review import Decisions, Review, SeenRow
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
 
 ROWS = "rows"  # the name of the only table in the import's schema
 DUPLICATE = "twice"

@@ -4,24 +4,18 @@ A draft is an uploaded file whose rows the user is still reviewing.
 """
 
 import zlib
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 import msgspec
-from sqlalchemy import ColumnElement, Select, select
+from sqlalchemy import ColumnElement, Connection, RowMapping, Select, select
 
+from hub.auth.keys import Key
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.council.cached_sql import cached_sql
 from office.kit.imports.draft import ImportDraft
 from office.kit.imports.tables import drafts
 from office.kit.lists.page import parse_ids
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection, RowMapping
-
-    from hub.auth.keys import Key
-    from hub.web.requests import PageRequest
 
 MAX_DRAFTS = 10  # per user and list
 MAX_BYTES = 8 * 2**20

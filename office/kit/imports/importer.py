@@ -6,30 +6,36 @@ the same headings. An identity is the hash by which a duplicate row is recognize
 feature package that owns the list.
 """
 
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property, partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, RowMapping, Select, Table, select
+from starlette.responses import Response
 
 from db.engine import write
+from hub.auth.keys import Key
 from hub.catalogue import LANGUAGES, text
 from hub.errors import UserError
+from hub.settings import Settings
+from hub.web.requests import PageRequest
 from office.kit.acts import Bulk, is_resubmission, submission_key, undoable_changes
 from office.kit.acts.bulk import BATCH_SIZE
-from office.kit.changes import change
+from office.kit.changes import Change, Revision, change
 from office.kit.council.workspace import (
     workspace_key,
 )
 from office.kit.database.rows import decode
 from office.kit.download import download
-from office.kit.forms import ChoiceField
+from office.kit.forms import ChoiceField, Form
 from office.kit.imports.draft import ROWS, ImportDraft, ImportRecord
 from office.kit.imports.draft_store import DraftStore
 from office.kit.imports.readers import FormReader, Reader, build_workbook
 from office.kit.imports.recent import recent_imports, remember_import
 from office.kit.imports.tables import layouts
+from office.kit.jobs import JobKind
 from office.kit.preview.layouts import LayoutStore
 from office.kit.preview.rules import (
     Labels,
@@ -41,7 +47,7 @@ from office.kit.preview.rules import (
 from office.kit.preview.view import View, return_query
 from office.kit.processes import make_file
 from office.kit.rendering import render
-from office.kit.rights import actor_of, permitted, require
+from office.kit.rights import Actor, Policy, actor_of, permitted, require
 from office.kit.slice import Page
 from office.kit.tables import schema
 from office.kit.tables.cells import tidy
@@ -51,20 +57,6 @@ from office.kit.tables.problems import Unreadable
 from office.kit.tables.review import Decisions
 from office.kit.tables.words import canonical_words
 from office.kit.today import Todo
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping, Sequence
-
-    from sqlalchemy import Connection, RowMapping, Select, Table
-    from starlette.responses import Response
-
-    from hub.auth.keys import Key
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change, Revision
-    from office.kit.forms import Form
-    from office.kit.jobs import JobKind
-    from office.kit.rights import Actor, Policy
 
 MAX_ROWS = 10_000
 MAX_FORM_FIELDS = 4 * MAX_ROWS  # a question and a cell per row, each as shown and as submitted

@@ -10,9 +10,10 @@ reason for which it is left out, and `row.doubt` asks the user whether to keep i
 import re
 import zlib
 from collections.abc import Callable, Mapping, Sequence
+from datetime import date
 from functools import cache, cached_property
 from itertools import combinations
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 from msgspec import Struct
@@ -24,6 +25,7 @@ from office.kit.imports.deadlines import settle_deadline
 from office.kit.imports.draft import DUPLICATE, FINISHED, ROWS, ImportDraft, ImportRecord
 from office.kit.imports.remarks import read_remarks
 from office.kit.imports.surroundings import exclude_state_headings, follow_headings
+from office.kit.tables.blocks import Block
 from office.kit.tables.cells import abbreviate_value, as_date, as_text, format_value
 from office.kit.tables.date_columns import resolve_date_order
 from office.kit.tables.findings import Findings
@@ -33,14 +35,9 @@ from office.kit.tables.names import is_person, names_several
 from office.kit.tables.problems import UNCLEAR_CELLS, Problem, Severity
 from office.kit.tables.reader import read_tables
 from office.kit.tables.review import KEEP, SKIP
+from office.kit.tables.rows import Row
 from office.kit.tables.schema import Schema
 from office.kit.tables.words import normalize_text, split_marker
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from office.kit.tables.blocks import Block
-    from office.kit.tables.rows import Row
 
 _SECTION = re.compile(r"([IVX]{1,5}|[A-E])\s?[.)/-]?")
 

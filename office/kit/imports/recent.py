@@ -1,16 +1,12 @@
 """A user's latest imports, so that a mistake that is seen later can still be undone."""
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from hub.web.requests import PageRequest
 from office.kit.acts import submission_key, undoable_changes
 from office.kit.acts.tables import action_batches
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
 
 MOST_RECENT = 5
 

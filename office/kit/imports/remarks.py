@@ -4,13 +4,10 @@ A block is one table found in the file.
 """
 
 import re
-from typing import TYPE_CHECKING
 
+from office.kit.tables.blocks import Block
 from office.kit.tables.states import WORK_LEFT, read_state
 from office.kit.tables.words import search_words
-
-if TYPE_CHECKING:
-    from office.kit.tables.blocks import Block
 
 _HEADING = "^(ghi chú|chú thích|lưu ý|nhận xét|notes?|remarks?|comments?)"
 # A remark is free text, so it is searched for reservations rather than read whole.

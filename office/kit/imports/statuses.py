@@ -6,10 +6,11 @@ the answers.
 """
 
 import re
+from collections.abc import Container, Mapping
 from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from hub.catalogue import LANGUAGES, text
 from office.kit.fingerprints import fingerprint_of
@@ -18,14 +19,9 @@ from office.kit.imports.remarks import says_unfinished
 from office.kit.tables.cells import abbreviate_value
 from office.kit.tables.findings import choices
 from office.kit.tables.review import UNDECIDED, Choice
-from office.kit.tables.states import read_state
+from office.kit.tables.rows import Heading, Row
+from office.kit.tables.states import Stage, read_state
 from office.kit.tables.words import normalize_text
-
-if TYPE_CHECKING:
-    from collections.abc import Container, Mapping
-
-    from office.kit.tables.rows import Heading, Row
-    from office.kit.tables.states import Stage
 
 
 class StatusReading(NamedTuple):

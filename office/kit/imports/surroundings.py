@@ -5,17 +5,12 @@ A block is one table found in the file. A marker is the numbering before a headi
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
-from office.kit.tables.rows import Heading
+from office.kit.tables.blocks import Block
+from office.kit.tables.rows import Heading, Row
 from office.kit.tables.states import read_state
 from office.kit.tables.words import split_marker
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from office.kit.tables.blocks import Block
-    from office.kit.tables.rows import Row
 
 _RANKS = (r"[IVX]+\W*", r"[A-E]\W*", r"\d+\W*", r"[\d.]+", r"[a-zđ]\W*")
 _UNMARKED = -1

@@ -6,34 +6,28 @@ server hosts many councils, and a slot is its permission to run one heavy job.
 
 import errno
 import logging
+from collections.abc import Callable
 from contextlib import suppress
 from time import monotonic
-from typing import TYPE_CHECKING
 
 from msgspec import to_builtins
+from sqlalchemy import Engine
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import write, write_rows
 from db.faults import is_busy
 from hub.errors import UserError
 from hub.meeting.base import SECOND
+from hub.settings import Settings
 from office.kit.council.profile import call_with_profile
 from office.kit.council.serving import serving
 from office.kit.council.store import load_profile
 from office.kit.council.workspace import call_in_workspace
 from office.kit.jobs import queue
 from office.kit.jobs.display import notify_owner
-from office.kit.jobs.kinds import Interrupted, Job, Outcome, Retry
+from office.kit.jobs.kinds import Interrupted, Job, JobKind, Outcome, Retry
+from office.kit.jobs.slots import Slot
 from office.kit.jobs.tables import State, StoredJob
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
-    from office.kit.jobs.kinds import JobKind
-    from office.kit.jobs.slots import Slot
 
 log = logging.getLogger(__name__)
 

@@ -1,25 +1,20 @@
 """Describes jobs for pages and for their owners' notices."""
 
 from collections import defaultdict
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterable, Mapping
+from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import bindparam, select
+from sqlalchemy import Connection, Row, bindparam, select
 
 from db.tables import office
 from hub.auth.service import MINUTE
 from hub.catalogue import catalogue, fill
 from hub.clock import localtime
+from hub.web.requests import PageRequest
 from office.kit.database.rows import primary_key_of
+from office.kit.jobs.kinds import JobKind
 from office.kit.jobs.tables import ACTIVE, State, StoredJob, jobs
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from sqlalchemy import Connection, Row
-
-    from hub.web.requests import PageRequest
-    from office.kit.jobs.kinds import JobKind
 
 PATH = "/office/jobs"
 _RECENT = (

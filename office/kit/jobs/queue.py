@@ -7,11 +7,12 @@ periodic kind of job has a single row, which is reused for every run.
 """
 
 import secrets
+from collections.abc import Iterable
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct, ValidationError, to_builtins
-from sqlalchemy import bindparam, case, func, select, text
+from sqlalchemy import Connection, bindparam, case, func, select, text
 
 from db.engine import write
 from hub.clock import localtime, machine_time
@@ -19,16 +20,8 @@ from hub.errors import UserError
 from hub.meeting.base import SECOND
 from office.kit.council.workspace import current_workspace
 from office.kit.database.records import fetch_all
-from office.kit.jobs.kinds import Interrupted
+from office.kit.jobs.kinds import Interrupted, Job, JobKind, Outcome
 from office.kit.jobs.tables import ACTIVE, STOPPED, State, StoredJob, jobs
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection
-
-    from office.kit.jobs.kinds import Args, Job, JobKind, Outcome
-
 
 LEASE = 30 * SECOND
 CLOCK_JUMP = timedelta(days=30)  # a job this overdue suggests a wrong clock
@@ -47,7 +40,7 @@ _NEXT_DUE = (
 )
 
 
-def enqueue(
+def enqueue[Args](
     connection: Connection,
     kind: JobKind[Args],
     args: Args | None = None,
@@ -86,13 +79,13 @@ def _dump_args(kind: JobKind, args: Any) -> dict[str, Any]:
     return stored
 
 
-def active_args(connection: Connection, kind: JobKind[Args], **columns: object) -> list[Args]:
+def active_args[Args](connection: Connection, kind: JobKind[Args], **columns: object) -> list[Args]:
     """Return the arguments of a kind's waiting and running jobs that have these column values."""
     query = select(jobs.c.args).filter_by(kind=kind.name, **columns).where(jobs.c.state.in_(ACTIVE))
     return [kind.load_args(stored) for stored in connection.scalars(query)]
 
 
-def replace_args(connection: Connection, job: Job[Args], args: Args) -> None:
+def replace_args[Args](connection: Connection, job: Job[Args], args: Args) -> None:
     """Overwrite a running job's stored arguments, to erase something in them."""
     connection.execute(jobs.update().filter_by(id=job.id).values(args=to_builtins(args)))
 

@@ -2,15 +2,16 @@
 
 import re
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 from sqlalchemy import ColumnElement, func, select
+from starlette.responses import Response
 
 from db.engine import write
 from hub.auth.posts import POST_HOLDERS
 from hub.auth.service import DAY
 from hub.catalogue import text
 from hub.errors import NotFound
+from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.jobs import Job, JobKind, queue
 from office.kit.jobs.display import PATH, describe
@@ -20,11 +21,6 @@ from office.kit.rendering import render
 from office.kit.roles import OFFICE, TECHNICAL
 from office.kit.slice import Area, Entry, Page, Slice
 from office.kit.today import Todo
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 MAX_LISTED = 100
 RETENTION = 30 * DAY

@@ -8,14 +8,11 @@ A province's server hosts many councils. A slot is its permission to run one hea
 """
 
 import socket
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from time import monotonic
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from hub.settings import Settings
+from hub.settings import Settings
 
 GRANTED, WANTED = b"G", b"W"
 POLL_SECONDS = 1.0

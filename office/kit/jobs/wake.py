@@ -8,31 +8,25 @@ A province's server hosts many councils, and stops the idle ones: they sleep. A 
 periodic one that runs more than once a day.
 """
 
+from collections.abc import Iterator, Mapping
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, Engine, func, select
 
 from hub.clock import localtime
 from hub.meeting.base import SECOND
+from hub.settings import Settings
 from office.kit.council.profile import call_with_profile
 from office.kit.council.store import load_profile
 from office.kit.database.records import Record, fetch_all
+from office.kit.jobs.kinds import JobKind
 from office.kit.jobs.queue import microseconds, next_turn
 from office.kit.jobs.tables import State, jobs
 from office.kit.notices.rules import mail_time
 from office.kit.registry import job_kinds
 from office.kit.stored_settings.store import current_settings
 
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from sqlalchemy import Connection, Engine
-
-    from hub.settings import Settings
-    from office.kit.jobs.kinds import JobKind
-
-    Kinds = Mapping[str, JobKind]
+type Kinds = Mapping[str, JobKind]
 
 PAUSE = 10 * 60 * SECOND  # before a job is run again for work that its last run left undone
 

@@ -6,31 +6,23 @@ councils (they sleep), and starts them for passes: rounds in which every due job
 """
 
 import logging
+from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import contextmanager
 from threading import Event, Lock, Thread
 from time import monotonic
-from typing import TYPE_CHECKING
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, Engine, func, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import write, write_rows
+from hub.settings import Settings
 from office.kit.database.tables import changes
 from office.kit.jobs import queue, wake
 from office.kit.jobs.attempt import Attempt
-from office.kit.jobs.kinds import Outcome
-from office.kit.jobs.slots import take_slot
+from office.kit.jobs.kinds import JobKind, Outcome
+from office.kit.jobs.slots import Slot, take_slot
 from office.kit.jobs.tables import StoredJob, jobs
 from office.kit.stored_settings.store import current_settings
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterable, Iterator
-
-    from sqlalchemy import Connection, Engine
-
-    from hub.settings import Settings
-    from office.kit.jobs.kinds import JobKind
-    from office.kit.jobs.slots import Slot
 
 log = logging.getLogger(__name__)
 

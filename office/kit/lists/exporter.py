@@ -4,16 +4,20 @@ A slice is the feature package that owns the list. A catalogue key names a trans
 """
 
 import io
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import date
 from itertools import batched
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
 from office.kit.files.content import save_file, send_file
 from office.kit.formats import format_number
@@ -24,13 +28,6 @@ from office.kit.rights import Policy, actor_of, permitted
 from office.kit.slice import Page
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping, Sequence
-    from datetime import date
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
     from office.kit.export import Value
     from office.kit.lists.listing import ListColumn, Listing, Selection
 

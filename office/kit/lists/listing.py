@@ -4,14 +4,29 @@ A selection is the search, filters, order and page that a query string asks for.
 condition for the rows that the user may see. A catalogue key names a translated text.
 """
 
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import parse_qsl, urlencode
 
-from sqlalchemy import Date, Integer, and_, false, func, or_, select, true
+from sqlalchemy import (
+    ColumnElement,
+    Connection,
+    Date,
+    Integer,
+    Select,
+    Table,
+    and_,
+    false,
+    func,
+    or_,
+    select,
+    true,
+)
 from sqlalchemy.ext.compiler import compiles
+from sqlalchemy.sql.compiler import SQLCompiler
 from sqlalchemy.sql.functions import FunctionElement
 
 from hub.catalogue import text
@@ -19,12 +34,6 @@ from office.kit.council.cached_sql import cached_sql
 from office.kit.formats import format_number
 from office.kit.tables.cells import as_date, format_value, tidy
 from office.kit.tables.words import normalize_text
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from sqlalchemy import ColumnElement, Connection, Select, Table
-    from sqlalchemy.sql.compiler import SQLCompiler
 
 PAGE_SIZES = (20, 50, 200)
 MAX_OPTIONS = 100

@@ -5,25 +5,19 @@ condition for the rows that the user may see.
 """
 
 import re
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from math import ceil
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
-from sqlalchemy import Integer, bindparam
+from sqlalchemy import ColumnElement, Connection, Integer, Select, Table, bindparam
 
 from hub.catalogue import is_offered, text
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.council.cached_sql import cached_sql
-from office.kit.lists.listing import PAGE_SIZES, parse_filter_date
+from office.kit.lists.listing import PAGE_SIZES, ListColumn, Listing, Selection, parse_filter_date
 from office.kit.lists.saved_views import get_saved_views, may_share_views
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
-
-    from sqlalchemy import ColumnElement, Connection, Select, Table
-
-    from hub.web.requests import PageRequest
-    from office.kit.lists.listing import ListColumn, Listing, Selection
 
 MAX_FORM_FIELDS = max(PAGE_SIZES) + 10  # of the form that submits the selected rows
 MAX_SELECTED = 20_000

@@ -2,11 +2,13 @@
 
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import Select, select
+from sqlalchemy import Connection, Select, select
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from hub.web.typed_text import within
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import fetch_all
 from office.kit.lists.tables import SavedView, saved_views
@@ -14,11 +16,6 @@ from office.kit.roles import ORGANIZERS_AND_CHAIR
 from office.kit.tables.cells import tidy
 
 if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
     from office.kit.lists.listing import Listing
 
 MAX_VIEWS = 20  # each view is counted whenever the list is rendered

@@ -3,17 +3,13 @@
 import asyncio
 from contextlib import suppress
 from functools import partial
-from typing import TYPE_CHECKING
 
 from starlette.status import WS_1013_TRY_AGAIN_LATER
 from starlette.websockets import WebSocket, WebSocketDisconnect
 
-from office.kit.live.watcher import Listener, Watcher
+from hub.web.access import Allowed
+from office.kit.live.watcher import Listener, StateReader, Watcher
 from office.kit.slice import Page
-
-if TYPE_CHECKING:
-    from hub.web.access import Allowed
-    from office.kit.live.watcher import StateReader
 
 LIFE_SECONDS = 600  # then the page reconnects and is authorized again
 

@@ -5,9 +5,10 @@ The log is shared, so the watcher also sees what other hubs and the worker write
 
 import asyncio
 import logging
+from collections.abc import Callable, Hashable
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from sqlalchemy import select
 from sqlalchemy.exc import SQLAlchemyError
@@ -17,14 +18,10 @@ from starlette.websockets import WebSocket, WebSocketDisconnect
 from hub.errors import UserError
 from hub.meeting.base import SECOND
 from hub.meeting.conditions import has_open_vote
+from hub.web.users import Site
 from office.kit.database.tables import changed_rows, changes
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Hashable
-
-    from hub.web.users import Site
-
-    StateReader = Callable[[Site], Hashable]
+type StateReader = Callable[[Site], Hashable]
 
 log = logging.getLogger(__name__)
 

@@ -4,13 +4,25 @@ A link is a row that gives somebody access by a secret URL, and a key of `LinkKe
 secret. A queued mail's own `key` names its translated text, and `facts` fill the placeholders.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import JSON, BigInteger, Column, ForeignKey, Integer, Row, Table, Text, func, select
+from sqlalchemy import (
+    JSON,
+    BigInteger,
+    Column,
+    Connection,
+    ForeignKey,
+    Integer,
+    Row,
+    Table,
+    Text,
+    func,
+    select,
+)
 
 from db.engine import write
 from db.tables import office
@@ -33,11 +45,6 @@ from office.kit.notices.sender import (
     send_all,
 )
 from office.kit.tables.cells import format_value
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping
-
-    from sqlalchemy import Connection
 
 LANGUAGE = LANGUAGES[0]
 

@@ -6,24 +6,19 @@ A fault in the software is retried too, and holds up no other mail.
 """
 
 import logging
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from datetime import timedelta
 from operator import attrgetter
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
+from sqlalchemy import Connection
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.auth.service import DAY, MINUTE
 from hub.errors import UserError
+from hub.settings import Settings
 from office.kit.connections import record_error, record_success
 from office.kit.jobs import Job, JobKind, Outcome, Retry
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Container, Iterable, Mapping, Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.kit.jobs.kinds import Args
 
 log = logging.getLogger(__name__)
 
@@ -85,7 +80,7 @@ def deliver_mail(
     record_success(job.office, "mail", job.now)
 
 
-def send_all[Mail](
+def send_all[Args, Mail](
     job: Job[Args],
     mails: Iterable[Mail],
     send: Callable[[Job[Args], Mail], None],
@@ -128,7 +123,7 @@ def report_fault(job: Job, error: Exception) -> Retry:
     return Retry(FAULT, error=type(error).__name__)
 
 
-def mail_job(
+def mail_job[Args](
     name: str,
     run: Callable[[Job[Args]], None],
     stopped: Callable[[Connection, Args, Outcome | None], None] | None = None,

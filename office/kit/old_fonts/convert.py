@@ -8,8 +8,9 @@ A text proves an encoding if it has words that make sense in no other. "Old" mea
 
 import re
 from collections import Counter, defaultdict
+from collections.abc import Hashable, Iterable, Iterator
 from itertools import groupby
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from office.kit.old_fonts.encodings import (
     DECODED,
@@ -28,9 +29,6 @@ from office.kit.old_fonts.evidence import (
     reads_better,
     score_encodings,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Hashable, Iterable, Iterator
 
 # A legacy font name is trusted above this ratio of legacy texts to Unicode texts.
 _OLD_FOR_EACH_NEW = 10

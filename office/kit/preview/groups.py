@@ -5,17 +5,12 @@ error, warning or note about a row. A question asks the user to choose between r
 """
 
 from collections import defaultdict
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from msgspec import Struct
 
 from office.kit.tables.problems import Problem, Severity
-from office.kit.tables.review import SKIP, Question, SeenColumn, SeenRow, SeenTable
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from office.kit.tables.review import Review
+from office.kit.tables.review import SKIP, Question, Review, SeenColumn, SeenRow, SeenTable
 
 MAX_INDIVIDUAL_WARNINGS = 3  # more of one kind are shown as a group
 

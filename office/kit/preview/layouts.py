@@ -4,19 +4,14 @@ A layout says which column of a table holds which field. It is found again by th
 which is made from its headings.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection, Mapping
 
 import msgspec
-from sqlalchemy import delete, insert, select
+from sqlalchemy import Engine, Table, delete, insert, select
 
 from db.engine import write
 from db.layouts import layout
 from office.kit.tables.review import Layout
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping
-
-    from sqlalchemy import Engine, Table
 
 MAX_LAYOUTS = 200
 

@@ -5,18 +5,13 @@ unclear. The decisions are the user's answers and corrected cells. A layout says
 which field, and is saved under a signature made from the table's headings.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Mapping
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.web.typed_text import within
-from office.kit.tables.review import KEEP, SKIP
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from office.kit.tables.review import Decisions, Layout, Review, SeenTable
+from office.kit.tables.review import KEEP, SKIP, Decisions, Layout, Review, SeenTable
 
 MAX_CELL_LENGTH = 2000  # characters of a corrected cell
 

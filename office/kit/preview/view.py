@@ -4,23 +4,16 @@ The tabs list the rows that are ready, those that need a look, those left out, a
 question asks the user to choose between readings of something unclear in the file.
 """
 
+from collections.abc import Mapping, Sequence
 from itertools import groupby
 from math import ceil
-from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
-from office.kit.preview.groups import group_rows
-from office.kit.preview.rules import MAX_CELL_LENGTH, parse_action, reused_signatures
+from office.kit.preview.groups import ReviewItem, group_rows
+from office.kit.preview.rules import MAX_CELL_LENGTH, Labels, parse_action, reused_signatures
 from office.kit.tables.messages import format_location, format_problem, format_severity
-from office.kit.tables.problems import Severity
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from office.kit.preview.groups import ReviewItem
-    from office.kit.preview.rules import Labels
-    from office.kit.tables.problems import Problem
-    from office.kit.tables.review import Decisions, Review, SeenRow
+from office.kit.tables.problems import Problem, Severity
+from office.kit.tables.review import Decisions, Review, SeenRow
 
 TABS = ("ready", "look", "left", "columns")
 PAGE = 50

@@ -3,25 +3,21 @@
 A change is one logged transaction, and a revision is what it did to one row.
 """
 
+from collections.abc import Callable, Collection, Iterable, Iterator
 from heapq import merge
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
+
+from sqlalchemy import Connection, Table
 
 from hub.auth import accounts
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.base import HUB_ACTOR
+from hub.web.requests import PageRequest
 from office.kit.acts.undo import change_verb
-from office.kit.changes import history
+from office.kit.changes import Revision, history
 from office.kit.files.attachments import attachment_history
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterable, Iterator
-
-    from sqlalchemy import Connection, Table
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Revision
-    from office.kit.lists import ListColumn
+from office.kit.lists import ListColumn
 
 IMPORTED = "imported"
 

@@ -4,31 +4,25 @@ A register is a table that users keep through generated pages, such as the list 
 is a user with their roles and posts, and a policy says which rows they may read or write.
 """
 
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property, partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, RowMapping, Table, select
 from sqlalchemy.exc import IntegrityError
 
 from hub.catalogue import LANGUAGES
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import Bulk
+from office.kit.changes import Change
 from office.kit.files.attachments import Attachments
+from office.kit.forms import Form
 from office.kit.imports.importer import Importer
+from office.kit.jobs import JobKind
 from office.kit.lists import Exporter, ListColumn, Listing, derived_values
-from office.kit.rights import actor_of, permitted, require
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from sqlalchemy import ColumnElement, Connection, RowMapping, Table
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.forms import Form
-    from office.kit.jobs import JobKind
-    from office.kit.rights import Actor, Policy
+from office.kit.rights import Actor, Policy, actor_of, permitted, require
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -6,14 +6,20 @@ slice is what a feature package declares to the office.
 
 import csv
 from functools import partial
+from pathlib import Path
 from typing import TYPE_CHECKING, Any
+
+from sqlalchemy import Connection, RowMapping
+from starlette.responses import Response
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
 from hub.errors import NotFound
+from hub.web.requests import PageRequest
+from hub.web.users import Site
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undoable_changes
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.files.attachments import attach
 from office.kit.files.content import save_file
 from office.kit.fingerprints import fingerprint_of
@@ -22,22 +28,12 @@ from office.kit.lists import ListPage, chosen_ids, update_saved_views
 from office.kit.lists.page import MAX_FORM_FIELDS, parse_ids
 from office.kit.register.history import format_history
 from office.kit.rendering import render
-from office.kit.rights import Actor, actor_of, permitted
+from office.kit.rights import Actor, Policy, actor_of, permitted
 from office.kit.search.sources import Hit, TableSearch
-from office.kit.slice import Entry, Page, Slice
+from office.kit.slice import Area, Entry, Page, Slice
 
 if TYPE_CHECKING:
-    from pathlib import Path
-
-    from sqlalchemy import Connection, RowMapping
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from hub.web.users import Site
-    from office.kit.changes import Change
     from office.kit.register.register import Register
-    from office.kit.rights import Policy
-    from office.kit.slice import Area
 
 MAX_NAMED_ROWS = 50  # rows listed by name in a confirmation or an error
 

@@ -9,24 +9,20 @@ term's postings are the ids of the rows that have it.
 
 import json
 from collections import Counter, defaultdict
+from collections.abc import Callable
 from math import log
 from random import Random
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from weakref import WeakKeyDictionary
 
 import sqlalchemy as sa
 from msgspec import Struct
+from sqlalchemy import Connection, Engine, Row, Select
 
 from office.kit.search.index import TermIndex, has_id, select_matches
+from office.kit.search.question import Question
 from office.kit.search.rules import Query, pairs_of
 from office.kit.search.scoring import Scorer, mean_length
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection, Engine, Row, Select
-
-    from office.kit.search.question import Question
 
 MAX_POSTINGS = 12_000  # ids read from the index for one question
 MAX_CANDIDATES = 100

@@ -4,24 +4,20 @@ A row's terms are one string with its words, without case and diacritics. A sour
 result that a feature package has registered. A hit is one result.
 """
 
+from collections.abc import Iterator, Sequence
 from functools import cache
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import sqlalchemy as sa
 from msgspec import Struct
-from sqlalchemy import Table
+from sqlalchemy import ColumnElement, Connection, FromClause, Row, Select, Table
 
 from office.kit.registry import secrecy_slices
 from office.kit.search.rules import Query, terms_of
 from office.kit.search.sources import Hit, OwnSearch, TableSearch
 from office.kit.search.tables import FULL_TEXT, search_terms
 
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from sqlalchemy import ColumnElement, Connection, FromClause, Row, Select
-
-    _Matches = tuple[FromClause, ColumnElement[Any], ColumnElement[bool]]  # source, id, condition
+type _Matches = tuple[FromClause, ColumnElement[Any], ColumnElement[bool]]  # source, id, condition
 
 MAX_HITS = 200  # per table: ranking all matches of a common word would take seconds
 # The planner underestimates the cost of splitting a page's terms, and would scan every row.

@@ -5,8 +5,8 @@ one without case and diacritics.
 """
 
 import re
+from collections.abc import Mapping
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
@@ -24,9 +24,6 @@ from office.kit.search.rules import (
     snippet,
 )
 from office.kit.search.spelling import ABBREVIATIONS, i_to_y, y_to_i
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
 
 KEYWORDS = 4  # up to so many syllables are keywords, not a sentence
 RELATED_SYLLABLE = 0.2  # of the weight of a related phrase's pairs

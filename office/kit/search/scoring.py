@@ -6,16 +6,12 @@ folded words, its body's, and then its words with diacritics and its pairs.
 """
 
 from collections import Counter
+from collections.abc import Mapping, Sequence
 from math import log
-from typing import TYPE_CHECKING
 
+from office.kit.search.question import Question
 from office.kit.search.rules import GAP, JOINT, folded_words
 from office.kit.search.spelling import ABBREVIATIONS
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from office.kit.search.question import Question
 
 K1, B = 1.2, 0.75  # BM25's usual constants
 FEW_TEXTS = 20  # among fewer, a word that all have need not be a common one

@@ -8,15 +8,17 @@ delegation.
 import logging
 import re
 from collections import Counter
+from collections.abc import Callable, Iterator
 from datetime import date
 from functools import cache, partial
 from operator import itemgetter
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from sqlalchemy.exc import SQLAlchemyError
+from starlette.responses import Response
 
 from hub.web.rendering import may_see
+from hub.web.requests import PageRequest
 from office.kit.council.workspace import (
     COUNCIL_WORK,
     DELEGATION_WORK,
@@ -33,13 +35,6 @@ from office.kit.search.sources import Hit, ListSearch, OwnSearch, Source
 from office.kit.workspaces import (
     serves_delegation,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 PAGE_SIZE = 20
 PINNED_PAGES = 3  # the best pages and actions stand above all records

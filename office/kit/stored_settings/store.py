@@ -7,25 +7,20 @@ setting is one that the file, the environment or the command line decides instea
 import asyncio
 import json
 import logging
+from collections.abc import Mapping
 from contextlib import suppress
 from threading import Lock
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import structs
-from sqlalchemy import inspect, select
+from sqlalchemy import Connection, Engine, inspect, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import OFFICE_FILE, office_engine, read_only_engine
 from hub.auth.keys import BadKey, Key, is_missing, load_key
+from hub.settings import Settings
 from office.kit.stored_settings.allowed import DEFAULTS, SECRETS, clean, fixed_names
 from office.kit.stored_settings.tables import stored_setting
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection, Engine
-
-    from hub.settings import Settings
 
 POLL_SECONDS = 2.0
 log = logging.getLogger(__name__)

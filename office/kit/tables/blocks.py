@@ -10,19 +10,16 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from hashlib import sha256
 from itertools import pairwise, takewhile
-from typing import TYPE_CHECKING
 
 from office.kit.tables.boundaries import RUN, classify_row, is_data, split_lists, table_and_rest
 from office.kit.tables.grid import column_letter
 from office.kit.tables.names import is_person
 from office.kit.tables.prose import in_columns
 from office.kit.tables.review import SKIP
+from office.kit.tables.rows import Row
+from office.kit.tables.schema import Schema, Table
 from office.kit.tables.sheet import Sheet
 from office.kit.tables.words import normalize_text, split_marker
-
-if TYPE_CHECKING:
-    from office.kit.tables.rows import Row
-    from office.kit.tables.schema import Schema, Table
 
 CAPTION_ROWS = 12
 SAMPLE = 60

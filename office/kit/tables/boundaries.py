@@ -5,15 +5,12 @@ outside any table.
 """
 
 import re
-from typing import TYPE_CHECKING
 
 from office.kit.tables.names import is_person, names_in
 from office.kit.tables.prose import cells_of
+from office.kit.tables.sheet import Sheet
 from office.kit.tables.times import HOUR
 from office.kit.tables.words import COMMON, is_dateline, search_words
-
-if TYPE_CHECKING:
-    from office.kit.tables.sheet import Sheet
 
 RUN = 3  # consecutive rows of another kind that start a new list
 

@@ -5,17 +5,13 @@ a field's cells look like, such as a number, a day or a person's name.
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
+from office.kit.tables.blocks import Block
 from office.kit.tables.names import is_capitalised, is_nobody, is_person, names_in
+from office.kit.tables.schema import Table
 from office.kit.tables.times import extract_times
 from office.kit.tables.words import COMMON, search_words
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from office.kit.tables.blocks import Block
-    from office.kit.tables.schema import Table
 
 SHORT = 40
 SHAPES: dict[str, Callable[[str], object]] = {

@@ -5,24 +5,19 @@ mapping saved from an earlier import. Tick columns give one field a column for e
 question is shown to the clerk in the preview; `put_question` returns its answer or its default.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Container
 
+from office.kit.tables.blocks import Block
 from office.kit.tables.cells import as_flag
 from office.kit.tables.column_shapes import guess_fields, mostly
-from office.kit.tables.findings import choices, literal_choice
+from office.kit.tables.findings import Findings, choices, literal_choice
 from office.kit.tables.grid import column_letter
 from office.kit.tables.name_columns import split_name_fields
 from office.kit.tables.problems import Problem
 from office.kit.tables.review import SKIP, Question
+from office.kit.tables.schema import Table
+from office.kit.tables.ticks import TickColumn
 from office.kit.tables.words import COMMON, search_words
-
-if TYPE_CHECKING:
-    from collections.abc import Container
-
-    from office.kit.tables.blocks import Block
-    from office.kit.tables.findings import Findings
-    from office.kit.tables.schema import Table
-    from office.kit.tables.ticks import TickColumn
 
 
 def match_headings(block: Block, table: Table, without: Container[int] = ()) -> dict[int, str]:

@@ -6,20 +6,16 @@ row's `why` is the reason for which it is left out.
 
 import re
 from collections import defaultdict
+from collections.abc import Collection
 from dataclasses import dataclass, field
 from datetime import date
-from typing import TYPE_CHECKING
 
+from office.kit.tables.blocks import Block
 from office.kit.tables.cells import as_date, format_value
 from office.kit.tables.findings import choices
 from office.kit.tables.review import KEEP, UNDECIDED, Choice
+from office.kit.tables.rows import Row
 from office.kit.tables.words import search_words
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from office.kit.tables.blocks import Block
-    from office.kit.tables.rows import Row
 
 SWAP = "swap"
 _DATE = re.compile(r"(?<![\d/.:])(\d\d?) ?([/.-]) ?(\d\d?) ?\2 ?(\d{4}|\d\d)(?!\d)", re.ASCII)

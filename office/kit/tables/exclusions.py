@@ -6,16 +6,13 @@ answer first.
 """
 
 import re
-from typing import TYPE_CHECKING
 
 from hub.catalogue import level_variants
+from office.kit.tables.blocks import Block
 from office.kit.tables.findings import choices
 from office.kit.tables.review import KEEP, SKIP
+from office.kit.tables.rows import Row
 from office.kit.tables.words import COMMON, is_dateline, search_words, split_marker
-
-if TYPE_CHECKING:
-    from office.kit.tables.blocks import Block
-    from office.kit.tables.rows import Row
 
 _COLUMN_NUMBER = re.compile(r"[(\[-]?(\d\d?|[A-Za-z])[)\]]?")
 

@@ -9,13 +9,12 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from office.kit.tables.review import Choice, Review
+from office.kit.tables.problems import Problem
+from office.kit.tables.review import Choice, Decisions, Question, Review, SeenTable
+from office.kit.tables.schema import Schema
 
 if TYPE_CHECKING:
-    from office.kit.tables.problems import Problem
-    from office.kit.tables.review import Decisions, Question, SeenTable
     from office.kit.tables.rows import Row
-    from office.kit.tables.schema import Schema
 
 
 @dataclass

@@ -4,18 +4,15 @@ import gc
 import io
 import pickle
 import signal
+from collections.abc import Callable
 from contextlib import suppress
 from threading import BoundedSemaphore
-from typing import TYPE_CHECKING, cast
+from typing import cast
 
 from office.kit.child_main import limit_memory
 from office.kit.processes import ChildCrashed, ChildTimeout, call_once
 from office.kit.tables import limits
 from office.kit.tables.problems import Unreadable
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
 
 _readers = BoundedSemaphore(limits.READERS_LIMIT)
 

@@ -1,12 +1,8 @@
 """Formats import problems for display."""
 
-from typing import TYPE_CHECKING
-
 from hub.catalogue import text
-
-if TYPE_CHECKING:
-    from office.kit.tables.problems import Problem
-    from office.kit.tables.review import Question
+from office.kit.tables.problems import Problem
+from office.kit.tables.review import Question
 
 
 def format_location(problem: Problem | Question, language: str) -> str:

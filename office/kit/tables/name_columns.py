@@ -3,14 +3,10 @@
 A block is a table found in an imported file, and `table` is the schema of its kind.
 """
 
-from typing import TYPE_CHECKING
-
+from office.kit.tables.blocks import Block
 from office.kit.tables.column_shapes import mostly
+from office.kit.tables.schema import Table
 from office.kit.tables.words import COMMON, search_words, unbracketed
-
-if TYPE_CHECKING:
-    from office.kit.tables.blocks import Block
-    from office.kit.tables.schema import Table
 
 _FAMILY = "^họ( và)?(( tên| chữ)? (đệm|lót))?( (đại biểu|đb|khách|người|công dân).*)?$"
 _PARTS = (

@@ -8,16 +8,14 @@ begin each record listed below it. The open record is the one being read.
 import re
 from dataclasses import dataclass, field
 from itertools import pairwise
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from office.kit.tables.blocks import Block
+from office.kit.tables.schema import Paragraphs, Table
 from office.kit.tables.sheet import Sheet
 from office.kit.tables.words import COMMON, MARKER, is_dateline, search_words
-
-if TYPE_CHECKING:
-    from office.kit.tables.schema import Paragraphs, Table
 
 LONGEST_HEADING = 120
 _PAPER = "báo cáo|tổng hợp|danh sách|biên bản|phụ lục|kỳ họp|kính gửi|nội dung|ủy ban|hđnd|độc lập"

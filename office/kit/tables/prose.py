@@ -3,17 +3,13 @@
 A grid is one sheet of an imported file. A prose row in it is a paragraph outside any table.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 
 from office.kit.tables.cells import format_value
+from office.kit.tables.grid import Grid, GridRow
 from office.kit.tables.names import is_person
 from office.kit.tables.times import split_hours
 from office.kit.tables.words import split_marker
-
-if TYPE_CHECKING:
-    from office.kit.tables.grid import Grid, GridRow
 
 
 def in_columns(grid: Grid, numbers: list[int]) -> Grid:

@@ -4,27 +4,21 @@ A grid is one sheet, and a block is one table found on it. The schema lists the 
 the import expects. `findings` collects the problems and the questions for the clerk.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
-from office.kit.tables.blocks import CAPTION_ROWS, SAMPLE, find_blocks
+from office.kit.tables.blocks import CAPTION_ROWS, SAMPLE, Block, find_blocks
 from office.kit.tables.columns import assign_columns, match_headings
 from office.kit.tables.exclusions import exclude_non_records
-from office.kit.tables.grid import column_letter
+from office.kit.tables.findings import Findings
+from office.kit.tables.grid import Grid, column_letter
 from office.kit.tables.paragraphs import paragraph_table
 from office.kit.tables.problems import Problem
 from office.kit.tables.records import build_rows
 from office.kit.tables.review import SKIP, SeenColumn, SeenTable
+from office.kit.tables.schema import Schema
 from office.kit.tables.selection import choose_tables
 from office.kit.tables.sheet import Sheet
 from office.kit.tables.ticks import read_ticks, tick_columns
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from office.kit.tables.blocks import Block
-    from office.kit.tables.findings import Findings
-    from office.kit.tables.grid import Grid
-    from office.kit.tables.schema import Schema
 
 
 def read_tables(grids: Iterable[Grid], findings: Findings) -> list[Block]:

@@ -5,21 +5,18 @@ A block is a table found in an imported file, and a record is one item of data i
 """
 
 import re
-from typing import TYPE_CHECKING
 
+from office.kit.tables.blocks import Block
 from office.kit.tables.cells import abbreviate_value
+from office.kit.tables.findings import Findings
 from office.kit.tables.grid import column_letter
 from office.kit.tables.name_columns import part_of_name
 from office.kit.tables.problems import Problem
 from office.kit.tables.review import SKIP
 from office.kit.tables.rows import Cell, Row
+from office.kit.tables.schema import Table
+from office.kit.tables.sheet import Sheet
 from office.kit.tables.words import COMMON, search_words
-
-if TYPE_CHECKING:
-    from office.kit.tables.blocks import Block
-    from office.kit.tables.findings import Findings
-    from office.kit.tables.schema import Table
-    from office.kit.tables.sheet import Sheet
 
 _INDEX = re.compile(r"(\d[\d.,]{0,5}\w?|[IVX]{1,5}|.)[.)/]?|#REF!")
 _DITTO_SIGNS = {'"', "''", "”", "“", "〃", "//", '-"-'}

@@ -6,25 +6,20 @@ question's kind and its text.
 """
 
 import re
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Callable
+from datetime import date, time
+from typing import NamedTuple
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from office.kit.tables import cells
-from office.kit.tables.findings import choices
+from office.kit.tables.findings import Findings, choices
 from office.kit.tables.problems import UNCLEAR_CELLS, Problem
-from office.kit.tables.review import KEEP, SKIP, Question, SeenRow
+from office.kit.tables.review import KEEP, SKIP, Choice, Question, SeenRow
+from office.kit.tables.schema import Table
 
 MOST_SHARED_QUESTIONS = 60  # of one kind
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from datetime import date, time
-
-    from office.kit.tables.findings import Findings
-    from office.kit.tables.review import Choice
-    from office.kit.tables.schema import Table
 
 
 class Cell(Struct, frozen=True):

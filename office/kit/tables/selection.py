@@ -5,12 +5,12 @@ is its headings, and it is `announced` if a title or sheet name gave its kind. A
 saved from an earlier import. An edition is a number in a title that grows from file to file.
 """
 
-from typing import TYPE_CHECKING
-
+from office.kit.tables.blocks import Block
 from office.kit.tables.column_shapes import guess_fields
 from office.kit.tables.columns import match_headings
-from office.kit.tables.findings import choices, literal_choice
+from office.kit.tables.findings import Findings, choices, literal_choice
 from office.kit.tables.review import SKIP, Question
+from office.kit.tables.schema import Schema, Table
 from office.kit.tables.words import (
     COMMON,
     canonical_words,
@@ -19,11 +19,6 @@ from office.kit.tables.words import (
     search_words,
     split_marker,
 )
-
-if TYPE_CHECKING:
-    from office.kit.tables.blocks import Block
-    from office.kit.tables.findings import Findings
-    from office.kit.tables.schema import Schema, Table
 
 
 def choose_tables(blocks: list[Block], findings: Findings) -> None:

@@ -2,13 +2,9 @@
 
 import re
 from bisect import bisect_left, bisect_right
-from typing import TYPE_CHECKING
 
 from office.kit.tables.cells import format_value
-from office.kit.tables.grid import Moment
-
-if TYPE_CHECKING:
-    from office.kit.tables.grid import Area, Grid
+from office.kit.tables.grid import Area, Grid, Moment
 
 
 class Sheet:

@@ -6,16 +6,14 @@ has its own statuses for the stages; see `office.kit.imports.statuses`.
 """
 
 import re
+from collections.abc import Iterable, Iterator
 from datetime import date
 from enum import Enum, auto
 from functools import lru_cache
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from office.kit.tables.cells import as_date
 from office.kit.tables.phrases import CellText, compile_phrase
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
 
 
 class Stage(Enum):

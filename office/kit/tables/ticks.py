@@ -5,14 +5,12 @@ A block is a table found in an imported file, and `table` is the schema of its k
 
 import re
 from collections import Counter
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
+from office.kit.tables.blocks import Block
 from office.kit.tables.cells import abbreviate_value, as_flag, format_value
+from office.kit.tables.schema import Table
 from office.kit.tables.words import first_matching_key
-
-if TYPE_CHECKING:
-    from office.kit.tables.blocks import Block
-    from office.kit.tables.schema import Table
 
 # Wingdings has its ticks at ü, þ and ý, and Word moves them to the private use area.
 _TICKS = {*"+*üþý\uf0fc\uf0fe\uf0fd\uf0fb\uf050\uf052", "01", "rồi"}

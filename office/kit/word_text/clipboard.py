@@ -1,22 +1,17 @@
 """Decodes the equations, symbols and old fonts in the HTML that Word puts on the clipboard."""
 
 import re
+from collections.abc import Iterator
 from html import escape
-from typing import TYPE_CHECKING
 from xml.etree.ElementTree import Element, SubElement
 
-from lxml.html import fragment_fromstring
+from lxml.html import HtmlElement, fragment_fromstring
 
 from office.kit.old_fonts import Passage, Run, to_unicode
 from office.kit.old_fonts.encodings import encoding_of
 from office.kit.word_text import gaps
 from office.kit.word_text.equations import linear
 from office.kit.word_text.symbols import decode
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from lxml.html import HtmlElement
 
 # An equation is a comment, followed by a picture of it for other programs.
 _EQUATION = re.compile(

@@ -6,12 +6,13 @@ office's copy of the public questions and promises of each session.
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Collection
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.errors import UserError
 from hub.meeting.kinds import ItemKind
+from hub.web.requests import PageRequest
 from office.agenda.operations import Agenda, Matter
 from office.documents.filing import file_version, typeset_draft
 from office.documents.operations import Facts, refuse_paper_item
@@ -19,26 +20,17 @@ from office.documents.pipeline.erasure import erase
 from office.documents.pipeline.queue import start_rendition
 from office.documents.rules import Kind
 from office.documents.tables import documents
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.fingerprints import fingerprint_of
 from office.kit.jobs import Job, JobKind, Retry, enqueue
 from office.kit.jobs.args import SessionArgs
 from office.kit.tables.words import normalize_text
 from office.ledger.followup.paper import build_paper, full_title, say
-from office.ledger.followup.queries import last_filing
+from office.ledger.followup.queries import FollowUpReport, last_filing
 from office.ledger.followup.tables import filings
 from office.ledger.sync import follow
 from office.ledger.tables import promises, questions, watched
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.ledger.followup.queries import FollowUpReport
-    from office.session.access import SessionContext
+from office.session.access import SessionContext
 
 MINUTES = 10
 _FOLLOW_UP = re.compile(

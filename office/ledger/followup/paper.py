@@ -4,23 +4,18 @@ The report tells a session what became of earlier promises, of owed written answ
 supervisions' conclusions. A verdict says whether a promise was kept.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Mapping
+from datetime import date
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.tables.cells import format_value
+from office.ledger.followup.queries import FollowUpReport
 from office.ledger.rules import count_verdicts
 from office.ledger.verdicts import describe, describe_task, session_names
-from office.official.document import Official, Paragraph, Signer, Style, Table, fact_lines
+from office.official.document import Block, Official, Paragraph, Signer, Style, Table, fact_lines
 from office.official.files import place_of
 from office.registers.books import paper_mark
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-    from datetime import date
-
-    from hub.web.requests import PageRequest
-    from office.ledger.followup.queries import FollowUpReport
-    from office.official.document import Block
 
 
 def say(key: str, **values: object) -> str:

@@ -5,11 +5,12 @@ supervisions' conclusions. A dossier holds the documents of an agenda item.
 """
 
 from datetime import date
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from hub.meeting.kinds import Mark
+from hub.meeting.sitting.schedule import Schedule
 from office.documents.rules import State
 from office.documents.tables import documents, renditions, versions
 from office.kit.database.records import Record, fetch_all, fetch_first
@@ -18,11 +19,6 @@ from office.ledger.supervisions import SupervisionOutcome, list_supervisions
 from office.ledger.tables import AskedQuestion, questions
 from office.ledger.verdicts import JudgedPromise, judged_promises
 from office.tasks.rules import OPEN
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.meeting.sitting.schedule import Schedule
 
 
 class FollowUpReport(NamedTuple):

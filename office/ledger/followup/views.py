@@ -4,16 +4,18 @@ The report tells a session what became of earlier promises, of owed written answ
 supervisions' conclusions. To file it is to add it to its agenda item's documents (the dossier).
 """
 
+from collections.abc import Iterator
 from datetime import date
-from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import SQLAlchemyError
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.meeting.conditions import refuse_closed_session
 from hub.meeting.kinds import Stage
 from hub.meeting.sitting.schedule import Timing, first_day
+from hub.web.requests import PageRequest
 from office.agenda.operations import find_item
 from office.documents.dossiers.paths import item_path
 from office.kit.download import download, make_file
@@ -35,13 +37,6 @@ from office.ledger.followup.queries import (
 )
 from office.official.files import MAKERS
 from office.session.access import get_session
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 PATH = f"{SESSION}/follow-up"
 LEDGER_PATH = "/office/ledger/report"

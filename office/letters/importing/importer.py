@@ -4,14 +4,17 @@ The rows wait in a draft while the user reviews them, and then in the batches of
 Both are stored, so both are encrypted ("sealed").
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 from sqlalchemy import select
 
+from hub.web.requests import PageRequest
+from office.kit.changes import Change, Revision
 from office.kit.council.workspace_sql import in_workspace
-from office.kit.imports.draft import ImportRecord
+from office.kit.imports.draft import ImportDraft, ImportRecord
 from office.kit.imports.importer import Importer
+from office.kit.rights import Actor
 from office.letters.identity import key_of, release_writers
 from office.letters.importing.forms import RowForm, schema
 from office.letters.importing.reader import KnownLetter, LetterReader
@@ -21,12 +24,6 @@ from office.letters.store import PATH
 from office.letters.tables import letters
 from office.petitions.directory import Directory
 from office.petitions.importing.spellings import Spellings
-
-if TYPE_CHECKING:
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change, Revision
-    from office.kit.imports.draft import ImportDraft
-    from office.kit.rights import Actor
 
 
 class LetterImporter(Importer):

@@ -5,20 +5,15 @@ asks the user about unclear cells. A remark is a problem or a question; either m
 cells in `SEALED` are hidden whole, and in the others only the writer's details are.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Container, Mapping
 
 from msgspec.structs import replace
 
+from office.kit.imports.draft import ImportDraft
 from office.kit.tables.problems import Problem
-from office.kit.tables.review import Question
+from office.kit.tables.review import Question, SeenRow, SeenTable
 from office.letters.identity import FIELDS, Writer, mask_writer
 from office.privacy.redaction import MASK
-
-if TYPE_CHECKING:
-    from collections.abc import Container, Mapping
-
-    from office.kit.imports.draft import ImportDraft
-    from office.kit.tables.review import SeenRow, SeenTable
 
 SEALED = (*FIELDS, "summary", "answer")
 _QUOTED = ("value", "words", "heading", "remark")

@@ -9,19 +9,24 @@ identity is a keyed digest of its day, writer and summary.
 import hmac
 import re
 from collections import defaultdict
+from datetime import date
 from functools import cached_property
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 import msgspec
 from msgspec.structs import replace
 
 from hub.catalogue import text
+from office.kit.database.rows import Values
 from office.kit.doubles import wording
-from office.kit.imports.draft import DUPLICATE, ImportRecord
+from office.kit.imports.draft import DUPLICATE, ImportDraft, ImportRecord
 from office.kit.imports.readers import FormReader, leave_out_finished, reject, reject_future
 from office.kit.imports.surroundings import join_merged_rows
+from office.kit.tables.blocks import Block
 from office.kit.tables.cells import format_value
+from office.kit.tables.grid import Grid
 from office.kit.tables.review import KEEP, SKIP, UNDECIDED, Choice
+from office.kit.tables.rows import Row
 from office.kit.tables.states import read_state
 from office.kit.tables.times import extract_times
 from office.kit.tables.words import COMMON, normalize_text, search_words
@@ -32,15 +37,6 @@ from office.letters.importing.wording import DENOUNCING, STATES, kind_in, split_
 from office.letters.rules import PROTECTED, Kind, State
 from office.petitions.importing.spellings import Spellings
 from office.privacy.redaction import MASK
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from office.kit.database.rows import Values
-    from office.kit.imports.draft import ImportDraft
-    from office.kit.tables.blocks import Block
-    from office.kit.tables.grid import Grid
-    from office.kit.tables.rows import Row
 
 _ORDER = tuple(State)
 _SHORTEST_ANSWER = 120  # a longer text is an answer, whatever it mentions

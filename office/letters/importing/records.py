@@ -6,21 +6,18 @@ answer.
 
 from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
 from hub.clock import localtime
+from hub.settings import Settings
+from office.kit.changes import Change
 from office.letters import store
 from office.letters.forms import placeholder
 from office.letters.identity import Identities, Writer, mask_writer
 from office.letters.operations import NewStep, record_earlier
 from office.letters.rules import PROTECTED, Act, Source, State, first_eligibility
 from office.letters.traces import sealed_note
-
-if TYPE_CHECKING:
-    from hub.settings import Settings
-    from office.kit.changes import Change
 
 _AFTER_ANSWER: dict[str, tuple[Act, ...]] = {
     State.EVALUATED: (Act.ACCEPT,),

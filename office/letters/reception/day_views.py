@@ -5,16 +5,20 @@ number and is called in turn. A visit ends with a result: the visitor was guided
 was taken as a letter or transferred to a body (an authority).
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines, describe_deadline
 from office.kit.acts import run_idempotent
 from office.kit.acts.idempotency import is_resubmission
+from office.kit.changes import Change
 from office.kit.database.records import fetch_first
+from office.kit.database.rows import Values
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
@@ -29,14 +33,6 @@ from office.letters.reception.tables import ReceptionDay, Visit, days, visits
 from office.letters.reception.visit_forms import HearingForm, leave_out
 from office.letters.rules import CROWD, limit_of
 from office.letters.rules import State as LetterState
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.database.rows import Values
 
 TURNS = (State.CALLED, State.WAITING, State.ABSENT)
 

@@ -7,15 +7,19 @@ are encrypted ("sealed"), and masked in all free texts. One who denounces somebo
 which keeps their identity secret.
 """
 
+from collections.abc import Mapping
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.settings import Settings
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all, fetch_first, get_or_404
+from office.kit.database.rows import Values
 from office.kit.derived_columns import derived_values
 from office.kit.doubles import ask_if_listed
 from office.letters import operations, store
@@ -29,15 +33,6 @@ from office.letters.rules import State as LetterState
 from office.letters.sealing import seal_notes
 from office.letters.traces import strike_writer
 from office.petitions.directory import Directory
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
-    from office.kit.database.rows import Values
 
 FREE_TEXTS = ("subject", "said", "papers", "point", "body", "reason")
 MOST_A_DAY = 200

@@ -4,28 +4,25 @@ The slip is a receipt that says what will be done with the visitor's matter, and
 protected visitor is one whose identity is secret.
 """
 
+from collections.abc import Sequence
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from starlette.responses import Response
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import ANY_OTHER_YEAR, describe_deadline
 from office.kit.download import download, make_file
 from office.kit.formats import format_weekday
 from office.kit.tables.cells import format_value
 from office.letters import store
+from office.letters.identity import WriterView
+from office.letters.reception.tables import ReceptionDay, Visit
 from office.letters.slip import code_lines
 from office.official.document import DOTS, Official, Paragraph, Signer, Style, Table
 from office.official.files import official_docx, official_pdf
 from office.registers.books import paper_mark
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.letters.identity import WriterView
-    from office.letters.reception.tables import ReceptionDay, Visit
 
 BY_HAND = DOTS * 4
 REGISTER_WIDTHS = (10, 19, 42, 25, 55, 21, 13, 30, 35, 28)

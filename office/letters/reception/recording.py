@@ -4,13 +4,16 @@ They are stored as a letter's scans are: both content and file name are encrypte
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec import structs
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.web.download import safe_name
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
 from office.kit.files.attachments import pending_uploads
 from office.kit.files.encryption import SEALED
 from office.kit.files.upload_jobs import ReceivedFile, upload_job
@@ -20,20 +23,12 @@ from office.kit.jobs import Outcome
 from office.kit.rights import Policy, actor_of, require
 from office.kit.slice import Page
 from office.letters import scans
-from office.letters.identity import PURPOSE, key_of
+from office.letters.identity import PURPOSE, WriterView, key_of
 from office.letters.permissions import KEEP, READ
 from office.letters.reception import operations
 from office.letters.reception.paths import VISITS
 from office.letters.reception.rules import Consent
 from office.letters.reception.tables import Visit, recordings
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.letters.identity import WriterView
 
 
 def listed(

@@ -7,16 +7,20 @@ and otherwise "other". A protected visitor is one whose identity is secret.
 """
 
 from calendar import monthrange
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
+from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING, cast
+from typing import cast
 
-from sqlalchemy import and_, case, func, select
+from sqlalchemy import ColumnElement, Connection, Table, and_, case, func, select
 
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_all
 from office.kit.lists import ListColumn
+from office.kit.lists.listing import Selection
 from office.kit.tables.cells import format_value
 from office.letters.identity import Identities, WriterView
 from office.letters.reception.tables import ReceptionEntry, entries
@@ -24,15 +28,6 @@ from office.letters.reception.visit_forms import KINDS
 from office.letters.rules import Act, State, is_suspended
 from office.letters.tables import letters
 from office.registers.books import Book
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection, Table
-
-    from hub.web.requests import PageRequest
-    from office.kit.lists.listing import Selection
 
 STANDINGS = {
     value: f"reception.standing_{value}" for value in ("waiting", "late", "other", "replaced")

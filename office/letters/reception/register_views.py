@@ -1,15 +1,19 @@
 """Shows a year of the register of citizens' visits as a page, or sends it as PDF or XLSX."""
 
+from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from sqlalchemy import select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.download import download, make_file
 from office.kit.lists import ListPage
+from office.kit.lists.listing import Selection
 from office.kit.rendering import render
 from office.kit.text import format_timestamp
 from office.letters.reception import register
@@ -18,14 +22,6 @@ from office.letters.reception.paths import REGISTER
 from office.letters.reception.register import EntryWithLetter
 from office.letters.reception.tables import entries
 from office.registers.books import paper_mark, path_of, year_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.lists.listing import Selection
 
 HEADINGS = (
     *("reception.number", "reception.day", "reception.who", "reception.id_number"),

@@ -4,22 +4,19 @@ They are shown while a citizen is heard at a reception. A body is an authority. 
 is its matter in one line, and `said` is the longer note of what the visitor told.
 """
 
-from typing import TYPE_CHECKING, Any
+from datetime import date
+from typing import Any
 
+from sqlalchemy import Connection
+
+from hub.settings import Settings
 from office.kit.council.profile import module_on
 from office.kit.rights.tables import OUTSIDE_KINDS
+from office.letters.identity import WriterView
+from office.letters.reception.tables import Visit
 from office.petitions.likeness.suggestions import Suggestion, suggest
 from office.petitions.triage.suggestions import Guesser
 from office.places.queries import gazetteer
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.letters.identity import WriterView
-    from office.letters.reception.tables import Visit
 
 Place = dict[str, Any]
 SHOWN = 3

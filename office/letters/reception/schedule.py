@@ -5,15 +5,18 @@ host "cannot act" on a day if they may not serve as a delegate then.
 """
 
 import secrets
+from collections.abc import Iterable, Mapping
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import structs
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, select
 
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.meeting.people import Person
 from office.deadlines.calculator import Deadlines
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all, get_or_404
 from office.kit.notices import notify
 from office.kit.rights.ability import Action, can_act, get_obstacle, require_able
@@ -21,14 +24,6 @@ from office.kit.tables.cells import format_value
 from office.letters.reception.paths import OWN
 from office.letters.reception.rules import State, recurring
 from office.letters.reception.tables import ReceptionDay, days, visits
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.meeting.people import Person
-    from office.kit.changes import Change
 
 # Matches the days that are not cancelled.
 HELD = days.c.cancelled.is_(False)

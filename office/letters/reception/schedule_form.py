@@ -1,14 +1,11 @@
 """The forms for a day of reception and for a series of days."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
+from typing import Any
 
 from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, SelectField, TextField
 from office.kit.tables.cells import as_time
 from office.letters.reception.rules import LONGEST_SERIES, Repeat
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from typing import Any
 
 
 class HourField(Field):

@@ -3,16 +3,21 @@
 A reception is a sitting at which a delegate, its host, hears citizens.
 """
 
+from collections.abc import Iterable
 from itertools import groupby
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import structs
 from sqlalchemy import func, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.meeting.state.meeting import Meeting
+from hub.web.requests import PageRequest
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undoable_changes
+from office.kit.changes import Change
 from office.kit.database.records import fetch_first
 from office.kit.download import download
 from office.kit.formats import parse_id
@@ -28,15 +33,6 @@ from office.letters.reception.schedule_form import DayForm, SeriesForm
 from office.letters.reception.tables import ReceptionDay, days, visits
 from office.members.rules import roster_of
 from office.session.membership.queries import council_on
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from starlette.responses import Response
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 def year_asked(request: PageRequest) -> int:

@@ -5,22 +5,16 @@ a writer. A visit's subject is its matter in one line, and its notes are the col
 callers keep the replaced texts encrypted.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
-from sqlalchemy import or_, select
+from sqlalchemy import Connection, or_, select
 
+from office.kit.changes import Change
 from office.letters.forms import placeholder
 from office.letters.reception.rules import State
 from office.letters.reception.tables import entries, visits
 from office.letters.tables import writers
 from office.letters.traces import replace_texts, sealed_note
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 NOTES = ("said", "papers", "point")
 

@@ -1,13 +1,14 @@
 """Lists receptions of citizens among the to-dos: today's for staff, and a delegate's next ones."""
 
+from collections.abc import Iterator
 from datetime import time, timedelta
 from functools import partial
-from typing import TYPE_CHECKING
 
 from sqlalchemy import func, select
 
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_all
 from office.kit.rights import actor_of, may
 from office.kit.today import Todo
@@ -16,11 +17,6 @@ from office.letters.reception import schedule
 from office.letters.reception.paths import DAYS, OWN
 from office.letters.reception.rules import State
 from office.letters.reception.tables import ReceptionDay, days, visits
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.web.requests import PageRequest
 
 AHEAD = timedelta(days=14)
 OPEN = visits.c.state.in_((State.WAITING, State.CALLED))

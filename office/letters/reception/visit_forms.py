@@ -5,7 +5,7 @@ is their matter in one line, `body` the authority to which it is sent, and `poin
 which they join online.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from hub.catalogue import text
 from office.kit.forms import (
@@ -21,9 +21,6 @@ from office.kit.forms import (
 from office.letters.reception.rules import Consent, Result
 from office.letters.reception.schedule_form import HourField
 from office.letters.rules import CROWD, Kind
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
 
 KINDS = {kind.value: f"letters.kind_{kind}" for kind in Kind}
 RESULTS = {result.value: f"reception.result_{result}" for result in Result}

@@ -4,15 +4,21 @@ A visit is one citizen's or group's turn at a reception, where a delegate hears 
 an entry in the official register of visits. It is never edited: a later line corrects it.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable
+from typing import Any
 
 from msgspec import structs
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
 from office.kit.acts.idempotency import is_resubmission
+from office.kit.changes import Change
 from office.kit.formats import parse_id
+from office.kit.forms import Form
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.letters import store
@@ -22,19 +28,9 @@ from office.letters.permissions import KEEP
 from office.letters.reception import operations, papers, recording, register, schedule
 from office.letters.reception.paths import DAYS, VISITS
 from office.letters.reception.rules import State
+from office.letters.reception.tables import ReceptionDay, Visit
 from office.letters.reception.visit_forms import ArrivalForm, CorrectionForm, leave_out
 from office.letters.rules import PROTECTED
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.forms import Form
-    from office.letters.reception.tables import ReceptionDay, Visit
 
 OF_THE_LETTER = ("kind", "result", "body")  # once there is one, they change on its page
 

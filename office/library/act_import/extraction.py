@@ -6,11 +6,13 @@ number of pages.
 
 import re
 import shutil
+from collections.abc import Callable
 from contextlib import ExitStack
 from pathlib import PurePath
-from typing import IO, TYPE_CHECKING, NamedTuple
+from typing import IO, NamedTuple
 
 from hub.errors import UserError
+from hub.settings import Settings
 from office.documents.compare.words import headers_of, read_page, text_of
 from office.documents.pipeline import parts
 from office.documents.pipeline.converter import OFFICE, PHOTOS, SecretWatermark, convert
@@ -25,11 +27,6 @@ from office.kit.tables.problems import Unreadable
 from office.library.act_import.rules import OTHER_TYPE, SECRET
 from office.library.act_import.word import WordText, read_word
 from office.library.reading.paragraphs import paragraphs_of
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.settings import Settings
 
 MAX_TEXT_MB = 8  # the longest national code has about 1 MB
 _TEXT_SUFFIXES = ("txt", "text", "md", "markdown")

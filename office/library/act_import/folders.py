@@ -3,9 +3,12 @@
 A piece is one file, by itself or out of an archive, with its content or the error that refuses it.
 """
 
-from typing import TYPE_CHECKING, Literal
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import Literal
 
 from msgspec import Struct
+from sqlalchemy import Engine
 
 from hub import progress
 from hub.auth.audit import ActingUser
@@ -13,6 +16,7 @@ from hub.catalogue import terminal_language, text
 from hub.catalogue.errors import describe_os_error
 from hub.errors import UserError
 from hub.meeting.base import HUB_ACTOR
+from hub.settings import Settings
 from hub.vote_signal import wait_for_vote
 from office.documents.intake.archives import Piece, size_refusal
 from office.kit.files.file_types import detect_type
@@ -20,14 +24,6 @@ from office.library.act_import.operations import import_file
 from office.library.act_import.rules import OTHER_TYPE, SERVER_ERRORS, unpack
 from office.library.adding import Outcome
 from office.library.review import name_acts
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-    from pathlib import Path
-
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
 
 
 class Result(Struct, frozen=True):

@@ -9,9 +9,9 @@ from contextlib import suppress
 from functools import partial
 from tempfile import TemporaryFile
 from time import monotonic
-from typing import TYPE_CHECKING, NoReturn
+from typing import NoReturn
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from db.engine import write
 from hub.auth.audit import ActingUser
@@ -25,9 +25,11 @@ from office.documents.intake.jobs import receive_upload
 from office.documents.pipeline.erasure import discard
 from office.documents.pipeline.traces import overwrite_deleted
 from office.kit.database.records import fetch_first
+from office.kit.database.rows import Values
 from office.kit.files.content import save_file, storage_key
 from office.kit.files.store import open_store, store_errors
 from office.kit.files.tables import uploads
+from office.kit.files.uploads import UploadRow
 from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
 from office.kit.jobs.args import FilesArgs, UploadArgs
 from office.kit.jobs.queue import give_way, latest_job, run_again
@@ -42,13 +44,7 @@ from office.library.act_import.tables import (
     QueuedFile,
     queued_files,
 )
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.kit.database.rows import Values
-    from office.kit.files.uploads import UploadRow
-    from office.library.adding import Added
+from office.library.adding import Added
 
 TURN_SECONDS = 10.0  # then other jobs go first
 MAX_ATTEMPTS = 3  # at one file, in case it is what kills the worker

@@ -1,12 +1,16 @@
 """Imports one file. The command and the browser's job both come through here; a hub never does."""
 
 import logging
-from typing import IO, TYPE_CHECKING
+from collections.abc import Callable
+from typing import IO
 
 from msgspec.structs import replace
+from sqlalchemy import Engine
 
+from hub.auth.audit import ActingUser
 from hub.clock import machine_time
 from hub.errors import UserError
+from hub.settings import Settings
 from office.documents.pipeline.erasure import discard
 from office.kit.changes import change
 from office.kit.files import viruses
@@ -17,14 +21,6 @@ from office.library.act_import.extraction import Extracted, extract
 from office.library.adding import Added, Outcome, add_act, find_stored
 from office.library.reading.acts import ParsedAct, read_act
 from office.library.texts import index_rest
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Engine
-
-    from hub.auth.audit import ActingUser
-    from hub.settings import Settings
 
 log = logging.getLogger(__name__)
 

@@ -4,11 +4,13 @@ An "other text" is a different text that was imported under the number of a know
 keeps the current text, takes the other one, or keeps both as separate acts.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.documents.compare.breaks import Paragraph
 from office.documents.compare.clauses import Clause, clauses_of
 from office.documents.compare.rules import Fate, compare
@@ -27,14 +29,6 @@ from office.library.other_texts import OtherText, load_other_text, prepare_choic
 from office.library.permissions import KEEP
 from office.library.tables import WAITING, other_texts
 from office.library.texts import load_paragraphs
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 CHOICES = ("keep", "take", "both")
 

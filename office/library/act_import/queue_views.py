@@ -2,13 +2,15 @@
 
 import secrets
 from collections import Counter
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlencode
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
+from starlette.responses import Response
 
 from db.engine import write
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.documents.intake.archives import Piece, size_refusal
 from office.kit.database.records import fetch_all
 from office.kit.files.uploads import error_response, start_upload
@@ -31,12 +33,6 @@ from office.library.act_import.tables import (
 )
 from office.library.review import name_acts
 from office.record.life.rules import LIBRARY
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 PATH = f"{LIBRARY}/import"
 FAILURES_SHOWN = 200

@@ -6,40 +6,35 @@ confirmation. A relation is what one act does to another, such as amending or re
 """
 
 from datetime import date
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec import Struct
-from sqlalchemy import Text, cast, func, literal, select
+from sqlalchemy import Connection, Text, cast, func, literal, select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
 from hub.clock import machine_time
 from hub.errors import UserError
-from office.kit.changes import change
+from hub.web.requests import PageRequest
+from office.kit.changes import Change, change
 from office.kit.council.profile import COUNCIL, current_profile
 from office.kit.database.records import Record, fetch_all
 from office.kit.formats import parse_id
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.queue import give_way
+from office.kit.paging import Paginator
 from office.kit.registry import job_kinds
 from office.library import review
 from office.library.act_import.forms import ReviewForm
 from office.library.doubts import load_questioned, load_questions
 from office.library.other_texts import hold_if_known
 from office.library.reading.numbering import NumberingFault, numbering_faults
+from office.library.reading.questions import Question
 from office.library.review import DOUBTFUL, PROPOSED, UNCHECKED
 from office.library.tables import WAITING, other_texts, passages
 from office.library.texts import load_text
 from office.record.life.rules import Stage, entered_key
 from office.record.life.tables import entered, links, stages
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.paging import Paginator
-    from office.library.reading.questions import Question
 
 BATCH_SIZE = 100
 FIRST_LINES_LENGTH = 500

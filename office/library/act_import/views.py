@@ -1,12 +1,14 @@
 """The page that imports acts and lists them for review, and its reminder on the Today page."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Mapping, Sequence
 
 from sqlalchemy import func, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.vote_signal import should_wait_for_vote
+from hub.web.requests import PageRequest
 from office.documents.intake.archives import JUNK
 from office.kit.changes import change
 from office.kit.formats import parse_id
@@ -20,13 +22,6 @@ from office.library.act_import.tables import FAILED, FAILED_EARLIER, WAITING
 from office.library.doubts import load_questioned
 from office.library.review import load_passages, load_relations
 from office.record.life.tables import entered
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 
 def index(request: PageRequest) -> Response:

@@ -1,18 +1,15 @@
 """Reads a DOCX without LibreOffice. It runs in a child process."""
 
 import re
+from collections.abc import Iterator
 from io import BytesIO
 from itertools import chain
-from typing import TYPE_CHECKING
 from zipfile import ZipFile
 
 from msgspec import Struct
 
 from hub.errors import UserError
 from office.official.document import Block, Paragraph, Table
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 # Typists lay out the letterhead and the signature with tables, and sometimes the whole act.
 _LAYOUT = re.compile(r"^(CỘNG H|Số ?:|Nơi nhận|Điều 1\.)", re.MULTILINE)

@@ -1,10 +1,11 @@
 """Checks the stored versions of drafts against the library."""
 
+from collections.abc import Sequence
 from datetime import date, timedelta
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, select
 
+from hub.web.requests import PageRequest
 from office.documents.access import select_versions
 from office.documents.tables import VersionDetails, pages, versions
 from office.kit.database.records import fetch_all
@@ -18,13 +19,6 @@ from office.record.resolutions.store import KEPT
 from office.record.resolutions.tables import texts
 from office.record.resolutions.text.extraction import read_pages
 from office.record.resolutions.text.pieces import Piece
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.web.requests import PageRequest
 
 MAX_PAGES = 100
 

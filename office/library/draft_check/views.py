@@ -4,9 +4,11 @@ The check compares a draft resolution's citations with the library of legal acts
 key of the row whose page shows the report. A loader returns None if there is nothing to show.
 """
 
-from typing import TYPE_CHECKING
+from sqlalchemy import ColumnElement
+from starlette.responses import Response
 
 from hub.catalogue import LANGUAGES, text
+from hub.web.requests import PageRequest
 from office.documents.access import (
     findable,
     readable_in_meeting,
@@ -27,12 +29,6 @@ from office.library.draft_check.versions import check_versions, issued_on
 from office.library.search.access import findable_passages, may_search
 from office.record.resolutions.access import visit
 from office.record.resolutions.tables import resolutions
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 IS_DRAFT = documents.c.kind == Kind.DRAFT_RESOLUTION
 

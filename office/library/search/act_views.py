@@ -4,12 +4,13 @@ The grounds of a status, such as "repealed", are the quoted sentences that cause
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec import to_builtins
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.catalogue import LANGUAGES, text
+from hub.web.requests import PageRequest
 from office.documents.compare.clauses import Place
 from office.kit.rendering import render
 from office.kit.responses import json_errors, json_response
@@ -22,12 +23,6 @@ from office.library.search.access import findable_passages
 from office.library.sections import section_anchor
 from office.library.tables import passages
 from office.library.texts import load_text
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 MY_ACTS = "/my/acts"
 

@@ -5,25 +5,20 @@ search. Encoding turns a text into a vector, so that it can be found by meaning.
 waits for the model to load.
 """
 
+from collections.abc import Callable
 from math import isnan
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
-from sqlalchemy import exists, func, select
+from sqlalchemy import ColumnElement, Connection, Engine, exists, func, select
 
 from db.engine import write
+from hub.settings import Settings
 from office.library.tables import passages, vectors
 from office.library.texts import load_title
 from office.ml_models.store import model_folder
 from office.similarity.process import MODEL_PROCESS, ModelUnavailable
 from office.similarity.topics import TOPICS_DIGEST
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from sqlalchemy import ColumnElement, Connection, Engine
-
-    from hub.settings import Settings
 
 VERSION = 1  # raise it when texts are prepared differently, and all are encoded again
 BATCH_SIZE = 64

@@ -7,13 +7,17 @@ words and, if a model is installed, by meaning.
 
 import re
 from collections import Counter
-from typing import TYPE_CHECKING, Any, NamedTuple
+from collections.abc import Container
+from typing import Any, NamedTuple
 
 from msgspec import Struct
-from sqlalchemy import literal_column, select
+from sqlalchemy import ColumnElement, Connection, Select, literal_column, select
 
+from hub.settings import Settings
+from office.documents.compare.clauses import Place
 from office.kit.search.candidates import MAX_CANDIDATES, VisibleRows, find_candidates
 from office.kit.search.index import TermIndex, join_as_written, select_matches
+from office.kit.search.question import Question
 from office.kit.search.rules import GAP, TITLE, Query
 from office.kit.search.scoring import TAIL, Scorer
 from office.library.search.meaning import Similarities
@@ -21,15 +25,6 @@ from office.library.search.named_places import find_own, find_quoted, named_plac
 from office.library.sections import section_anchor
 from office.library.tables import PASSAGES_FULL_TEXT, passage_terms, passages
 from office.library.texts import number_terms
-
-if TYPE_CHECKING:
-    from collections.abc import Container
-
-    from sqlalchemy import ColumnElement, Connection, Select
-
-    from hub.settings import Settings
-    from office.documents.compare.clauses import Place
-    from office.kit.search.question import Question
 
 INDEX = TermIndex(passage_terms, PASSAGES_FULL_TEXT)
 MAX_RESULTS = 20

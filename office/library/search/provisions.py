@@ -5,28 +5,22 @@ clause or point in it that a search result quotes.
 """
 
 import re
+from collections.abc import Sequence
+from datetime import date
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from office.documents.compare.clauses import Place
 from office.library.acts import Act, grounds_key, load_acts
 from office.library.search.passages import Passage, prefer_in_force
 from office.library.tables import passages
 from office.official.document import Paragraph
+from office.record.life.force import Force
 from office.record.life.rules import OUTDATED, REPEALS, SUSPENDS
+from office.record.resolutions.effect import Relation
 from office.record.resolutions.text.pieces import Piece, units_of
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.record.life.force import Force
-    from office.record.resolutions.effect import Relation
 
 
 class Provision(Struct, frozen=True, dict=True):

@@ -4,14 +4,17 @@ A passage is a stored piece of an act's text, at most one article long. A questi
 text of a search. A result is close if it fits well, and is not merely among the nearest.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Iterator, Sequence
 from urllib.parse import urlencode
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from hub.web.requests import PageRequest
 from office.documents.fulltext.results import VERSIONS
+from office.documents.fulltext.search import PageMatch
 from office.documents.tables import versions
-from office.kit.search.rules import folded_words, parse, terms_of
+from office.kit.search.question import Question
+from office.kit.search.rules import Query, folded_words, parse, terms_of
 from office.kit.search.sources import Hit, joined
 from office.library.search import labels
 from office.library.search.access import findable_passages, may_search
@@ -19,16 +22,6 @@ from office.library.search.passages import search_passages
 from office.library.search.provisions import Provision, rank_provisions
 from office.record.resolutions.tables import resolutions
 from office.similarity.questions import read_question
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.documents.fulltext.search import PageMatch
-    from office.kit.search.question import Question
-    from office.kit.search.rules import Query
 
 GROUP_SIZE = 3  # the two indexes' scores cannot be compared, so their results take turns
 

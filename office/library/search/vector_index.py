@@ -6,21 +6,16 @@ article long. A vector has two parts, one for meaning and one for topics.
 
 import re
 from functools import cached_property, lru_cache
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import numpy as np
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from db.engine import office_engine
 from office.library.tables import passages, vectors
 from office.similarity.questions import learn_diacritics
 from office.similarity.spelling import Diacritics, lacks_diacritics, standardize
 from office.similarity.vectors import MEANING, TOPIC, load_vectorizer
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from sqlalchemy import Connection
 
 NEAREST = 1000  # many, since the reader may see only some of them
 TOPIC_WEIGHT = 0.3

@@ -4,18 +4,23 @@ A question is the parsed text of a search. A match is a provision of an act or a
 document. "Capped" means that there may be more pages than were returned.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
 from msgspec.structs import replace
+from sqlalchemy import ColumnElement
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.terms import distinct_names
+from hub.web.requests import PageRequest
 from hub.web.users import known_outlines
 from office.documents.access import findable, readable, reader_of
 from office.documents.fulltext.results import filter_choices, filters_of, hit_of, wider_search
 from office.documents.fulltext.search import Filters, PageMatch, find
 from office.kit.rendering import render
 from office.kit.responses import json_errors, json_response
+from office.kit.search.question import Question
 from office.kit.search.rules import parse
 from office.kit.search.sources import joined
 from office.kit.search.views import Result
@@ -23,16 +28,6 @@ from office.library.search.act_views import MY_ACTS, screen_language
 from office.library.search.labels import act_name
 from office.library.search.results import ActMatch, find_acts, merge
 from office.similarity.questions import read_question
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import ColumnElement
-    from starlette.responses import Response
-
-    from hub.meeting.sitting.outline import Outline
-    from hub.web.requests import PageRequest
-    from office.kit.search.question import Question
 
 PARAGRAPH_START = 120  # characters by which the tablet finds the quoted paragraph
 

@@ -1,34 +1,29 @@
 """Registers the villages, each tied to a commune by its name."""
 
+from collections.abc import Callable, Mapping
+from datetime import date
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
 from msgspec.structs import astuple, replace
+from sqlalchemy import Connection, RowMapping
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
 from office.kit.forms import Field, Form, Invalid, TextField
 from office.kit.imports.importer import Importer
-from office.kit.imports.readers import Reader
+from office.kit.imports.readers import FormReader, Reader
 from office.kit.register import Register, register_slice
+from office.kit.rights import Actor
 from office.kit.rights.groups import OFFICE_ONLY
 from office.kit.slice import Area, Entry
+from office.kit.tables.rows import Row
 from office.maps.tables import villages
 from office.places.queries import gazetteer
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-    from datetime import date
-
-    from sqlalchemy import Connection, RowMapping
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.imports.readers import FormReader
-    from office.kit.rights import Actor
-    from office.kit.tables.rows import Row
-    from office.places.rules import Gazetteer
+from office.places.rules import Gazetteer
 
 
 class VillageForm(Form):

@@ -2,14 +2,12 @@
 
 import json
 import shutil
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 from ctranslate2 import specs
 
 from office.ml_models.conversion.weights import Weights, set_linear, set_norm
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 ACTIVATIONS = {"gelu": specs.Activation.GELU, "relu": specs.Activation.RELU}
 

@@ -4,7 +4,7 @@ A purpose is what a model is used for: "speech" or "similarity".
 """
 
 import shutil
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import ctranslate2
 import numpy as np
@@ -16,9 +16,6 @@ from office.ml_models.conversion.pytorch import ForbiddenObject, read_pytorch
 from office.ml_models.conversion.weights import Weights, read_safetensors
 from office.ml_models.encoder import Encoder
 from office.ml_models.files import CONVERTED, CONVERTED_WEIGHTS, weight_files
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 CONVERTERS = {"speech": whisper.convert, "similarity": bert.convert}
 

@@ -5,15 +5,13 @@ A pickle can call any function that it names. This reader offers it only two har
 
 import pickle
 from collections import OrderedDict
-from typing import IO, TYPE_CHECKING, Any
+from pathlib import Path
+from typing import IO, Any
 from zipfile import ZipFile
 
 import numpy as np
 
 from office.ml_models.conversion.weights import Weights, to_array
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 STORAGE_TYPES = {
     "FloatStorage": "F32",

@@ -1,12 +1,10 @@
 """Reads a model's weights as NumPy arrays, and assigns them to the layers of CTranslate2."""
 
 import json
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 import numpy as np
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 Weights = dict[str, Any]
 

@@ -3,14 +3,12 @@
 import json
 import re
 import shutil
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 from ctranslate2.specs import WhisperSpec
 
 from office.ml_models.conversion.weights import Weights, set_linear, set_norm
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 LANGUAGE_TOKEN = re.compile(r"<\|[a-z]{2,3}\|>")
 

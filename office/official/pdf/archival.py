@@ -1,8 +1,9 @@
 """Finishes a PDF as PDF/A-1b with empty signature fields, which fpdf2 can't do by itself."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from xml.sax.saxutils import escape
 
+from fpdf import FPDF
 from fpdf.annotations import PDFAnnotation
 from fpdf.enums import DocumentCompliance, OutputIntentSubType
 from fpdf.output import AcroForm, OutputProducer, PDFICCProfile
@@ -11,13 +12,8 @@ from fpdf.util import builtin_srgb2014_bytes
 
 from hub.clock import localtime
 from office.kit.fonts import clean_for_print
-from office.official.document import MAKER
-
-if TYPE_CHECKING:
-    from fpdf import FPDF
-
-    from office.official.document import Official
-    from office.official.pdf.strips import Box
+from office.official.document import MAKER, Official
+from office.official.pdf.strips import Box
 
 # Each value must equal the one in the Info dictionary.
 _XMP = """<x:xmpmeta xmlns:x="adobe:ns:meta/">

@@ -4,16 +4,12 @@ A strip is a horizontal band of a page that no page break cuts, such as a line o
 face is a font's size and style, and a frame is a column of text.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
+from office.official.document import Ballots, Printout
 from office.official.pdf.body import GAP, PRINTOUT, body, tick_box
-from office.official.pdf.line_breaks import Frame
-from office.official.pdf.strips import WIDTH, Face, add_gap, beside, keep_together, paginate
-
-if TYPE_CHECKING:
-    from office.official.document import Ballots, Printout
-    from office.official.pdf.line_breaks import Typesetter
-    from office.official.pdf.strips import Strip
+from office.official.pdf.line_breaks import Frame, Typesetter
+from office.official.pdf.strips import WIDTH, Face, Strip, add_gap, beside, keep_together, paginate
 
 PAGE_WIDTH = 210.0
 PAGE_HEIGHT = 297.0

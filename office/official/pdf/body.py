@@ -4,13 +4,14 @@ A strip is a horizontal band of a page that no page break cuts, such as a line o
 face is a font's size and style, a frame is a column of text, and a rule is a drawn line.
 """
 
+from collections.abc import Iterable
 from itertools import accumulate, zip_longest
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from office.official.addressees import SALUTATION, addressees_in, list_lines
-from office.official.document import EMPTY, TICKED, Paragraph, Style, Table
+from office.official.document import EMPTY, TICKED, Block, Paragraph, Picture, Style, Table
 from office.official.inline_styles import PlacedCell, cells_of, display_block, runs_of
-from office.official.pdf.line_breaks import Frame
+from office.official.pdf.line_breaks import Frame, Typesetter
 from office.official.pdf.strips import (
     HEIGHT,
     POINT,
@@ -24,12 +25,6 @@ from office.official.pdf.strips import (
 )
 from office.official.picture_size import fit_size
 from office.official.texts import is_figure, shares
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from office.official.document import Block, Picture
-    from office.official.pdf.line_breaks import Typesetter
 
 GAP = 6 * POINT
 PADDING = 1.2

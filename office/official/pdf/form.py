@@ -6,14 +6,20 @@ capacity is the office in which they sign.
 """
 
 from datetime import date
-from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from office.official import texts
 from office.official.addressees import recipient_lines
-from office.official.document import DATE_FIELD, NUMBER_FIELD, SEAL_FIELD, Printout, Signer
+from office.official.document import (
+    DATE_FIELD,
+    NUMBER_FIELD,
+    SEAL_FIELD,
+    Official,
+    Printout,
+    Signer,
+)
 from office.official.pdf.body import GAP, PRINTOUT, STANDARD, body
-from office.official.pdf.line_breaks import Frame
+from office.official.pdf.line_breaks import Frame, Typesetter
 from office.official.pdf.strips import (
     POINT,
     WIDTH,
@@ -25,10 +31,6 @@ from office.official.pdf.strips import (
     beside,
     keep_together,
 )
-
-if TYPE_CHECKING:
-    from office.official.document import Official
-    from office.official.pdf.line_breaks import Typesetter
 
 ISSUER, STATE = Frame(0, 65), Frame(65, 100)
 STRONG, TITLE = Face(13, bold=True), Face(14, bold=True)

@@ -5,16 +5,13 @@ Each line becomes a `Strip`, a horizontal band of the page. A face is a font's s
 """
 
 import re
-from typing import TYPE_CHECKING, Literal, NamedTuple
+from collections.abc import Callable, Iterator
+from typing import Literal, NamedTuple
 from unicodedata import combining
 
 from office.kit.fonts import printable
+from office.official.document import Runs
 from office.official.pdf.strips import POINT, WIDTH, Face, Strip, Word
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from office.official.document import Runs
 
 FAMILY = "official"
 LEADING, ASCENT = 1.15, 0.9  # single spacing in Times New Roman

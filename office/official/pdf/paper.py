@@ -5,9 +5,10 @@ face is a font's size and style, and a rule is a drawn line.
 """
 
 import io
+from collections.abc import Iterable
 from functools import cache
 from itertools import chain, groupby
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from unicodedata import combining
 
 import uharfbuzz  # type: ignore[import-untyped]
@@ -16,19 +17,12 @@ from fpdf.fonts import HarfBuzzFont
 
 from office.kit.fonts import font_path, supported_characters
 from office.kit.pdf import A4PdfWriter
-from office.official.document import Printout
+from office.official.document import Official, Printout
 from office.official.pdf.archival import add_field, to_archival_pdf
-from office.official.pdf.ballots import MARGIN, lay_out_ballot
+from office.official.pdf.ballots import MARGIN, BallotLayout, lay_out_ballot
 from office.official.pdf.form import strips_of
 from office.official.pdf.line_breaks import FAMILY, Frame, Typesetter
-from office.official.pdf.strips import HEIGHT, LEFT, TOP, Face, paginate
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from office.official.document import Official
-    from office.official.pdf.ballots import BallotLayout
-    from office.official.pdf.strips import Strip, Word
+from office.official.pdf.strips import HEIGHT, LEFT, TOP, Face, Strip, Word, paginate
 
 JPEG = b"\xff\xd8"
 

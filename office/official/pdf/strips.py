@@ -1,12 +1,10 @@
 """A paper as a column of strips, which no page break cuts. Measures are in millimetres."""
 
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-
-    from office.official.document import Picture
+from office.official.document import Picture
 
 POINT = 25.4 / 72
 LEFT, TOP, WIDTH, HEIGHT = 30.0, 20.0, 165.0, 257.0

@@ -5,18 +5,14 @@ style names. In any other, the parts are told by their wording.
 """
 
 import re
+from collections import Counter
+from collections.abc import Iterator
 from itertools import dropwhile, takewhile
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from office.kit.tables.words import normalize_text
-from office.official.document import Paragraph, Style, Table
+from office.official.document import Block, Paragraph, Style, Table
 from office.official.word import styles
-
-if TYPE_CHECKING:
-    from collections import Counter
-    from collections.abc import Iterator
-
-    from office.official.document import Block
 
 FRONT = 20  # blocks among which the title is looked for
 _OURS = {look.name.lower() for look in (styles.CAPACITY, styles.NAME)}

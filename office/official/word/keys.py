@@ -8,20 +8,16 @@ also lists the keys in order, each with a checksum of its text. The list also ho
 import re
 import zlib
 from collections import Counter, defaultdict
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+from xml.etree.ElementTree import Element
 from xml.sax.saxutils import quoteattr
 
 import msgspec
 
 from office.kit.fonts import clean_for_print
-from office.official.document import Origin
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-    from xml.etree.ElementTree import Element
-
-    from office.kit.tables.formats.package import Package
-    from office.official.document import Paragraph
+from office.kit.tables.formats.package import Package
+from office.official.document import Origin, Paragraph
 
 _BOOKMARK = re.compile(r"_nt(\d{1,6})")  # not LibreOffice's "_nt7 Copy 1"
 

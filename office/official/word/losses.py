@@ -1,16 +1,12 @@
 """Finds what a Word file holds that an official paper has no place for."""
 
 import re
+from collections.abc import Iterator
 from copy import deepcopy
-from typing import TYPE_CHECKING
-from xml.etree.ElementTree import SubElement
+from xml.etree.ElementTree import Element, SubElement
 
 from office.kit.tables.formats.markup import child
 from office.kit.word_text import gaps
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from xml.etree.ElementTree import Element
 
 _NOTHING = {"auto", "000000", "ffffff", "none", "0", "false", ""}
 # By the end of the key that names it: a path, and the attribute that must say something, if any.

@@ -4,19 +4,13 @@ Lengths are in millimetres. A `look` is a paragraph style, and `settings` is fur
 element's properties.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Sequence
 from xml.sax.saxutils import escape
 
 from office.kit.fonts import clean_for_print
-from office.official.document import Style
+from office.official.document import Runs, Style
 from office.official.word.page import LETTERS, SIGN_LETTERS, SIGNS
-from office.official.word.styles import LOOKS, RULE
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from office.official.document import Runs
-    from office.official.word.styles import WordStyle
+from office.official.word.styles import LOOKS, RULE, WordStyle
 
 LINE = 165.0  # millimetres
 KEEP, CENTRE = "<w:keepNext/>", '<w:jc w:val="center"/>'

@@ -4,21 +4,16 @@ This record is the file's origin, and a checksum is called a mark. A key is a pa
 which it is found again in an edited Word file.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from msgspec.structs import replace
 
 from office.official import texts
 from office.official.addressees import recipient_lines
-from office.official.document import Origin, Paragraph, Picture
+from office.official.document import Block, Official, Origin, Paragraph, Picture
 from office.official.inline_styles import display_block, runs_of
 from office.official.marks import format_mark, letters_mark, text_mark
 from office.official.word import styles
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from office.official.document import Block, Official
 
 _LETTERHEAD = (styles.SUPERIOR, styles.ISSUER, styles.STATE, styles.STRONG, styles.NUMBER)
 # The parts that the program makes, by the names of their styles.

@@ -5,20 +5,17 @@ This module is slow to import, so only jobs and child processes should use it.
 
 import re
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING
 
 import docx
+from docx.document import Document
 from docx.enum.text import WD_ALIGN_PARAGRAPH
 from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
 from docx.shared import Mm, Pt
+from docx.text.paragraph import Paragraph
 
 from hub.meeting.base import SECOND
 from office.kit.fonts import clean_for_print
-
-if TYPE_CHECKING:
-    from docx.document import Document
-    from docx.text.paragraph import Paragraph
 
 # Decree 30/2020, appendix I: A4 upright, Times New Roman, margins 20-25, 20-25, 30-35, 15-20 mm.
 LETTERS = "Times New Roman"

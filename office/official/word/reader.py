@@ -6,9 +6,11 @@ found again in an edited Word file. The size of what is read is limited througho
 """
 
 from collections import Counter
+from collections.abc import Callable, Iterator
 from difflib import SequenceMatcher
 from itertools import groupby, takewhile
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
+from xml.etree.ElementTree import Element
 
 from msgspec.structs import replace
 
@@ -16,7 +18,7 @@ from hub.errors import UserError
 from office.kit.fonts import clean_for_print
 from office.kit.old_fonts import Passage, Run, to_unicode
 from office.kit.tables.formats import DAMAGED, signatures
-from office.kit.tables.formats.book import join_spans
+from office.kit.tables.formats.book import Span, join_spans
 from office.kit.tables.formats.docx import open_docx, table_of
 from office.kit.tables.formats.docx_layout import lines_of
 from office.kit.tables.formats.docx_paragraphs import find_nearest
@@ -26,19 +28,12 @@ from office.kit.tables.limits import FILE_LIMIT, MB
 from office.kit.tables.problems import Unreadable
 from office.kit.word_text import gaps
 from office.official.addressees import join_addressees
-from office.official.document import Paragraph, Picture, Style, Table
+from office.official.document import Block, Paragraph, Picture, Style, Table
 from office.official.pictures import opaque
 from office.official.word import keys
 from office.official.word.body import ParsedBlock, body_of
 from office.official.word.losses import mark_gaps
 from office.official.word.styles import ANNEX, CELL, HEAD, LOOKS
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-    from xml.etree.ElementTree import Element
-
-    from office.kit.tables.formats.book import Span
-    from office.official.document import Block
 
 PARAGRAPHS_LIMIT, COLUMNS_LIMIT, PICTURES_LIMIT = 100_000, 63, 20
 _STYLES = {look.name.lower(): style for style, look in LOOKS.items()}

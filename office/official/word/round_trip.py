@@ -4,32 +4,34 @@ It keeps formatting and merged cells, and lists the kinds of content that a pape
 block is a paragraph, a table or a picture. A span is some text with its font.
 """
 
+from collections.abc import Iterator
 from itertools import dropwhile, takewhile
-from typing import TYPE_CHECKING
+from xml.etree.ElementTree import Element
 
 from msgspec.structs import replace
 
 from office.kit.fonts import clean_for_print
+from office.kit.tables.formats.book import Span
 from office.kit.tables.formats.docx_paragraphs import find_nearest
 from office.kit.tables.formats.markup import child, integer
-from office.official.document import Cell, Paragraph, Picture, ReturnedBody, Table
+from office.official.document import Block, Cell, Paragraph, Picture, ReturnedBody, Runs, Table
 from office.official.inline_styles import normalize_runs, refit_runs
 from office.official.pictures import compact
 from office.official.word import keys, origins
-from office.official.word.body import body_of, count_below_signatures, heading_of
+from office.official.word.body import ParsedBlock, body_of, count_below_signatures, heading_of
 from office.official.word.losses import has_tracked_changes, losses_in
 from office.official.word.markup import LINE
 from office.official.word.reader import Grid, Reader, Text, read_with
-from office.official.word.styles import ANNEX, KIND, RECIPIENT, SENT_TO, STATE, SUBJECT, TITLE
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from xml.etree.ElementTree import Element
-
-    from office.kit.tables.formats.book import Span
-    from office.official.document import Block, Runs
-    from office.official.word.body import ParsedBlock
-    from office.official.word.styles import WordStyle
+from office.official.word.styles import (
+    ANNEX,
+    KIND,
+    RECIPIENT,
+    SENT_TO,
+    STATE,
+    SUBJECT,
+    TITLE,
+    WordStyle,
+)
 
 EMU = 36_000  # a millimetre
 

@@ -6,9 +6,11 @@ short horizontal line.
 """
 
 import io
+from collections.abc import Iterator, Sequence
 from copy import deepcopy
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from docx.document import Document
 from docx.opc.constants import CONTENT_TYPE, RELATIONSHIP_TYPE
 from docx.opc.packuri import PackURI
 from docx.opc.part import Part
@@ -20,7 +22,7 @@ from hub.catalogue import text
 from office.kit.fonts import clean_for_print
 from office.official import texts
 from office.official.addressees import SALUTATION, addressees_in, list_lines, recipient_lines
-from office.official.document import Paragraph, Printout, Table
+from office.official.document import Block, Official, Origin, Paragraph, Picture, Printout, Table
 from office.official.inline_styles import PlacedCell, cells_of, display_block, runs_of
 from office.official.picture_size import fit_size
 from office.official.placeholders import BRACKETS
@@ -28,13 +30,6 @@ from office.official.word import keys, origins, styles
 from office.official.word import markup as xml
 from office.official.word.markup import KEEP, LINE, line
 from office.official.word.page import empty_file
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from docx.document import Document
-
-    from office.official.document import Block, Official, Origin, Picture
 
 HALVES = (65.0, 100.0)
 LONG_ROW = 600  # letters; such a row may go on overleaf

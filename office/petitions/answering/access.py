@@ -4,10 +4,9 @@ A body is an agency that answers petitions. A link is a secret URL with which a 
 an account. It covers the petitions that one letter transferred to that body.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct
-from sqlalchemy import ColumnElement, select
+from sqlalchemy import ColumnElement, Connection, select
+from starlette.responses import Response
 
 from hub.auth.audit import ActingUser
 from hub.errors import NotFound, UserError
@@ -24,10 +23,6 @@ from office.petitions.answering.tables import PetitionLink
 from office.petitions.permissions import KEEP
 from office.petitions.rules import HAS_ANSWER, WITH_BODY
 from office.petitions.tables import Petition, petitions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
 
 SENT = petitions.c.state.in_((*WITH_BODY, *HAS_ANSWER))
 

@@ -4,7 +4,7 @@ The claim is the result as the answering body sees it. Depending on it, the answ
 evidence, a promised day or a reason.
 """
 
-from typing import TYPE_CHECKING
+from datetime import date
 
 from hub.catalogue import text
 from office.kit.forms import ChoiceField, DateField, Form, LongTextField, TextField
@@ -12,11 +12,7 @@ from office.kit.tables.cells import format_value
 from office.kit.tables.words import normalize_text
 from office.petitions.answering.rules import NEEDS, end_of_period
 from office.petitions.rules import Result
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from office.petitions.tables import Petition
+from office.petitions.tables import Petition
 
 
 class PromisedDay(DateField):

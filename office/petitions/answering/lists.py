@@ -5,13 +5,17 @@ again if the accepted answer promises a result by a certain day.
 """
 
 from collections import Counter
+from collections.abc import Iterator, Sequence
+from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import case, select
+from sqlalchemy import Connection, case, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.web.requests import PageRequest
 from office.assignments.kinds import Worklist
 from office.assignments.lists import list_context
 from office.kit.database.records import fetch_all
@@ -28,15 +32,6 @@ from office.petitions.permissions import ANSWER, READ
 from office.petitions.rules import WITH_BODY, State, days_late
 from office.petitions.store import LIVE, OWED_BY, sent_to
 from office.petitions.tables import Petition, PetitionAnswer, answers, petitions
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-    from datetime import date
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 MOST_FOUND = 300
 MOST_EXPORTED = 20_000

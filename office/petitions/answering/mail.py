@@ -5,9 +5,10 @@ an account. It covers the petitions of one letter of transfer, and each mail car
 secret part) for it.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Row, select
 
 from hub.catalogue import text
 from hub.errors import UserError
@@ -16,6 +17,7 @@ from office.kit.council.workspace import (
     call_in_workspace,
 )
 from office.kit.database.records import fetch_one
+from office.kit.jobs import Job
 from office.kit.notices.formatting import format_notice
 from office.kit.notices.outbox import LANGUAGE, Outbox, fresh_key
 from office.outgoing.reached import note_mailed
@@ -27,14 +29,6 @@ from office.petitions.answering.tables import PetitionLink, links, mails
 from office.petitions.rules import WITH_BODY
 from office.petitions.sending.tables import transfers
 from office.petitions.tables import petitions
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection, Row
-
-    from office.kit.jobs import Job
-
 
 ANNULLED = "answering.notice_annulled"
 # These ask for work, and are not mailed once it is done.

@@ -4,11 +4,13 @@ A body is an agency that answers petitions. A link is a secret URL with which a 
 an account.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Sequence
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, select
 
 from hub.auth import accounts
+from hub.auth.service import AuthService
 from hub.clock import localtime
 from office.kit.council.workspace import (
     DELEGATION_WORK,
@@ -21,14 +23,7 @@ from office.kit.text import gist
 from office.petitions.answering import mail
 from office.petitions.answering.links import active_links
 from office.petitions.answering.tables import PetitionLink, links
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.auth.service import AuthService
-    from office.petitions.tables import Petition
+from office.petitions.tables import Petition
 
 PATH = "/office/answers"
 ANSWERING_KINDS = ("standing", "committee", *OUTSIDE_KINDS)

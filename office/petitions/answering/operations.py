@@ -4,13 +4,11 @@ A body is an agency that answers petitions. The council's committee then evaluat
 may return it for a better one.
 """
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.clock import localtime
 from hub.errors import UserError
-from office.kit.changes import revisions
+from office.kit.changes import Change, revisions
 from office.kit.database.records import fetch_all, fetch_one
 from office.kit.files.attachments import attach
 from office.kit.notices import notify
@@ -25,11 +23,6 @@ from office.petitions.answering.rules import NEEDS
 from office.petitions.answering.tables import declined
 from office.petitions.rules import WITH_BODY, State
 from office.petitions.tables import Petition, PetitionAnswer, answers, petitions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 DRAFT = "draft"
 WORDS = ("text", "claim", "claim_reason", "notation")

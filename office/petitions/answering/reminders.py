@@ -4,13 +4,15 @@ A body is an agency that answers petitions. This module only configures `Reminde
 them.
 """
 
+from collections.abc import Sequence
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, RowMapping, select
 
 from office.assignments.kinds import Reminders
 from office.deadlines.reminder_days import steps_of
+from office.kit.changes import Change
 from office.kit.database.records import Record
 from office.kit.tables.cells import format_value
 from office.outgoing.tables import outgoing
@@ -21,13 +23,6 @@ from office.petitions.answering.notifications import PATH, people_of
 from office.petitions.answering.tables import reminded, reminder_mails, schedule
 from office.petitions.rules import State
 from office.petitions.tables import petitions
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection, RowMapping
-
-    from office.kit.changes import Change
 
 USUAL = {"before": "5, 1", "after": "1, 7"}
 

@@ -4,16 +4,18 @@ The visitor is an official of the body (agency) that must answer, the holder of 
 clerk who copies a written answer. The committee may return an answer for a better one.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import NOT_FOUND, NotFound, UserError
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines
 from office.deadlines.rules import rule_on
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.confirm import read_reason
 from office.kit.files.content import send_file
 from office.kit.files.evidence import IMAGE_TYPES
@@ -27,13 +29,6 @@ from office.petitions.answering.forms import AnswerForm, PaperForm
 from office.petitions.answering.rules import NEEDS, takes_answer
 from office.petitions.rules import State
 from office.petitions.tables import Petition, PetitionAnswer, answers, petitions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 GONE = (NOT_FOUND, "answering.not_here")
 

@@ -5,37 +5,29 @@ for it. `voices` stores each place's reply as `word`, which is empty if the plac
 of the answer.
 """
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
+from starlette.responses import Response
 
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
+from office.kit.changes import Change
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.formats import parse_id
 from office.kit.paging import paginate
 from office.kit.rendering import render
-from office.kit.rights import actor_of, may
+from office.kit.rights import Actor, actor_of, may
 from office.petitions import store
 from office.petitions.evaluation import operations, voters
 from office.petitions.evaluation.forms import ConfirmationForm
 from office.petitions.evaluation.permissions import SPEAK, is_own, represented_by
-from office.petitions.evaluation.places import STILL_MERGED, places_of
+from office.petitions.evaluation.places import STILL_MERGED, Place, places_of
 from office.petitions.evaluation.tables import voices
 from office.petitions.evaluation.undo import undo
 from office.petitions.permissions import EVALUATE, KEEP, READ
 from office.petitions.rules import Confirmation, State
 from office.petitions.tables import Petition, petitions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.rights import Actor
-    from office.petitions.evaluation.places import Place
 
 PATH = f"{store.PATH}/confirmations"
 ON_THE_PAGE = "page"

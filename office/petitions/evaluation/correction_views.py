@@ -1,9 +1,12 @@
 """Corrects the wording of an answer that was sent. The result and the deadlines stay."""
 
-from typing import TYPE_CHECKING
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.formats import parse_id
 from office.kit.jobs import enqueue
 from office.kit.lists import ListColumn
@@ -22,13 +25,6 @@ from office.petitions.tables import Petition, PetitionAnswer, answers
 from office.privacy.detection import mask_flagged
 from office.privacy.forms import may_send
 from office.record.transcripts.erasure import OVERWRITE
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 PATH = f"{store.PATH}/{{id}}/answers/{{answer}}"
 COLUMNS = (

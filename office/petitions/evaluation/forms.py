@@ -4,16 +4,13 @@ An evaluator either gives the petition a result or returns the answer to its aut
 commune whose voters raised the petition.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
+from datetime import date
 
 from office.kit.forms.fields import ChoiceField, DateField, Invalid, LongTextField, TextField
 from office.kit.forms.form import Form
 from office.petitions.evaluation.rules import DATED
 from office.petitions.rules import Confirmation, Result
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from datetime import date
 
 WORDS = {
     str(confirmation): f"evaluation.say_{confirmation}"

@@ -4,12 +4,13 @@ A body is an agency that answers petitions. A petition's places are the communes
 it.
 """
 
-from typing import TYPE_CHECKING
+from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.rights import actor
 from office.kit.text import gist
@@ -19,13 +20,6 @@ from office.petitions.evaluation import voters
 from office.petitions.evaluation.permissions import is_own
 from office.petitions.rules import Result, State
 from office.petitions.tables import Petition, PetitionAnswer, answers
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 RETURNING = "evaluation.notice_returned"
 

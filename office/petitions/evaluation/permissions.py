@@ -4,19 +4,14 @@ A place is a commune whose voters raised the petition. To speak for it is to say
 done, which its officials and its group of delegates may. `voices` has a row for each place.
 """
 
-from typing import TYPE_CHECKING
+from sqlalchemy import ColumnElement
 
-from office.kit.rights import Policy, PostRole, permitted
+from office.kit.rights import Actor, Policy, PostRole, permitted
 from office.kit.rights.groups import GROUPS, OFFICE
+from office.kit.rights.rules import Roles
 from office.petitions.evaluation.tables import voices
 from office.petitions.permissions import EVALUATE, READ
 from office.petitions.tables import Petition, petitions
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement
-
-    from office.kit.rights import Actor
-    from office.kit.rights.rules import Roles
 
 COMMUNES: Roles = frozenset({PostRole.COMMUNE_HEAD, PostRole.COMMUNE_MEMBER})
 SPEAK = (

@@ -7,10 +7,10 @@ group of delegates speak for it: they say whether the work is done. `voices` sto
 
 from collections import defaultdict
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import exists, func, select
+from sqlalchemy import Connection, exists, func, select
 
 from office.kit.council.workspace import (
     DELEGATION_WORK,
@@ -21,11 +21,7 @@ from office.petitions.directory import Directory
 from office.petitions.evaluation.tables import Voice, voices
 from office.petitions.likeness.lineage import family
 from office.petitions.tables import Petition, meetings, petitions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.places.rules import Commune
+from office.places.rules import Commune
 
 REPLY_COLUMNS = ("word", "day", "way", "remark")
 _ORIGIN = petitions.alias()

@@ -4,24 +4,19 @@ A petition waits if it has a new answer ("new"), if the day for which a result w
 ("come"), or if voters deny that it is resolved ("denied").
 """
 
-from typing import TYPE_CHECKING, Any
+from datetime import date
+from typing import Any
 
-from sqlalchemy import Select, func, select
+from sqlalchemy import ColumnElement, Connection, Select, func, select
 
 from office.deadlines.calculator import Deadlines
 from office.kit.council.cached_sql import cached_sql
+from office.kit.rights import Actor
 from office.petitions.evaluation.permissions import judged_by
 from office.petitions.evaluation.rules import DATED
 from office.petitions.rules import Confirmation, Result, State
 from office.petitions.store import LIVE
 from office.petitions.tables import petitions
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from office.kit.rights import Actor
 
 _EVALUATED = petitions.c.state == State.EVALUATED
 DENIED = _EVALUATED & (

@@ -5,11 +5,13 @@ revision is one row's values before and after a logged change. A return sends an
 agency that gave it.
 """
 
-from typing import TYPE_CHECKING
+from sqlalchemy import Connection
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import undoable_changes
-from office.kit.changes import change, revisions
+from office.kit.changes import Change, Revision, change, revisions
+from office.kit.database.rows import Values
 from office.kit.notices.tables import notice
 from office.petitions.answering.operations import notify_body
 from office.petitions.evaluation.operations import RETURNING
@@ -17,13 +19,6 @@ from office.petitions.evaluation.tables import voices
 from office.petitions.evaluation.voters import ASKING, DENYING, TELLING
 from office.petitions.rules import HAS_ANSWER, State
 from office.petitions.tables import petitions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change, Revision
-    from office.kit.database.rows import Values
 
 
 def just_done(connection: Connection, request: PageRequest) -> Values | None:

@@ -3,15 +3,19 @@
 The evaluator gives each petition a result, or returns the answer to the agency that gave it.
 """
 
-from typing import TYPE_CHECKING
+from datetime import date
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
 from hub.web.download import MEDIA_TYPES
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines, describe_deadline
 from office.kit.acts import run_idempotent, submission_key
-from office.kit.changes import version
+from office.kit.changes import Change, version
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.rendering import render
@@ -28,15 +32,6 @@ from office.petitions.evaluation.undo import just_done, undo
 from office.petitions.permissions import EVALUATE
 from office.petitions.rules import HAS_ANSWER, Confirmation, State
 from office.petitions.tables import Petition, petitions
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 PATH = f"{store.PATH}/evaluation"
 

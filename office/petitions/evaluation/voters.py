@@ -4,26 +4,22 @@ A place is a commune whose voters raised the petition. `voices` has a row for ea
 There `word` is asked, done, not done or empty, and `way` is how the reply was heard.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterable
+from datetime import date
+from typing import Any
 
 from sqlalchemy import select
 
+from office.kit.changes import Change
 from office.kit.notices import notify
 from office.kit.rights.actors import people_in_units
 from office.kit.rights.tables import unit
 from office.petitions import store
-from office.petitions.evaluation.places import REPLY_COLUMNS, STILL_MERGED, places_of
+from office.petitions.evaluation.places import REPLY_COLUMNS, STILL_MERGED, Place, places_of
 from office.petitions.evaluation.rules import overall_confirmation
 from office.petitions.evaluation.tables import voices
 from office.petitions.rules import Confirmation
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-    from datetime import date
-
-    from office.kit.changes import Change
-    from office.petitions.evaluation.places import Place
-    from office.petitions.tables import Petition
+from office.petitions.tables import Petition
 
 ASKING, TELLING = "evaluation.notice_asked", "evaluation.notice_told"
 DENYING = "evaluation.notice_denied"

@@ -1,23 +1,20 @@
 """The editable list of fields (policy areas), which ties each to its committee by name."""
 
+from collections.abc import Mapping
 from difflib import get_close_matches
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
+from sqlalchemy import Connection, RowMapping
+
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
 from office.kit.forms import Field, Form, Invalid, LongTextField, TextField
 from office.kit.register import Register
+from office.kit.rights import Actor
 from office.kit.tables.words import normalize_text
 from office.petitions.permissions import KEEP
 from office.petitions.tables import fields
 from office.petitions.usual_fields import committees
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection, RowMapping
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.rights import Actor
 
 
 class FieldForm(Form):

@@ -4,15 +4,13 @@ Equal texts are one petition, unless place, district, code, day or session tell 
 """
 
 from collections import defaultdict
-from typing import TYPE_CHECKING, Any, NamedTuple
+from collections.abc import Iterable, Mapping
+from typing import Any, NamedTuple
 
 from office.kit.fingerprints import fingerprint_of
 from office.kit.imports.draft import identity_of
 from office.kit.tables.words import normalize_text, split_marker
 from office.petitions.importing.rules import bare_place, session_in
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
 
 FROM_FILE = "file"
 STORED = ("identity", "code", "reference", "text", "place", "district", "received", "round")

@@ -1,11 +1,14 @@
 """The import of petitions, for the office's pages and for the shell."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import Engine, func, select
 
 from hub.clock import localtime
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
 from office.kit.imports.importer import Importer
+from office.kit.rights import Actor
 from office.petitions.directory import Directory
 from office.petitions.importing.duplicates import STORED
 from office.petitions.importing.forms import RowForm
@@ -16,13 +19,6 @@ from office.petitions.importing.spellings import Spellings
 from office.petitions.permissions import KEEP, READ
 from office.petitions.store import OWN, PATH
 from office.petitions.tables import petitions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Engine
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.rights import Actor
 
 
 def reader_of(office: Engine, language: str, now: int) -> PetitionReader:

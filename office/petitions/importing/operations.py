@@ -5,25 +5,22 @@ A record is one row as JSON. Its `identity` is a text by which a duplicate is re
 sent, and nobody is chased for it.
 """
 
+from collections.abc import Sequence
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 from sqlalchemy import select
 
 from hub.clock import localtime
 from office.deadlines.calculator import Deadlines
+from office.kit.changes import Change
 from office.petitions import store as petition_store
 from office.petitions.directory import Directory
 from office.petitions.importing.rules import infer_status, is_old
 from office.petitions.rules import HAS_ANSWER, Source, State, deadline_code
 from office.petitions.store import OWN
 from office.petitions.tables import answers, petitions
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from office.kit.changes import Change
 
 Fields = dict[str, Any]  # of an imported row or of a petition, by name
 DAYS = ("received", "sent_on", "due", "answered_on")

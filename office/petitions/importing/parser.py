@@ -6,8 +6,10 @@ anyway. Questions to the clerk are asked through the row. A round is the series 
 voters before or after one session.
 """
 
+from collections.abc import Callable
+from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 
@@ -15,9 +17,11 @@ from hub.catalogue import text
 from office.kit.imports.draft import DUPLICATE, ImportRecord
 from office.kit.imports.readers import FormReader, reject
 from office.kit.imports.surroundings import exclude_state_headings, follow_headings, line_of
+from office.kit.tables.blocks import Block
 from office.kit.tables.cells import abbreviate_value, as_date, format_value
 from office.kit.tables.findings import literal_choice
 from office.kit.tables.review import KEEP, SKIP, UNDECIDED
+from office.kit.tables.rows import Row
 from office.kit.tables.words import is_dateline, normalize_text, search_words, split_marker
 from office.petitions.columns import RESULTS
 from office.petitions.importing import rules
@@ -28,14 +32,7 @@ from office.petitions.importing.sections import Sections, is_heading
 from office.petitions.importing.spellings import Spellings
 from office.petitions.importing.statuses import settle_statuses
 from office.petitions.rules import Result
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from datetime import date
-
-    from office.kit.tables.blocks import Block
-    from office.kit.tables.rows import Row
-    from office.places.rules import Commune, Gazetteer
+from office.places.rules import Commune, Gazetteer
 
 Cells = dict[str, Any]  # a row's parsed values, by field
 MOST_OFFERED = 12

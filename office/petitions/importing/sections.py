@@ -5,16 +5,14 @@ A heading sets one field of the rows below it, such as their place, agency ("bod
 """
 
 import re
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from office.kit.imports.surroundings import line_of, rank_of
+from office.kit.tables.rows import Row
 from office.kit.tables.states import read_state
 from office.kit.tables.words import first_matching_key, search_words, split_marker, unbracketed
 from office.kit.text import capfirst
 from office.petitions.importing.rules import level_of
-
-if TYPE_CHECKING:
-    from office.kit.tables.rows import Row
 
 LONGEST = 120
 _LEAD = re.compile(

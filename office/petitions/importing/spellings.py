@@ -6,21 +6,17 @@ an imported table. A key is a name normalized for comparison.
 
 import re
 from collections import defaultdict
+from collections.abc import Callable
 from difflib import get_close_matches
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
 from office.kit.fingerprints import fingerprint_of
 from office.kit.tables.findings import literal_choice
 from office.kit.tables.review import KEEP
+from office.kit.tables.rows import Row
 from office.kit.tables.words import canonical_words, search_words
 from office.petitions.directory import Directory, body_key, field_key, spelled_out
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from office.kit.tables.rows import Row
 
 MOST_COMPARED = 300
 # Names that differ by a letter or a tone, and yet are two bodies.

@@ -4,18 +4,14 @@ A status is a known state or result. Prose in the result column is taken as the 
 the clerk is asked once about each wording that is neither.
 """
 
-from typing import TYPE_CHECKING
+from datetime import date
 
 from office.kit.forms.fields import EMPTY_INPUTS
 from office.kit.tables.review import UNDECIDED
+from office.kit.tables.rows import Row
 from office.kit.tables.states import read_state
 from office.petitions.importing.forms import STATUSES
 from office.petitions.rules import Result, State
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from office.kit.tables.rows import Row
 
 LONGEST_STATUS = 60
 

@@ -4,7 +4,10 @@ A verdict is a person's decision on the pair: merged, a repeat, related or apart
 or phrase, weighted by how much it says about the matter.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from sqlalchemy import Connection
 
 from office.petitions import store
 from office.petitions.likeness import lineage
@@ -14,15 +17,9 @@ from office.petitions.likeness.rules import Verdict, common_terms, other_hamlets
 from office.petitions.likeness.suggestions import earlier_answers
 from office.petitions.likeness.terms import USUAL, Wording, analyze_text
 from office.petitions.rules import UNCOUNTED, State
+from office.petitions.tables import Petition, PetitionAnswer
 from office.places.queries import gazetteer
 from office.similarity.topics import shared_topic
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from office.petitions.tables import Petition, PetitionAnswer
 
 OWN_PHRASES = 4
 

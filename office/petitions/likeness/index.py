@@ -5,35 +5,26 @@ an analyzed text, and its `matter` is the part that is encoded, without places a
 `Place` is a commune of today.
 """
 
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from functools import lru_cache
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import numpy as np
 from msgspec.structs import replace
-from sqlalchemy import func, or_, select
+from sqlalchemy import ColumnElement, Connection, func, or_, select
 
 from db.engine import office_engine
 from office.kit.database.records import fetch_all
-from office.petitions.likeness.places import RegisterPlaces
-from office.petitions.likeness.rules import names_in, other_sites, spans_communes
+from office.petitions.likeness.places import Place, RegisterPlaces
+from office.petitions.likeness.rules import Match, names_in, other_sites, spans_communes
 from office.petitions.likeness.scoring import Reader, Reading, best_matches
 from office.petitions.likeness.search import similar_at
 from office.petitions.likeness.tables import vectors
 from office.petitions.likeness.vector_store import IS_CURRENT, PetitionExcerpt, model_key
 from office.petitions.store import COUNTED
 from office.petitions.tables import petitions
-from office.similarity.vectors import Whitening, load_vectorizer, pack
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-    from pathlib import Path
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from office.petitions.likeness.places import Place
-    from office.petitions.likeness.rules import Match
-    from office.similarity.vectors import Vectors
+from office.similarity.vectors import Vectors, Whitening, load_vectorizer, pack
 
 # How many are scored: from the place, with a name that the text has, from anywhere, and the latest
 # that have no vector yet.

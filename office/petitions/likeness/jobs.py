@@ -7,13 +7,15 @@ delegation.
 """
 
 from collections import Counter, defaultdict, deque
+from collections.abc import Collection, Iterator
 from contextlib import suppress
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
-from sqlalchemy import exists, func, select
+from sqlalchemy import Connection, Engine, Select, exists, func, select
 
 from db.engine import write
+from hub.settings import Settings
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import (
     COUNCIL_WORK,
@@ -35,13 +37,6 @@ from office.petitions.store import COUNTED
 from office.petitions.tables import Petition, petitions
 from office.places.queries import gazetteer
 from office.similarity.process import ModelUnavailable
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-
-    from sqlalchemy import Connection, Engine, Select
-
-    from hub.settings import Settings
 
 KEPT = 3  # pairs for one petition
 READ = 20  # earlier petitions that are weighed for one

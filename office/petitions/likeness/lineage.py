@@ -6,24 +6,19 @@ and `pairs` holds those that only look alike. A round is the series of meetings 
 or after one session.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Sequence
+from typing import NamedTuple
 
-from sqlalchemy import or_, select
+from sqlalchemy import ColumnElement, Connection, or_, select
 
 from hub.errors import UserError
+from office.kit.changes import Change
 from office.kit.database.records import fetch_first
 from office.petitions import store
 from office.petitions.likeness.rules import MOST_PARTS, Verdict
 from office.petitions.likeness.tables import PairVerdict, pairs, verdicts
 from office.petitions.rules import HAS_ANSWER, UNCOUNTED, State
 from office.petitions.tables import Petition, petitions
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from office.kit.changes import Change
 
 UNSENT = (State.RECEIVED, State.CLASSIFIED)
 _INHERITED = ("received", "source", "meeting", "round", "session", "commune", "place", "district")

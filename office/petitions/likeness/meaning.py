@@ -4,25 +4,21 @@ A vector is the list of numbers in which a language model encodes a text's meani
 raise `ModelUnavailable`.
 """
 
+from collections.abc import Sequence
 from itertools import batched
-from typing import TYPE_CHECKING
+from pathlib import Path
+
+from sqlalchemy import Engine
 
 from hub import progress
+from hub.settings import Settings
 from office.ml_models.store import model_folder
 from office.petitions.likeness import vector_store
 from office.petitions.likeness.places import Place, RegisterPlaces
 from office.petitions.likeness.rules import Match, other_sites
 from office.similarity.process import MODEL_PROCESS, ModelUnavailable
 
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from pathlib import Path
-
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
-
-    Database = tuple[Path, str]
+type Database = tuple[Path, str]
 
 Names = tuple[str, ...]
 BATCH_SIZE = 200

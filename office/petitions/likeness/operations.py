@@ -3,14 +3,16 @@
 A revision is one row's values before and after a logged change.
 """
 
+from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import IntegrityError
 
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent, undoable_changes
+from office.kit.changes import Change, Revision
 from office.petitions import store
 from office.petitions.evaluation.voters import sum_up
 from office.petitions.likeness import lineage
@@ -18,12 +20,6 @@ from office.petitions.likeness.rules import Verdict
 from office.petitions.likeness.tables import verdicts
 from office.petitions.rules import UNCOUNTED, State
 from office.petitions.tables import petitions
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change, Revision
 
 _ON_A_PAIR: dict[str, Callable[[Change, int, int], None]] = {
     Verdict.MERGED: lineage.merge,

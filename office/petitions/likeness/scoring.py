@@ -5,8 +5,9 @@ slice holds that, and its `TOPIC` slice the text's topics. Whitening removes wha
 share. A text's `matter` is the text without its places and stock phrases.
 """
 
+from collections.abc import Container, Iterable, Mapping
 from functools import cached_property
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from office.petitions.likeness.matter import matter_of
 from office.petitions.likeness.rules import Evidence, Match, shares_name, word_cosine
@@ -14,12 +15,7 @@ from office.petitions.likeness.search import SHOWN
 from office.petitions.likeness.terms import READ, Wording, analyze_text
 from office.similarity.questions import learn_diacritics
 from office.similarity.spelling import Diacritics, lacks_diacritics
-from office.similarity.vectors import MEANING, TOPIC, topic_vector
-
-if TYPE_CHECKING:
-    from collections.abc import Container, Iterable, Mapping
-
-    from office.similarity.vectors import Vectors, Whitening
+from office.similarity.vectors import MEANING, TOPIC, Vectors, Whitening, topic_vector
 
 SHORTLIST = 30
 REPETITION = 0.6

@@ -5,9 +5,10 @@ unless it was merged, split or moved to the register of letters. A `Place` is a 
 with its former names.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Sequence
+from typing import NamedTuple
 
-from sqlalchemy import case, func, literal, or_, select
+from sqlalchemy import ColumnElement, Connection, case, func, literal, or_, select
 
 from office.kit.tables.words import normalize_text
 from office.petitions.likeness.places import Place, Places
@@ -16,11 +17,6 @@ from office.petitions.likeness.terms import Wording, analyze_text
 from office.petitions.store import COUNTED, list_petitions
 from office.petitions.tables import Petition, petitions
 from office.places.queries import gazetteer
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import ColumnElement, Connection
 
 SHOWN = 5
 NEAR, FAR = 60, 15  # how many the interpreter reads; the database chooses them

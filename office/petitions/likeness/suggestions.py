@@ -4,14 +4,16 @@ A match is a petition's id with a score for its likeness to a text. A workspace 
 either the council or the National Assembly delegation.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from hub.settings import Settings
 from office.kit.database.records import fetch_all
 from office.petitions import store
 from office.petitions.likeness import lineage, meaning
-from office.petitions.likeness.places import Places, place_named_in
+from office.petitions.likeness.places import Place, Places, place_named_in
 from office.petitions.likeness.reasons import Reason, reason_for
 from office.petitions.likeness.rules import Match
 from office.petitions.likeness.search import similar_at
@@ -19,14 +21,6 @@ from office.petitions.likeness.tables import verdicts
 from office.petitions.tables import Petition, PetitionAnswer, answers, petitions
 from office.places.queries import gazetteer
 from office.similarity.process import ModelUnavailable
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.petitions.likeness.places import Place
 
 
 class Suggestion(NamedTuple):

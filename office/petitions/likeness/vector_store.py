@@ -4,9 +4,10 @@ A vector is the list of numbers in which a language model encodes a text's meani
 while its petition has the text and place from which it was made.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
+from pathlib import Path
 
-from sqlalchemy import exists, select
+from sqlalchemy import Connection, Engine, exists, select
 
 from db.engine import write
 from office.kit.database.records import Record, fetch_all
@@ -14,12 +15,6 @@ from office.petitions.likeness.tables import vectors
 from office.petitions.store import COUNTED
 from office.petitions.tables import petitions
 from office.similarity.topics import TOPICS_DIGEST
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from pathlib import Path
-
-    from sqlalchemy import Connection, Engine
 
 VERSION = 1  # raise it when texts are prepared differently, and all are encoded again
 IS_CURRENT = (

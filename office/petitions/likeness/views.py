@@ -4,11 +4,15 @@ A pair is two petitions that look alike. A clerk merges them, or marks them as a
 or as different.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent, submission_key
+from office.kit.changes import Change
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may, require
@@ -20,14 +24,6 @@ from office.petitions.likeness.jobs import OPEN_PAIRS, count_new, count_open
 from office.petitions.likeness.rules import MOST_PARTS, proposed_parts
 from office.petitions.likeness.tables import pairs
 from office.petitions.permissions import KEEP, READ
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 PILE = f"{store.PATH}/duplicates"
 PAIR = store.PATH + "/{id}/compare/{other}"

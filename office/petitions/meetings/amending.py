@@ -5,32 +5,27 @@ meeting only when the invitation is issued. A subject is the key of the row that
 such as `voter-meeting:12`.
 """
 
+from collections.abc import Mapping
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec.structs import replace
+from sqlalchemy import Row
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from hub.web.typed_text import within
+from office.kit.changes import Change
 from office.kit.formats import parse_id
 from office.kit.subjects import Subject
 from office.kit.tables.cells import format_value
 from office.outgoing.tables import OutgoingPaper
 from office.paperwork.answers import take_requests
 from office.paperwork.corrections import first_subject
-from office.paperwork.drafts import RecordField
+from office.paperwork.drafts import PaperDraft, RecordField
 from office.petitions.meetings import host_views, papers, store
 from office.petitions.meetings.rules import OPEN
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Row
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.paperwork.drafts import PaperDraft
-    from office.petitions.tables import VoterMeeting
+from office.petitions.tables import VoterMeeting
 
 LONGEST_VENUE = 200
 

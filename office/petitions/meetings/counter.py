@@ -1,10 +1,13 @@
 """One petition that a voter brings to the office."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from sqlalchemy import select
+from starlette.responses import Response
 
+from hub.web.requests import PageRequest
 from office.kit.acts import get_action_summary, run_idempotent, submission_key
+from office.kit.changes import Change
 from office.kit.council.workspace import current_workspace
 from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
@@ -15,12 +18,6 @@ from office.petitions.meetings import store
 from office.petitions.meetings.forms import CounterForm
 from office.petitions.rules import Source
 from office.petitions.tables import Petition, petitions
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 PATH = f"{petition_records.PATH}/new"
 

@@ -6,14 +6,16 @@ key, and a revision number that grows with each edit. A guess is the agency (`bo
 """
 
 import re
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 from sqlalchemy.exc import IntegrityError
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.web.rendering import error_message
+from hub.web.requests import PageRequest
 from hub.web.typed_text import within
 from hub.web.users import csrf_token
 from office.kit.acts import submission_key
@@ -27,14 +29,8 @@ from office.petitions.likeness.lineage import is_free, merge_or_repeat
 from office.petitions.meetings import lines, store
 from office.petitions.meetings.hints import Hints, caution_of, twin_of
 from office.petitions.meetings.week import template_helpers
+from office.petitions.tables import Petition, VoterMeeting
 from office.petitions.usual_fields import subjects
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.petitions.tables import Petition, VoterMeeting
 
 GUESSED = 5  # lines, when a page opens: each guess searches the earlier petitions
 _KEY = re.compile(r"[0-9a-f]{1,40}")

@@ -5,8 +5,12 @@ session.
 """
 
 import re
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from typing import Any
 
+from sqlalchemy import Connection
+
+from hub.web.requests import PageRequest
 from office.kit.doubles import is_alike, wording
 from office.kit.forms import fields
 from office.kit.forms.fields import Field, Invalid
@@ -15,13 +19,6 @@ from office.petitions.meetings import store
 from office.petitions.meetings.rules import Stage
 from office.petitions.tables import meetings
 from office.places.place_and_time import DayField, HourField, PlaceForm
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
 
 MOST_VOTERS = 100_000
 

@@ -7,25 +7,22 @@ clerk classifies the petition.
 
 import re
 from textwrap import shorten
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct
+from sqlalchemy import Connection
 
 from hub import catalogue
+from hub.web.requests import PageRequest
 from office.kit.search.sources import joined
 from office.kit.tables.names import is_person
 from office.kit.text import gist
 from office.petitions.likeness.suggestions import suggest
 from office.petitions.rules import has_number
+from office.petitions.tables import VoterMeeting
 from office.petitions.triage import cues
 from office.petitions.triage.phrases import TokenizedText
 from office.petitions.triage.suggestions import Guesser
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.petitions.tables import VoterMeeting
 
 QUOTED = 110
 _SPEAKER = re.compile(

@@ -1,14 +1,17 @@
 """The commune that hosts a meeting is told of it, and confirms or declines it."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.auth.posts import PostRole
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from hub.web.typed_text import within
 from office.kit.acts import get_action_summary, run_idempotent, submission_key
+from office.kit.changes import Change
 from office.kit.formats import parse_id
 from office.kit.notices import notify
 from office.kit.rendering import render
@@ -23,13 +26,6 @@ from office.petitions.meetings.rules import Stage
 from office.petitions.meetings.store import HOSTING, PATH, MeetingWithGroup
 from office.petitions.meetings.week import template_helpers
 from office.petitions.tables import VoterMeeting, meetings
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 HOSTS = frozenset({PostRole.COMMUNE_HEAD, PostRole.COMMUNE_MEMBER})
 

@@ -6,17 +6,19 @@ to the council or to the National Assembly delegation (`DELEGATION_WORK`).
 """
 
 import re
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, convert, to_builtins
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.auth import accounts
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
 from hub.web.download import MEDIA_TYPES
+from hub.web.requests import PageRequest
+from hub.web.users import Site
+from office.kit.changes import Change
 from office.kit.council.workspace import (
     COUNCIL_WORK,
     DELEGATION_WORK,
@@ -24,31 +26,24 @@ from office.kit.council.workspace import (
 )
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
+from office.kit.jobs import Job
 from office.kit.notices.sender import Enclosure
 from office.kit.rights.actors import covers
 from office.kit.rights.tables import post
 from office.kit.search.sources import joined
 from office.members.mail import Delivery, Letter, Mailing, addresses, letter_job, way_in
 from office.members.rules import Delegate, roster_of
+from office.members.tables import QueuedLetter
 from office.official.files import official_pdf
 from office.petitions.meetings import papers, store
 from office.petitions.meetings.rules import Stage
+from office.petitions.meetings.store import MeetingWithGroup
 from office.petitions.meetings.tables import invitations
 from office.petitions.tables import VoterMeeting, meetings
 from office.roster.in_office import Mandates
 from office.roster.queries import members_on
 from office.roster.tables import mandates
 from office.session.membership.queries import council_on
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from hub.web.users import Site
-    from office.kit.changes import Change
-    from office.kit.jobs import Job
-    from office.members.tables import QueuedLetter
-    from office.petitions.meetings.store import MeetingWithGroup
 
 ANNOUNCED_COLUMNS = ("day", "hour", "place", "venue", "online", "link", "note")
 

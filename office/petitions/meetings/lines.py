@@ -5,13 +5,14 @@ key, and a revision number that grows with each edit. `sendings` keeps each line
 revision with a fingerprint (`mark`).
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.clock import localtime
 from hub.errors import UserError
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.fingerprints import fingerprint_of
 from office.petitions import store
@@ -22,11 +23,6 @@ from office.petitions.meetings.store import inherited_columns
 from office.petitions.meetings.tables import sendings
 from office.petitions.rules import Source, State
 from office.petitions.tables import Petition, VoterMeeting, petitions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 LONGEST = 4000
 MOST = 300  # lines of one meeting; a long one has fifty

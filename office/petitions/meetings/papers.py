@@ -5,16 +5,21 @@ version of the paper that was submitted for signing. An `Official` is a document
 typeset.
 """
 
+from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from msgspec import Struct
 from msgspec.structs import replace
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.catalogue import LANGUAGES, text
 from hub.errors import NotFound
-from office.kit.changes import version
+from hub.settings import Settings
+from hub.web.requests import PageRequest
+from hub.web.users import Site
+from office.kit.changes import Change, version
 from office.kit.download import download, make_file
 from office.kit.formats import parse_id
 from office.kit.ical import Appointment, build_calendar
@@ -31,20 +36,9 @@ from office.paperwork.paper import build_paper, paper_in_force
 from office.paperwork.store import last_signer
 from office.petitions.meetings import lines, store
 from office.petitions.meetings.rules import Stage
+from office.petitions.meetings.store import MeetingWithGroup
 from office.petitions.permissions import KEEP, READ
 from office.petitions.tables import Petition, VoterMeeting, meetings
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
-    from hub.web.users import Site
-    from office.kit.changes import Change
-    from office.petitions.meetings.store import MeetingWithGroup
 
 INVITATION, MINUTES, CALENDAR = "giay-moi", "bien-ban", "lich.ics"
 SUBJECT = "voter-meeting"

@@ -5,16 +5,18 @@ or after one session. A workspace holds the work of either the council or the Na
 delegation. The session at hand is the one that the request works in.
 """
 
-from datetime import timedelta
+from datetime import date, timedelta
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, select
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent, undoable_changes
+from office.kit.changes import Change
 from office.kit.council.workspace import (
     COUNCIL_WORK,
     for_delegation,
@@ -32,14 +34,6 @@ from office.petitions import store as petition_records
 from office.petitions.likeness.lineage import UNSENT
 from office.petitions.meetings.rules import OPEN, Stage, check_step, natural_key
 from office.petitions.tables import VoterMeeting, meetings, petitions
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 PATH = "/office/voter-meetings"
 TYPING = f"{PATH}/typing"

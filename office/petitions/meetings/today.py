@@ -4,11 +4,14 @@ The host commune confirms a meeting, delegates attend it, and the office types i
 meeting is "untyped" until that is done.
 """
 
+from collections.abc import Iterator
 from datetime import time, timedelta
 from functools import partial
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Connection
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines
 from office.kit.council.workspace import for_delegation
 from office.kit.rights import actor_of, may
@@ -19,13 +22,6 @@ from office.petitions.meetings.rules import OPEN, Stage
 from office.petitions.meetings.store import HOSTING, OWN, PATH, TYPING
 from office.petitions.permissions import KEEP
 from office.petitions.tables import VoterMeeting, meetings
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
 
 AHEAD, BEHIND = timedelta(days=7), timedelta(days=90)
 

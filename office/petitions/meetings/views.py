@@ -1,10 +1,15 @@
 """One meeting: its form, its page, its steps and its files."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines
 from office.kit.acts import get_action_summary, run_idempotent, submission_key
+from office.kit.changes import Change
 from office.kit.council.workspace import for_delegation
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
@@ -16,13 +21,6 @@ from office.petitions.meetings.store import PATH, MeetingWithGroup
 from office.petitions.meetings.week import template_helpers
 from office.petitions.permissions import KEEP
 from office.petitions.tables import meetings
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 def form(request: PageRequest) -> Response:

@@ -8,10 +8,12 @@ not entered yet ("untyped").
 from contextlib import suppress
 from datetime import date, timedelta
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
+from hub.web.requests import PageRequest
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.formats import format_weekday
 from office.kit.forms.fields import YEARS
@@ -28,17 +30,11 @@ from office.petitions.meetings.rules import (
     short_hour,
     week_of,
 )
+from office.petitions.meetings.store import MeetingWithGroup
 from office.petitions.permissions import KEEP
 from office.petitions.tables import meetings
 from office.places.queries import gazetteer
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.petitions.meetings.store import MeetingWithGroup
-    from office.places.rules import Commune, Gazetteer
+from office.places.rules import Commune, Gazetteer
 
 VIEWS = ("group", "commune", "missing", "untyped", "round")
 WEEK = timedelta(days=7)

@@ -5,24 +5,20 @@ under which one report is stored, and an edition is a version of it that was sub
 A workspace holds the work of either the council or the National Assembly delegation.
 """
 
-from typing import TYPE_CHECKING
 from urllib.parse import urlencode
+
+from sqlalchemy import Connection
 
 from office.kit.council.workspace import current_workspace, workspace_key
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
 from office.outgoing.operations import UNISSUED
 from office.outgoing.tables import outgoing
-from office.paperwork.store import load_editions
+from office.paperwork.store import Edition, load_editions
 from office.petitions import store
 from office.petitions.links import NONE
 from office.petitions.report.figures import rounds
 from office.petitions.rules import REPORT_PAPER
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.paperwork.store import Edition
 
 PATH = f"{store.PATH}/report"
 EVERY_ROUND = "*"

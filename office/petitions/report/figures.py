@@ -7,10 +7,12 @@ register of letters.
 """
 
 from collections import Counter
-from typing import TYPE_CHECKING, Any, NamedTuple
+from collections.abc import Callable, Sequence
+from datetime import date
+from typing import Any, NamedTuple
 
 from msgspec import Struct, field
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from hub.catalogue import text
 from office.kit.tables.words import normalize_text
@@ -20,12 +22,6 @@ from office.petitions.rules import HAS_ANSWER, WITH_BODY, Confirmation, Level, R
 from office.petitions.store import COUNTED, OWN
 from office.petitions.tables import petitions
 from office.places.queries import gazetteer
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-    from datetime import date
-
-    from sqlalchemy import Connection
 
 Filters = dict[str, tuple[str, ...]]
 

@@ -6,14 +6,15 @@ one report is stored, and an edition is a version of it that was submitted for s
 `lacks` is the catalogue key of the reason why it cannot be submitted.
 """
 
+from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import LANGUAGES, text
 from hub.meeting.rules.thresholds import percent as hundredths
+from hub.web.requests import PageRequest
 from office.kit.council.workspace import workspace_key
 from office.kit.formats import format_number
 from office.kit.rendering import format_percent
@@ -21,23 +22,14 @@ from office.kit.rights import actor_of, may
 from office.kit.tables.cells import format_value
 from office.official.document import Annex, Block, Paragraph, Style, Table
 from office.paperwork.drafts import FACTS_HERE, PaperDraft, own_issuer, own_leaders, paper_path, say
-from office.paperwork.store import stored_text
+from office.paperwork.store import Edition, stored_text
 from office.petitions.evaluation.queue import DENIED
 from office.petitions.permissions import KEEP, READ_PAPERS
 from office.petitions.report.editions import Reports, figures_path, name_of, rounds_by_fingerprint
-from office.petitions.report.figures import RESULTS, Figures, result_label, sum_of
+from office.petitions.report.figures import RESULTS, Figures, ReportRow, result_label, sum_of
 from office.petitions.report.tables import PASSAGES, wordings
 from office.petitions.rules import REPORT_PAPER
 from office.petitions.tables import petitions
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.paperwork.store import Edition
-    from office.petitions.report.figures import ReportRow
 
 ANNEXED = ("level", "body", "place", "committee")
 WIDTHS = (4, 20, 6, *(7,) * len(RESULTS))

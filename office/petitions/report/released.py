@@ -4,23 +4,17 @@ The report is now edited on the shared pages of `office.paperwork`, where a subj
 one report. A round is the series of meetings with voters before or after one session.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct
 from msgspec.structs import replace
+from starlette.responses import Response
 
 from hub.errors import UserError
-from office.kit.jobs import JobKind
+from hub.web.requests import PageRequest
+from office.kit.jobs import Job, JobKind
 from office.paperwork.moved import moved
 from office.petitions.report import paper
 from office.petitions.report.editions import Reports, fingerprint_of_round
 from office.petitions.report.views import get_round
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.jobs import Job
 
 
 class Approval(Struct, frozen=True):

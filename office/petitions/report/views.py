@@ -5,13 +5,15 @@ meetings with voters before or after one session.
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.kit.download import download, make_file
 from office.kit.rendering import paper_mark, render
 from office.kit.rights import actor_of, may
@@ -31,12 +33,6 @@ from office.petitions.report.editions import (
     query_of,
 )
 from office.petitions.report.figures import DIMENSIONS, Figures
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 
 def get_round(connection: Connection, request: PageRequest) -> str | None:

@@ -4,13 +4,10 @@ A figure is a count of petitions, and a dimension is a column to count by.
 """
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from hub.catalogue import text
-from office.petitions.report.figures import DIMENSIONS, RESULTS, result_label, sum_of
-
-if TYPE_CHECKING:
-    from office.petitions.report.figures import Figures
+from office.petitions.report.figures import DIMENSIONS, RESULTS, Figures, result_label, sum_of
 
 Sheets = dict[str, tuple[list[str], list[list[Any]]]]
 # What each figure is a part of.

@@ -6,10 +6,10 @@ submitted for signing, and then issued. A central body belongs to the national g
 
 from datetime import date
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Connection, Select, func, select
 
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.fingerprints import fingerprint_of
@@ -19,9 +19,6 @@ from office.petitions.rules import WITH_BODY, Level, State
 from office.petitions.sending.tables import Transfer, lines, transfers
 from office.petitions.store import OWED_BY, OWN, overdue
 from office.petitions.tables import Petition, petitions
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, Select
 
 PATH = "/office/petitions/sending"
 MOST = 300  # in one letter; the rest wait for the next

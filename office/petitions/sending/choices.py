@@ -6,13 +6,16 @@ submitted for signing. A workspace holds the work of either the council or the N
 delegation.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Sequence
+from datetime import date
+from typing import Any
 
 import msgspec
 from msgspec import Struct
 from msgspec.structs import asdict, replace
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
+from office.kit.changes import Change
 from office.kit.council.workspace import current_workspace
 from office.kit.database.records import fetch_all
 from office.outgoing.operations import active_edition
@@ -23,14 +26,6 @@ from office.petitions.sending import batches
 from office.petitions.sending.batches import Kind
 from office.petitions.sending.tables import choices, transfers
 from office.petitions.tables import Petition
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 
 class LetterChoice(Struct, frozen=True):

@@ -4,15 +4,19 @@ A letter transfers petitions to the body (agency) that must answer them, or urge
 is a secret URL with which a body answers without an account.
 """
 
+from collections.abc import Iterator, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.assignments.link_panel import LinkPanel, LinkTarget
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.rendering import render
@@ -25,15 +29,6 @@ from office.petitions.answering.tables import DeclinedPetition, declined
 from office.petitions.sending import batches, operations, released
 from office.petitions.sending.batches import PATH, Kind, ListedPetition, SubmittedLetter
 from office.petitions.tables import petitions
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 def _get_letter(connection: Connection, request: PageRequest) -> SubmittedLetter:

@@ -4,11 +4,12 @@ A body is an agency that answers petitions. Its heir is the unit that it was mer
 is unsettled until it is evaluated with a result that leaves no work to do.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Row, select
 
 from hub.clock import localtime
+from office.kit.changes import Change
 from office.kit.rights.tables import Unit
 from office.kit.unit_merge import belongs_to_body, reassign_rows, select_rows
 from office.outgoing import operations as papers
@@ -20,11 +21,6 @@ from office.petitions.rules import UNCOUNTED, Confirmation, State
 from office.petitions.sending.tables import lines, transfers
 from office.petitions.tables import answers, fields, meetings, petitions
 from office.units.tables import contacts
-
-if TYPE_CHECKING:
-    from sqlalchemy import Row
-
-    from office.kit.changes import Change
 
 P = petitions.c
 UNSETTLED = P.state.not_in(UNCOUNTED) & ((P.state != State.EVALUATED) | P.result.in_(UNFINISHED))

@@ -5,13 +5,16 @@ is a secret URL with which a body answers without an account. A mark is a finger
 letter says about a petition.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Sequence
+from datetime import date
+from typing import Any
 
-from sqlalchemy import exists, select
+from sqlalchemy import Row, exists, select
 
 from hub.clock import localtime
 from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
+from office.kit.changes import Change
 from office.outgoing.reached import note_shown
 from office.outgoing.series import LETTER
 from office.outgoing.tables import OutgoingPaper
@@ -23,20 +26,11 @@ from office.petitions.answering.operations import UNSENT
 from office.petitions.rules import Level, State, deadline_code
 from office.petitions.sending import batches
 from office.petitions.sending.batches import Kind, SubmittedLetter
-from office.petitions.sending.choices import waiting_petitions
+from office.petitions.sending.choices import LetterChoice, waiting_petitions
 from office.petitions.sending.tables import lines, transfers
 from office.petitions.sending.texts import addressee_of
 from office.petitions.tables import Petition, petitions
 from office.units.addresses import address_of
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import date
-
-    from sqlalchemy import Row
-
-    from office.kit.changes import Change
-    from office.petitions.sending.choices import LetterChoice
 
 SERIES = {Kind.TRANSFER: "transfer", Kind.URGING: LETTER}
 

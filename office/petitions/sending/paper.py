@@ -6,14 +6,16 @@ for signing. A round is the series of meetings with voters before or after one s
 """
 
 from collections import defaultdict
+from collections.abc import Sequence
+from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
 from hub.meeting.sitting.terms import name_with_term
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines
 from office.deadlines.rules import rule_on
 from office.kit.council.workspace import current_workspace, for_delegation
@@ -27,27 +29,17 @@ from office.outgoing.operations import active_edition
 from office.outgoing.tables import outgoing
 from office.paperwork.drafts import PaperDraft, own_issuer, own_leaders, say
 from office.paperwork.leaders import preferred_signers
-from office.paperwork.paper import build_paper
+from office.paperwork.paper import AssembledPaper, build_paper
 from office.petitions.permissions import KEEP, READ_PAPERS
 from office.petitions.rules import Level, deadline_code
 from office.petitions.sending import batches, operations
 from office.petitions.sending.batches import PATH, Kind
-from office.petitions.sending.choices import get_choice, waiting_petitions
+from office.petitions.sending.choices import LetterChoice, get_choice, waiting_petitions
 from office.petitions.sending.letter import outdated_petitions, warnings_about
 from office.petitions.sending.texts import WORDING, addressee_of
 from office.petitions.store import list_petitions
 from office.petitions.tables import Petition, petitions
 from office.roster.queries import list_terms
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.paperwork.paper import AssembledPaper
-    from office.petitions.sending.choices import LetterChoice
 
 
 def load_draft(request: PageRequest, key: str) -> PaperDraft | None:

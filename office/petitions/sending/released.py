@@ -3,21 +3,16 @@
 Such letters are now handled on the shared pages of `office.paperwork`.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
+from starlette.responses import Response
 
+from hub.web.requests import PageRequest
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
 from office.paperwork.drafts import say
 from office.paperwork.moved import moved
 from office.petitions.sending import batches
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 
 def file(request: PageRequest) -> Response:

@@ -4,17 +4,20 @@ A request submits one letter, and a job submits one for each agency with waiting
 """
 
 import operator
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
+from sqlalchemy import Engine
 
 from hub.auth.audit import ActingUser
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.settings import Settings
+from hub.web.requests import PageRequest
 from office.kit.changes import change
 from office.kit.download import make_file
 from office.kit.jobs import Job, JobKind, Outcome
 from office.official.document import Signer
+from office.paperwork.paper import AssembledPaper
 from office.paperwork.store import stored_text
 from office.paperwork.submitting import signed_by, submit_paper, typesetting
 from office.petitions.sending import batches
@@ -23,13 +26,6 @@ from office.petitions.sending.choices import open_choice, save_choice
 from office.petitions.sending.paper import build_letter, signers_of_letters
 from office.petitions.sending.texts import WORDING
 from office.registers.books import paper_mark
-
-if TYPE_CHECKING:
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
-    from office.paperwork.paper import AssembledPaper
 
 
 class Sender(Struct, frozen=True):

@@ -4,16 +4,19 @@ A letter transfers petitions to the body (agency) that must answer them, or urge
 batch is the petitions that one letter would name. To submit a letter is to hand it in for signing.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+from datetime import date
 
 from msgspec.structs import replace
-from sqlalchemy import Select, func, select
+from sqlalchemy import Connection, Select, func, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import (
     for_delegation,
@@ -42,19 +45,9 @@ from office.petitions.sending.paper import build_letter
 from office.petitions.sending.submission import SUBMIT_ALL, SubmitArgs, sender_of, submit_letter
 from office.petitions.sending.tables import transfers
 from office.petitions.sending.texts import WORDING, WordingForm, addressee_of
+from office.petitions.tables import Petition
 from office.units.addresses import address_of, remember_address
 from office.units.tables import contacts
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import date
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.petitions.tables import Petition
 
 PAGE = 20
 

@@ -4,20 +4,13 @@ A body is an agency that answers petitions. A decision is a clerk's choice of th
 body's heir is the unit that it went into. A field is a policy area, such as transport.
 """
 
-from typing import TYPE_CHECKING
+from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from office.kit.council.profile import current_profile
-from office.petitions.directory import body_key
+from office.petitions.directory import Directory, body_key
 from office.units.tables import mergers
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.petitions.directory import Directory
 
 # Every province merged these in 2025. Imported lists name them, though they were never units here.
 _FORMER_DEPARTMENTS = {

@@ -1,14 +1,16 @@
 """Asks voters to clarify a petition, through the delegates who met them. It stays in the queue."""
 
 from functools import partial
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.auth.posts import DELEGATION_POSTS
 from hub.clock import localtime
 from hub.errors import NotFound
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.kit.notices import notify
@@ -26,13 +28,6 @@ from office.petitions.tables import Petition, meetings
 from office.petitions.triage import queue
 from office.petitions.triage.forms import QuestionForm, ReplyForm
 from office.petitions.triage.tables import Clarification, questions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 REPLYING = KEEP.allowed | GROUPS | DELEGATION_POSTS
 

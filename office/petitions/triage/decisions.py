@@ -9,19 +9,15 @@ from functools import cache, lru_cache
 from itertools import chain
 from math import fsum, log
 from sys import intern
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from office.petitions.rules import Level, State
 from office.petitions.store import COUNTED
 from office.petitions.tables import petitions
+from office.petitions.triage.bodies import CurrentBodies
 from office.petitions.triage.phrases import TokenizedText
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.petitions.triage.bodies import CurrentBodies
 
 LATEST = 1500  # about a term
 READ = 1000  # letters of a text; its subject is said by then

@@ -6,22 +6,24 @@ nearly the same words. `rules.py` says which kinds of evidence may be shown.
 """
 
 from collections import Counter
+from collections.abc import Iterable, Sequence
 from functools import lru_cache
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec import Struct
 
 from office.kit.tables.words import normalize_text
 from office.petitions.rules import Level
 from office.petitions.triage import cues
-from office.petitions.triage.decisions import DecisionIndex, Precedent, is_same_wording, word_pairs
+from office.petitions.triage.decisions import (
+    Decision,
+    DecisionIndex,
+    Precedent,
+    is_same_wording,
+    word_pairs,
+)
 from office.petitions.triage.phrases import PhraseMatch, TokenizedText
 from office.petitions.triage.rules import Kind
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from office.petitions.triage.decisions import Decision
 
 Pairs = tuple[tuple[str, str], ...]
 NEIGHBOURS = 5

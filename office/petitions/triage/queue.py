@@ -1,12 +1,14 @@
 """The petitions that wait to be classified, and a clerk's way through them."""
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator
+from typing import NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Connection, func, select
 
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.web.rendering import may_see
+from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.kit.lists.page import parse_ids
@@ -16,13 +18,6 @@ from office.petitions.likeness.lineage import is_free
 from office.petitions.permissions import KEEP
 from office.petitions.rules import State
 from office.petitions.tables import Petition, petitions
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.web.requests import PageRequest
 
 PILE = f"{store.PATH}/triage"
 MOST_CHOSEN = 200  # their ids travel in the address

@@ -5,19 +5,15 @@ A suggestion names the competent level of government or the agency that should a
 suggest who should answer a petition, such as by keywords or by similar petitions.
 """
 
+from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from hub.catalogue import text
+from office.petitions.triage.decisions import Decision
+from office.petitions.triage.phrases import PhraseMatch
 from office.petitions.triage.rules import Standing
-from office.petitions.triage.suggestions import own_level
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-
-    from office.petitions.triage.decisions import Decision
-    from office.petitions.triage.phrases import PhraseMatch
-    from office.petitions.triage.suggestions import Guess, Suggestion
+from office.petitions.triage.suggestions import Guess, Suggestion, own_level
 
 LINKED = 3
 

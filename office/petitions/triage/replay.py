@@ -6,8 +6,9 @@ similar petitions. A trial notes which kinds were right about one decision, and 
 up a kind's trials. Decisions on nearly the same text share a `wording` number.
 """
 
+from collections.abc import Mapping
 from functools import lru_cache
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec import Struct
 
@@ -22,9 +23,6 @@ from office.petitions.triage.rules import (
     judge,
     judge_kinds,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
 
 REPLAYED = 400
 # With `presumed_for_body`, what a new installation shows. See `bench/suggestions_triage.py`.

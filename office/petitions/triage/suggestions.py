@@ -6,11 +6,13 @@ the council's earlier decisions is good. A precedent is such a decision on a sim
 """
 
 from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from msgspec import Struct
+from sqlalchemy import Connection
 
 from hub.catalogue import for_level
 from office.kit.council.profile import current_profile
@@ -25,11 +27,6 @@ from office.petitions.triage.evidence import Case, Evidence, Matches, Vocabulary
 from office.petitions.triage.phrases import PhraseMatch, TokenizedText, parse_phrases
 from office.petitions.triage.replay import Records, Replay, replay
 from office.petitions.triage.rules import Kind, TrackRecord, first_trusted
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping
-
-    from sqlalchemy import Connection
 
 DELEGATION = "Đoàn đại biểu Quốc hội tỉnh"
 CLOSE = 0.3  # a precedent with this score says more about the field than keywords do

@@ -6,16 +6,18 @@ or denunciation, which belongs in another register.
 """
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines, describe_deadline
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
-from office.kit.changes import revisions, version
+from office.kit.changes import Change, Revision, revisions, version
 from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.rendering import render
@@ -31,15 +33,7 @@ from office.petitions.triage.clarification_views import question_of
 from office.petitions.triage.forms import CHOICES, LETTER, LEVELS, TriageForm
 from office.petitions.triage.reasons import cautions, reasons
 from office.petitions.triage.rules import REQUIRED_PERCENT, Kind
-from office.petitions.triage.suggestions import Guesser, own_level
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change, Revision
-    from office.petitions.triage.suggestions import Guess
+from office.petitions.triage.suggestions import Guess, Guesser, own_level
 
 
 def next_page(request: PageRequest) -> Response:

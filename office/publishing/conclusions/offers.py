@@ -5,7 +5,9 @@ office could publish now, and its draft is the content that would be stored as a
 (an edition).
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+
+from sqlalchemy import Connection
 
 from office.ledger.supervisions import CONCLUDED, list_supervisions
 from office.privacy.reporters import mask_personal_data
@@ -15,11 +17,6 @@ from office.publishing.kinds import Kind, make_offers
 from office.publishing.outcomes.work import build_public_tasks, files_of
 from office.publishing.resolutions.drafts import public_key
 from office.supervision.dossier import overseer_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
 
 
 def drafts(connection: Connection) -> Iterator[Conclusion]:

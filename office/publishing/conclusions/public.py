@@ -6,25 +6,20 @@ published on the portal.
 """
 
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.clock import localtime
 from office.ledger.supervisions import CONCLUDED
 from office.ledger.work import work_for
+from office.official.document import Block
 from office.official.prose import blocks_of
 from office.publishing import editions
 from office.publishing.outcomes.work import PublishedTask, current
 from office.supervision.rules import conclusion_subject
 from office.supervision.tables import papers
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.official.document import Block
 
 CONCLUSIONS = "conclusions"
 

@@ -7,19 +7,14 @@ which to follow it on the portal.
 """
 
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from hub.settings import Settings
 from office.letters.codes import letter_in
 from office.letters.progress import progress_for_writer
 from office.letters.tables import letters
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
 
 
 class LetterStatus(Struct, frozen=True):

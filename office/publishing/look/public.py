@@ -4,15 +4,11 @@ All of it is public.
 """
 
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, convert
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from office.kit.council.tables import looks
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
 
 _ALL = select(looks)
 

@@ -5,27 +5,22 @@ The look is its names, contacts, emblem and statement of accessibility.
 
 import io
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec import structs
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.errors import UserError
-from office.kit.changes import change
+from hub.web.requests import PageRequest
+from office.kit.changes import Change, change
 from office.kit.council.profile import LOOK_PAGE, current_profile
 from office.kit.council.store import save
 from office.kit.files.content import save_file, send_file
+from office.kit.forms import Form
 from office.kit.forms.views import render_form, save_form
 from office.kit.processes import apart
 from office.publishing.look.forms import LookForm, PortalForm, StatementForm
 from office.publishing.look.public import Look, look_of
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.forms import Form
 
 EMBLEM, STATEMENT = f"{LOOK_PAGE}/emblem", f"{LOOK_PAGE}/accessibility"
 EMBLEM_SIDE = 96  # pixels: twice what the header shows

@@ -5,7 +5,8 @@ its draft is the content that would be stored as a new public version (an editio
 """
 
 from datetime import timedelta
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Connection
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
@@ -15,17 +16,12 @@ from office.letters.reception.schedule import list_days
 from office.letters.reception.tables import ReceptionDay, days
 from office.petitions.meetings import store
 from office.petitions.meetings.rules import Stage
+from office.petitions.meetings.store import MeetingWithGroup
 from office.petitions.tables import meetings
 from office.publishing.editions import EditionDraft
 from office.publishing.kinds import Kind, make_offers
 from office.publishing.meetings.public import MEETINGS, Meeting, upcoming_meetings
 from office.publishing.sessions.public import delegate_key
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.petitions.meetings.store import MeetingWithGroup
-
 
 AHEAD = timedelta(days=92)  # a series of reception days may fill a year
 

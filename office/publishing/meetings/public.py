@@ -4,23 +4,20 @@ These are voters' meetings, and the days on which a delegate receives citizens. 
 stored, unchangeable version of something published on the portal.
 """
 
+from collections.abc import Iterable
 from datetime import date, datetime, timedelta
 from functools import cache
-from typing import TYPE_CHECKING, Literal
+from typing import Literal
 
 from msgspec import Struct
 from msgspec.structs import replace
+from sqlalchemy import Connection
 
 from hub.clock import localtime
 from office.kit.rights.ability import Action, list_obstacles
 from office.places.queries import gazetteer
 from office.publishing import editions
 from office.publishing.sessions.public import delegate_key
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection
 
 HALF_A_WORKING_DAY = timedelta(hours=4)
 MEETINGS = "meetings"

@@ -1,19 +1,15 @@
 """Tells the office when the portal would send people to a meeting that has changed."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from msgspec.structs import replace
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.slice import Slice
 from office.kit.today import Todo
 from office.publishing.meetings.offers import planned_meetings
 from office.publishing.meetings.public import MEETINGS, upcoming_meetings
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.web.requests import PageRequest
 
 
 def today(request: PageRequest) -> Iterator[Todo]:

@@ -5,14 +5,15 @@ such as `petition:12`. An edition is one published version of the page; `acts` l
 withdrew it. The private generators yield a page's kind, key and name.
 """
 
+from collections.abc import Collection, Iterator
 from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.hooks import Dependent
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.subjects import Subject
@@ -32,13 +33,6 @@ from office.publishing.tables import acts, editions
 from office.record.life.renumbering import former_names, renumbered
 from office.record.resolutions.articles import resolution_of
 from office.record.resolutions.effect import Effects
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
 
 END_OF_TIME = 2**62  # a version that waits for its hour settles a to-do too
 

@@ -6,13 +6,13 @@ resolution's typed text, and a proof is a published attachment of a report. The 
 register of the promises made in answer to delegates, and of their tasks.
 """
 
+from collections.abc import Iterable, Iterator
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
-from sqlalchemy import Text, cast, select
+from sqlalchemy import Connection, Text, cast, select
 
 from hub.clock import localtime
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, enqueue
 from office.ledger.sync import follow
 from office.ledger.tables import FROM_HEARING, promises, watched
@@ -36,13 +36,6 @@ from office.publishing.tables import editions
 from office.record.resolutions.store import HUB
 from office.record.resolutions.tables import texts
 from office.record.transcripts.erasure import OVERWRITE
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 _KEPT = HEADS.where(editions.c.state != State.ERASED)
 _TEXTS = select(cast(texts.c.id, Text))  # a secret resolution has lost its row there

@@ -4,15 +4,16 @@ The thing is a resolution, promise, conclusion or petition. The reports are thos
 the answers to a petition. A chosen file is called a proof.
 """
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from db.engine import write
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from hub.web.typed_text import within
 from office.kit.files.attachments import AttachmentPanel
 from office.kit.files.evidence import send_attachment
+from office.kit.files.tables import AttachedFile
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.petitions.answering.evidence import EVIDENCE as OF_ANSWERS
@@ -27,13 +28,6 @@ from office.publishing.petitions.drafts import GIVEN
 from office.publishing.petitions.shapes import PETITIONS
 from office.record.resolutions.text.pieces import tidy
 from office.tasks.doing.evidence import evidence_of
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.files.tables import AttachedFile
 
 PATH = f"{ONE}/evidence"
 LONGEST_TITLE = 160

@@ -4,14 +4,15 @@ None is public unless a clerk has chosen it.
 """
 
 from collections import defaultdict
+from collections.abc import Iterable
 from io import BytesIO
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import Text, cast, select
+from sqlalchemy import Connection, Engine, Table, Text, cast, select
 
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.settings import Settings
 from office.feedback.photos.metadata import clean_photo
 from office.kit.files.content import read_stored_file, save_file
 from office.kit.files.evidence import IMAGE_TYPES
@@ -20,13 +21,6 @@ from office.petitions.tables import answers
 from office.publishing.outcomes.tables import proofs
 from office.tasks.erased import erased_titles
 from office.tasks.tables import reports, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection, Engine, Table
-
-    from hub.settings import Settings
 
 # Word and Excel files carry comments, tracked changes and hidden sheets that nobody has read.
 FIT = ("pdf", *IMAGE_TYPES)

@@ -4,10 +4,14 @@ A proof is an attachment that was published with a task's report or a petition's
 """
 
 import re
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable
+from typing import Any
+
+from sqlalchemy import Connection
 
 from office.publishing.conclusions.public import CONCLUSIONS, conclusion
 from office.publishing.editions import HEADS
+from office.publishing.outcomes.proofs import Proof
 from office.publishing.petitions.public import course
 from office.publishing.petitions.shapes import PETITIONS
 from office.publishing.promises.public import promise
@@ -15,13 +19,6 @@ from office.publishing.promises.shapes import PROMISES
 from office.publishing.resolutions.public import resolution
 from office.publishing.resolutions.shapes import RESOLUTIONS
 from office.publishing.tables import edition_files, editions
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection
-
-    from office.publishing.outcomes.proofs import Proof
 
 _READERS: dict[str, Callable[..., Any]] = {
     RESOLUTIONS: resolution,

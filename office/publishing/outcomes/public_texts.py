@@ -6,12 +6,14 @@ published now, and an edition is one version that was.
 """
 
 from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
 from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.engine import chunked
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.fingerprints import fingerprint_of
 from office.privacy.detection import flagged_kinds
@@ -26,11 +28,6 @@ from office.publishing.resolutions.shapes import PublishedResolution
 from office.publishing.weeks.public import Line, Week
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
     from office.publishing.kinds import Offer
 
 _PLACE = "outcomes.text_place"

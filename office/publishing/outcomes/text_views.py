@@ -4,10 +4,11 @@ The office's register keeps the originals, here called sources. An offer is the 
 published.
 """
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from db.engine import write
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.fingerprints import fingerprint_of
 from office.kit.rendering import render
 from office.kit.shortcuts import truthy_or_404
@@ -17,11 +18,6 @@ from office.privacy.redaction import MASK
 from office.publishing.outcomes.public_texts import free_texts, save_edits
 from office.publishing.panel import ONE
 from office.publishing.views import requested_offer
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 PATH = f"{ONE}/text"
 LONGEST = 20_000  # as an imported answer

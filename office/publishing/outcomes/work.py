@@ -4,25 +4,20 @@ A task is what a body must do because of a resolution, promise, conclusion or pe
 the office's record of one. A proof is a published attachment of the body's report.
 """
 
+from collections.abc import Iterable, Sequence
 from datetime import date
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec import UNSET, Struct, UnsetType
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from office.kit.database.records import fetch_all
+from office.ledger.rules import Work
 from office.privacy.reporters import mask_personal_data
 from office.publishing.outcomes.proofs import Proof, proofs_of
 from office.tasks import rules
 from office.tasks.tables import TaskReport, reports, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from sqlalchemy import Connection
-
-    from office.ledger.rules import Work
 
 
 class PublishedStatement(Struct, frozen=True):

@@ -6,9 +6,8 @@ of one origin said of the result.
 """
 
 from collections import defaultdict
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from office.ledger.thread import HEAD
 from office.ledger.work import OF_PETITIONS, work_for
@@ -21,9 +20,6 @@ from office.publishing.outcomes.proofs import proofs_of
 from office.publishing.outcomes.work import PublishedStatement, PublishedTask, build_public_tasks
 from office.publishing.petitions.shapes import Origin, PublishedPetition
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
 
 # Until it is sent, a petition may still turn out to be a complaint or a denunciation.
 SENT = OWN & petitions.c.state.in_((*WITH_BODY, *HAS_ANSWER))

@@ -4,16 +4,11 @@ An offer is something that the office could publish now, and its draft is the co
 stored as a new public version (an edition).
 """
 
-from typing import TYPE_CHECKING
-
 from office.publishing.editions import EditionDraft
 from office.publishing.kinds import Kind, make_offers
 from office.publishing.outcomes.work import files_of
 from office.publishing.petitions.drafts import drafts
-from office.publishing.petitions.shapes import PETITIONS
-
-if TYPE_CHECKING:
-    from office.publishing.petitions.shapes import PublishedPetition
+from office.publishing.petitions.shapes import PETITIONS, PublishedPetition
 
 
 def draft_of(petition: PublishedPetition) -> EditionDraft:

@@ -5,9 +5,11 @@ is its code, such as `KN-0012`. An answer is "returned" if it was sent back to t
 it. An edition is one stored, unchangeable version of something published on the portal.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterable, Iterator
+from datetime import date
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.clock import localtime
 from office.kit.database.records import fetch_all, fetch_first
@@ -22,12 +24,6 @@ from office.publishing.outcomes.public_texts import apply_edits, read_edits
 from office.publishing.outcomes.work import current
 from office.publishing.petitions.drafts import GIVEN, SENT
 from office.publishing.petitions.shapes import PETITIONS, PetitionProgress, Place, PublishedPetition
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-    from datetime import date
-
-    from sqlalchemy import Connection
 
 __all__ = [
     "PetitionProgress",

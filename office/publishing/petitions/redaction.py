@@ -4,22 +4,18 @@ An edition is one stored, unchangeable version of something published on the por
 clerk's replacement, for the portal, of a text in the register of petitions.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Mapping
 
 from msgspec import json
 from sqlalchemy import select
 
+from office.kit.changes import Change
 from office.kit.fingerprints import fingerprint_of
 from office.privacy.reporters import mask_personal_data
 from office.publishing import editions, tables
 from office.publishing.outcomes.public_texts import apply_edits, free_texts, read_edits, save_edits
 from office.publishing.petitions.offers import draft_of
 from office.publishing.petitions.shapes import PETITIONS, PublishedPetition, path_of
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
-    from office.kit.changes import Change
 
 
 def mask_published(

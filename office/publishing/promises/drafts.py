@@ -5,24 +5,18 @@ is what belongs together in it: a question with its promises, petitions, resolut
 tasks.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from msgspec.structs import replace
+from sqlalchemy import Connection
 
 from office.kit.subjects import PartKey
-from office.ledger.rules import kept_on
+from office.ledger.rules import Thread, Work, kept_on
+from office.ledger.tables import Promise as LedgerPromise
 from office.ledger.thread import spoken_threads, with_tasks
 from office.publishing.outcomes.work import build_public_tasks
 from office.publishing.promises.shapes import PublishedPromise
 from office.publishing.resolutions.drafts import key_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from office.ledger.rules import Thread, Work
-    from office.ledger.tables import Promise as LedgerPromise
 
 
 def in_ledger(connection: Connection) -> Iterator[tuple[PublishedPromise, list[Work]]]:

@@ -4,16 +4,11 @@ An offer is something that the office could publish now, and its draft is the co
 stored as a new public version (an edition).
 """
 
-from typing import TYPE_CHECKING
-
 from office.publishing.editions import EditionDraft
 from office.publishing.kinds import Kind, make_offers
 from office.publishing.outcomes.work import files_of
 from office.publishing.promises.drafts import drafts
-from office.publishing.promises.shapes import PROMISES
-
-if TYPE_CHECKING:
-    from office.publishing.promises.shapes import PublishedPromise
+from office.publishing.promises.shapes import PROMISES, PublishedPromise
 
 
 def draft_of(promise: PublishedPromise) -> EditionDraft:

@@ -4,23 +4,17 @@ The ledger is the register of the promises made in answer to delegates, and of t
 edition is one stored, unchangeable version of something published on the portal.
 """
 
-from typing import TYPE_CHECKING
+from datetime import date
 
 from msgspec.structs import replace
+from sqlalchemy import Connection
 
 from hub.clock import localtime
-from office.ledger.rules import Verdict, count_verdicts, kept_on
+from office.ledger.rules import Verdict, Work, count_verdicts, kept_on
 from office.publishing import editions
 from office.publishing.outcomes.work import current
 from office.publishing.promises.drafts import in_ledger
 from office.publishing.promises.shapes import PROMISES, Outcome, PublishedPromise
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.ledger.rules import Work
 
 __all__ = [
     "Outcome",

@@ -3,17 +3,13 @@
 A block is a paragraph or table, and a notation is a resolution's official number.
 """
 
+from collections.abc import Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from office.library.draft_check.amendments import read_amendments
+from office.official.document import Block
 from office.record.resolutions.text.amendments import Amending, Doubt
 from office.record.resolutions.text.pieces import Piece
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from office.official.document import Block
 
 
 def pieces_of(blocks: Sequence[Block]) -> list[Piece]:

@@ -5,15 +5,17 @@ office's publishing page. The table `acts` is something else: the log of decisio
 withdraw. A digest is the hash of the content that the clerk saw.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from db.engine import write
 from hub.auth.audit import ActingUser
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.changes import change
 from office.kit.database.records import fetch_first
 from office.kit.fingerprints import fingerprint_of
@@ -26,16 +28,9 @@ from office.publishing.resolutions.library_texts import flagged_paragraphs
 from office.publishing.resolutions.offers import draft_of
 from office.publishing.resolutions.shapes import RESOLUTIONS, PublishedResolution
 from office.publishing.secrecy import refuse_secrets
+from office.publishing.status import PublicationStatus
 from office.publishing.tables import acts
 from office.record.life.tables import entered
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.publishing.status import PublicationStatus
 
 LIST = f"/office/publishing?kind={RESOLUTIONS}"
 BATCH_SIZE = 25

@@ -4,19 +4,17 @@ A `Wording` is the resolution's whole text as issued or after one amendment. A b
 or table, and a `Place` is its article, clause and point.
 """
 
+from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple
 
 from office.documents.compare.clauses import Clause, Place
 from office.documents.compare.rules import compare, merged_words
-from office.official.document import Paragraph, Table
+from office.official.document import Block, Paragraph, Table
 from office.publishing.resolutions.amended import pieces_of
 from office.record.resolutions.text.pieces import Piece, tidy, units_of
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from office.official.document import Block
     from office.publishing.resolutions.shapes import Wording
 
 

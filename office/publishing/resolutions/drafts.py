@@ -8,16 +8,18 @@ an act on the portal, and differs from its key in the register.
 
 import re
 from collections import defaultdict
+from collections.abc import Collection, Iterator
+from datetime import date
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 from msgspec import UNSET, UnsetType, convert
 from msgspec.structs import replace
-from sqlalchemy import select, true
+from sqlalchemy import Connection, select, true
 
 from office.documents.redaction.tables import PUBLIC_FILE
 from office.documents.tables import renditions
 from office.kit.database.records import Record, fetch_all
+from office.ledger.rules import Work
 from office.ledger.work import work_for
 from office.official.document import Official
 from office.outgoing.operations import State
@@ -31,6 +33,7 @@ from office.publishing.resolutions.shapes import Origin, PublishedResolution, Re
 from office.record.archive.holdings import slug
 from office.record.life.force import force_of
 from office.record.life.issuers import former_territory
+from office.record.life.relation import Limit
 from office.record.life.rules import entered_key
 from office.record.life.tables import entered
 from office.record.resolutions.articles import OPEN
@@ -41,15 +44,6 @@ from office.record.resolutions.tables import texts
 from office.record.resolutions.text.pieces import parse_blocks
 from office.tasks.rules import Source
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.ledger.rules import Work
-    from office.record.life.relation import Limit
 
 PUBLISHABLE = entered.c.checked & entered.c.day.is_not(None)
 _LIBRARY_KEY = re.compile(r"-(n[0-9]+)$")

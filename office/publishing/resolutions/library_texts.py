@@ -4,9 +4,10 @@ An imported act is a legal document that was imported into the law library; `act
 A wording is its whole text from a certain day on.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from msgspec.structs import replace
+from sqlalchemy import Connection
 
 from office.library.sections import section_anchor
 from office.library.texts import load_text
@@ -14,11 +15,6 @@ from office.official.document import Block, Paragraph
 from office.privacy.detection import flagged_kinds
 from office.publishing.resolutions.shapes import ANNEX, PublishedResolution, Wording
 from office.record.resolutions.text.pieces import parse_blocks
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
 
 SIGNATURE_WORDS = 8  # a title and a name
 

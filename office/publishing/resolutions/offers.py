@@ -4,21 +4,16 @@ An offer is something that the office could publish now, and its draft is the co
 stored as a new public version (an edition).
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
+from sqlalchemy import Connection
 
+from hub.web.requests import PageRequest
 from office.publishing.editions import EditionDraft
 from office.publishing.kinds import Kind, Offer, make_offers
 from office.publishing.outcomes.work import files_of
 from office.publishing.resolutions.drafts import Register, drafts
 from office.publishing.resolutions.library_texts import flagged_paragraphs, with_text
 from office.publishing.resolutions.shapes import RESOLUTIONS, PublishedResolution, Wording
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
 
 
 def draft_of(resolution: PublishedResolution) -> EditionDraft:

@@ -6,15 +6,20 @@ is the whole text as issued or after an amendment. An edition is one stored, unc
 something published on the portal.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection, Container, Iterable, Iterator
+from datetime import date
 
 from msgspec import UNSET
 from msgspec.structs import replace
+from sqlalchemy import Connection
 
 from hub.clock import localtime
+from hub.settings import Settings
 from office.documents.compare.clauses import Place
+from office.kit.search.question import Question
 from office.library.acts import Act, load_acts
 from office.library.grounds import Audience, Grounds, load_grounds
+from office.library.quoting import Excerpt
 from office.library.search.passages import Passage, search_passages
 from office.library.search.provisions import load_provisions
 from office.library.sections import section_anchor
@@ -26,16 +31,6 @@ from office.publishing.resolutions.library_texts import with_text
 from office.publishing.resolutions.shapes import RESOLUTIONS, PublishedResolution, Relation, Wording
 from office.record.archive.outline import id_of
 from office.record.life.rules import BASED_ON
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Container, Iterable, Iterator
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.settings import Settings
-    from office.kit.search.question import Question
-    from office.library.quoting import Excerpt
 
 __all__ = [
     "PublishedResolution",

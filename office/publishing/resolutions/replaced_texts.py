@@ -4,12 +4,11 @@ An act is a legal document in the law library. Flagged words are those that may 
 and an edition is one published version.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.clock import localtime
+from office.kit.changes import Change
 from office.kit.roles import RECORD_KEEPERS
 from office.library.tables import other_texts
 from office.publishing import editions
@@ -18,9 +17,6 @@ from office.publishing.resolutions.library_texts import flagged_paragraphs
 from office.publishing.resolutions.offers import draft_of
 from office.publishing.resolutions.shapes import RESOLUTIONS, PublishedResolution
 from office.record.resolutions.effect import Effects
-
-if TYPE_CHECKING:
-    from office.kit.changes import Change
 
 
 def publish_replaced(tx: Change) -> None:

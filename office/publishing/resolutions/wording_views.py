@@ -4,29 +4,25 @@ A wording is the whole text as issued or after one amendment. Guidance lists oth
 how the resolution is applied.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Sequence
+from typing import Any
 
 from sqlalchemy import select
+from starlette.responses import Response
 
 from db.engine import write
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.kit.edit_conflicts import merged_text
 from office.kit.rendering import render
 from office.kit.shortcuts import truthy_or_404
+from office.official.document import Block
 from office.publishing.outcomes.tables import english_titles, guidance, wordings
 from office.publishing.panel import ONE
 from office.publishing.resolutions.amended import as_typed, propose_amended_text
 from office.publishing.resolutions.drafts import Register
 from office.publishing.resolutions.shapes import RESOLUTIONS
 from office.record.resolutions.text.pieces import parse_blocks, tidy
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.official.document import Block
 
 PATH = "/office/publishing/wordings/{key}"
 LONGEST_TITLE = 600

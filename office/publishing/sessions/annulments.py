@@ -6,24 +6,19 @@ is called overturned.
 
 from contextlib import suppress
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
 
 from db import journal
 from db.engine import write
 from hub.batch import EMPTY_CHECKPOINT, BrokenJournal, NewerJournal, replay_rows
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.effective_results import results_of
 from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind
 from office.publishing.editions import State
 from office.publishing.sessions.public import SESSIONS, annulled_results
 from office.publishing.tables import annulled_votes, editions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Engine
-
-    from hub.meeting.state.meeting import Meeting
 
 _PUBLISHED = select(editions.c.key).filter_by(kind=SESSIONS, state=State.PUBLISHED).distinct()
 _DECIDING = "ResultDeclared", "SheetDeclared", "VoteAnnulled"

@@ -5,11 +5,9 @@ public copy is a document's file as cleaned for the portal, and bars are the pas
 it.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct, convert, to_builtins
 from msgspec.structs import replace
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from office.documents.access import Reader, not_withheld, select_versions
 from office.documents.redaction.copies import bars_of, copy_of
@@ -27,9 +25,6 @@ from office.publishing.sessions.public import SESSIONS
 from office.publishing.sessions.tables import choices
 from office.publishing.tables import edition_files, editions
 from office.record.resolutions.tables import resolutions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
 
 
 class OfferedVersion(VersionWithPublicFile, frozen=True):

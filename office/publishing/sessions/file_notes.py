@@ -4,20 +4,16 @@ A public copy is a document's file as cleaned for the portal, and bars are the p
 in it. A remark is a finding about the file, such as hidden content.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterable
+from typing import NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from office.documents.content import Remark
 from office.documents.dossiers.paths import public_copy_path
 from office.documents.redaction import remarks
 from office.documents.redaction.tables import public_copies
 from office.documents.tables import VersionDetails, versions
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection
 
 _BARS = func.json_array_length(public_copies.c.bars)
 _REDACTED = (

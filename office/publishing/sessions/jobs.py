@@ -6,11 +6,12 @@ secret. A `Choice` is what the clerk has ticked. A public copy is a document's f
 the portal.
 """
 
+from collections.abc import Iterator
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
+from sqlalchemy import Connection
 
 from db.engine import write
 from hub.clock import localtime
@@ -19,6 +20,7 @@ from office.convening.queries import issue_of
 from office.documents.redaction.audit import audit
 from office.documents.redaction.copies import make_copy
 from office.documents.redaction.remarks import still_hides
+from office.documents.tables import VersionDetails
 from office.kit.demo_hooks import demo_hooks
 from office.kit.files.content import save_file
 from office.kit.jobs import Job, JobKind, Outcome, Retry
@@ -40,20 +42,13 @@ from office.publishing.sessions.public import (
 )
 from office.publishing.sessions.serializers import SessionSerializer
 from office.publishing.sessions.shapes import Minutes
+from office.record.account import Account
 from office.record.archive.secrecy import secrets_of
 from office.record.loader import strictly_open_account
 from office.record.minutes.queries import minutes_of
 from office.record.minutes.rules import lines_of
 from office.record.recordings.storage import unrecorded_in
 from office.record.transcripts.queries import clip_of, speech_texts
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from office.documents.tables import VersionDetails
-    from office.record.account import Account
 
 
 class PrepareArgs(Struct, frozen=True):

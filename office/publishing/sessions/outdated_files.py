@@ -4,11 +4,13 @@ Hidden content is what a file holds but its pages do not show. A public copy is 
 or blacked out for the portal. The overview is the office's publishing page.
 """
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from collections.abc import Iterator
+from typing import Any, NamedTuple
 
-from sqlalchemy import Select, exists, func, select
+from sqlalchemy import Connection, Select, exists, func, select
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.documents.access import Reader, findable, reader_of, select_versions
 from office.documents.redaction.audit import UNCHECKED
 from office.documents.redaction.remarks import still_hides
@@ -20,13 +22,6 @@ from office.kit.database.records import fetch_all
 from office.kit.today import Todo
 from office.publishing.sessions.file_notes import VersionWithPublicFile, file_notes
 from office.publishing.sessions.public import sessions
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
 
 PATH = "/office/publishing#documents"
 

@@ -5,10 +5,11 @@ list of delegates published with one session, and the roster is the council's pr
 them. A result is overturned if it was annulled or replaced by a later vote.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
+from datetime import datetime
 
 from msgspec.structs import replace
-from sqlalchemy import and_, select
+from sqlalchemy import Connection, and_, select
 
 from hub.clock import localtime
 from office.documents import tables as shelf
@@ -40,12 +41,6 @@ from office.publishing.sessions.shapes import (
 from office.publishing.sessions.terms import TermRecord, by_term, record_of, terms_of
 from office.publishing.tables import annulled_votes
 from office.roster.rules import Roster, is_same_term
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import datetime
-
-    from sqlalchemy import Connection
 
 __all__ = [
     "ANNULLED_PAPERS",

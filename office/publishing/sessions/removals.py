@@ -3,21 +3,18 @@
 The stored version never changes, so this is done each time it is read.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection, Iterator
 
 from msgspec.structs import replace
 
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-
-    from office.publishing.sessions.shapes import (
-        PublishedDocument,
-        Question,
-        Session,
-        Sitting,
-        Speech,
-        Vote,
-    )
+from office.publishing.sessions.shapes import (
+    PublishedDocument,
+    Question,
+    Session,
+    Sitting,
+    Speech,
+    Vote,
+)
 
 
 def without_votes(session: Session, gone: Collection[str]) -> Session:

@@ -6,21 +6,17 @@ it was annulled or replaced. A vote's subjects are the drafts or the item that i
 """
 
 import re
+from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from hub.bulletin import Declared, Rated
 from hub.catalogue import text
 from hub.meeting.kinds import VoteKind
 from hub.meeting.personnel.sheets import SheetMark
-from hub.meeting.votes.descriptions import INCIDENTAL, ON_A_PART
+from hub.meeting.votes.descriptions import INCIDENTAL, ON_A_PART, Description
 from hub.meeting.votes.matters import wording
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.meeting.votes.descriptions import Description
-    from office.publishing.sessions.shapes import Session, Vote
+from office.publishing.sessions.shapes import Session, Vote
 
 ADOPTING = re.compile(r"(?i)^(biểu quyết )?(thông qua )?(dự thảo )?(?=\S)")
 

@@ -10,7 +10,8 @@ confidence vote. A key identifies a delegate on the portal.
 """
 
 from collections import Counter
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+from datetime import datetime
 
 from msgspec.structs import replace
 
@@ -18,22 +19,16 @@ from hub.meeting.base import HALL
 from hub.meeting.kinds import AttendanceKind, ResultStatus
 from hub.meeting.sitting.attendance import HERE
 from hub.meeting.verifiable.hashes import grouped
+from hub.meeting.votes.descriptions import Description
+from hub.record.question_shapes import QuestionRecord
+from hub.record.shapes import ItemRecord, SittingRecord, SpeechRecord
+from hub.record.vote_shapes import FrozenRecord, VoteRecord
 from office.kit.derived_columns import name_key, text_key
 from office.publishing.sessions import public
 from office.publishing.sessions.public import CHOICES, delegate_key
 from office.publishing.sessions.shapes import Replaced
-from office.record.account import to_local_time
+from office.record.account import Account, to_local_time
 from office.record.item_states import item_state
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import datetime
-
-    from hub.meeting.votes.descriptions import Description
-    from hub.record.question_shapes import QuestionRecord
-    from hub.record.shapes import ItemRecord, SittingRecord, SpeechRecord
-    from hub.record.vote_shapes import FrozenRecord, VoteRecord
-    from office.record.account import Account
 
 STANDING = ResultStatus.STANDS, ResultStatus.PARTLY_REPLACED
 CAME = HERE | {AttendanceKind.LEFT_EARLY}

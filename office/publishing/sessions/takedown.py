@@ -5,10 +5,11 @@ row without the content. An earlier version is abridged if it is shown without s
 newest has dropped.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.publishing import editions
 from office.publishing.editions import HEADS, EditionHead, State
@@ -16,13 +17,6 @@ from office.publishing.promises.shapes import PROMISES
 from office.publishing.sessions import public
 from office.publishing.sessions.public import SESSIONS, Session
 from office.publishing.tables import editions as stored
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 _PUBLISHED = HEADS.where(stored.c.state == State.PUBLISHED)
 

@@ -3,11 +3,12 @@
 An edition is one stored, unchangeable version of something published on the portal.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
-from sqlalchemy import Text, cast, func, select
+from sqlalchemy import Connection, Text, cast, func, select
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.documents.access import SHELF
 from office.documents.redaction.tables import public_copies
 from office.documents.rules import State as Version
@@ -19,13 +20,6 @@ from office.publishing.sessions import outdated_files
 from office.publishing.sessions.jobs import page_of
 from office.publishing.sessions.public import ANNULLED_PAPERS, SESSIONS, annulled_results, session
 from office.publishing.tables import edition_files, editions
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
 
 _OWN = select(editions.c.key).where(editions.c.kind == SESSIONS)
 _ERASED = _OWN.group_by(editions.c.key).having(

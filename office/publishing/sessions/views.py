@@ -5,10 +5,12 @@ prepared, so that only the clerk sees it. An offer is a session's line on the of
 page.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from db.engine import write
 from hub.catalogue import text
@@ -16,8 +18,10 @@ from hub.errors import UserError
 from hub.meeting.kinds import ItemStage
 from hub.meeting.sitting.terms import distinct_names
 from hub.meeting.votes.effective_results import results_of
+from hub.web.requests import PageRequest
 from hub.web.users import known_outlines
 from office.convening.queries import agenda_of
+from office.convening.rules import AgendaLine
 from office.documents.redaction.remarks import still_hides
 from office.documents.rules import State
 from office.kit.changes import change
@@ -52,17 +56,7 @@ from office.publishing.sessions.tables import choices
 from office.publishing.sessions.takedown import dependent_editions, release_session
 from office.publishing.sessions.today import behind
 from office.publishing.views import take_down
-from office.session.access import accessible_sessions, get_session
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.convening.rules import AgendaLine
-    from office.session.access import SessionContext
+from office.session.access import SessionContext, accessible_sessions, get_session
 
 
 def choose(request: PageRequest) -> Response:

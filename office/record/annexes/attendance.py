@@ -1,19 +1,21 @@
 """Who attended which sitting, and why not."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from hub.meeting.kinds import AttendanceKind
+from hub.record.shapes import AttendanceRecord, SittingRecord
 from office.official.document import Paragraph, Style, Table
 from office.record.account import substitutes_at
-from office.record.annexes.contents import AnnexContents, Section, format_time, number_rows
+from office.record.annexes.contents import (
+    AnnexContents,
+    AnnexContext,
+    Section,
+    TableRow,
+    format_time,
+    number_rows,
+)
 
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.record.shapes import AttendanceRecord, SittingRecord
-    from office.record.annexes.contents import AnnexContext, TableRow
-
-    Entries = dict[str, AttendanceRecord | None]
+type Entries = dict[str, AttendanceRecord | None]
 
 UNKNOWN = "unknown"
 

@@ -4,22 +4,17 @@ A sheet is a ballot on persons, with one line for each person. A mark is a choic
 make on a line.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from hub.meeting.rules.thresholds import percent as share
+from hub.record.sheet_export import SheetRecord
+from hub.record.vote_shapes import VoteRecord
 from office.kit.rendering import format_percent
 from office.official.document import Paragraph, Style
-from office.record.annexes.contents import AnnexContents, Section
+from office.record.account import Counted
+from office.record.annexes.contents import AnnexContents, AnnexContext, Content, Section, TableRow
 from office.record.annexes.votes import box_notes, noted_title, totals_of
 from office.record.drafting.repeats import with_status
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.record.sheet_export import SheetRecord
-    from hub.record.vote_shapes import VoteRecord
-    from office.record.account import Counted
-    from office.record.annexes.contents import AnnexContext, Content, TableRow
 
 
 def counting(context: AnnexContext) -> AnnexContents | None:

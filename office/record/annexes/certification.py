@@ -5,18 +5,19 @@ whose subject (its key) is `extract:SESSION:ITEM:VOTE:EDITION`; the last part id
 and corrections that it quotes.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
 from hub.errors import UserError
 from office.documents.operations import refuse_paper_item
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, Outcome
+from office.official.document import Official
 from office.official.files import place_of
 from office.outgoing.operations import State, active_edition, give_back
 from office.outgoing.recipients import addressees
@@ -28,8 +29,10 @@ from office.paperwork.secrecy import erase_papers
 from office.paperwork.signers import choose_signers
 from office.paperwork.store import load_editions
 from office.paperwork.submitting import submit_typeset, typesetting
+from office.record.account import Account, Decision
 from office.record.annexes.extracts import (
     SUBJECT,
+    IssuedMinutes,
     extract_of,
     load_issued_minutes,
     places_of,
@@ -37,16 +40,6 @@ from office.record.annexes.extracts import (
 )
 from office.record.loader import account_in
 from office.record.minutes.files import final_lines
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from office.kit.changes import Change
-    from office.official.document import Official
-    from office.record.account import Account, Decision
-    from office.record.annexes.extracts import IssuedMinutes
 
 
 class SubmitArgs(Struct, frozen=True):

@@ -5,16 +5,12 @@ A mark is the symbol on a seat that shows how its delegate voted.
 
 import io
 from functools import lru_cache
-from typing import TYPE_CHECKING
 
 from PIL import Image, ImageDraw, ImageFont
 
 from office.kit.fonts import font_path, printable
-from office.record.annexes.contents import Mark, Seats
+from office.record.annexes.contents import Chart, Drawing, Mark, Seats
 from office.session.seats.picture import MARGIN
-
-if TYPE_CHECKING:
-    from office.record.annexes.contents import Chart, Drawing
 
 WIDTH, TALLEST = 1600, 1100  # pixels
 TEXT, ROW = 34, 52

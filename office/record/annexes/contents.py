@@ -4,20 +4,15 @@ An account is a session's verified record, reduced to what its readers may know.
 that records each delegate's choice.
 """
 
+from collections.abc import Iterable, Sequence
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
 from hub.catalogue import text
 from hub.meeting.sitting.names import sort_key
 from office.official.document import Paragraph, Table
-from office.record.account import to_local_time
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from office.record.account import Account
+from office.record.account import Account, to_local_time
 
 TableRow = tuple[str | int, ...]
 

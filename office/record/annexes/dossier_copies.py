@@ -5,7 +5,7 @@ item. A paper's subject is the key of what it is about, such as `minutes:3`.
 """
 
 import re
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from sqlalchemy import Row, select
 
@@ -14,7 +14,7 @@ from office.documents.access import select_versions
 from office.documents.filing import file_issued, issue_when_ready
 from office.documents.pipeline.erasure import HUB
 from office.documents.tables import VersionDetails, documents, renditions
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.database.records import fetch_first
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import PaperArgs
@@ -24,9 +24,6 @@ from office.outgoing.tables import OutgoingPaper, outgoing
 from office.record.annexes.certification import take_back
 from office.record.annexes.extracts import SUBJECT, decision_in
 from office.record.annexes.tables import extracts
-
-if TYPE_CHECKING:
-    from office.kit.changes import Change
 
 _MINUTES = re.compile(r"minutes:(\d+)(:correction:\d+)?")
 

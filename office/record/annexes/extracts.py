@@ -5,30 +5,24 @@ An extract is true (certified) only if it quotes issued minutes; otherwise it is
 Its subject is the key under which the register of outgoing papers keeps it.
 """
 
+from collections.abc import Iterator, Sequence
 from itertools import groupby
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
-from office.official.document import Paragraph, Signer, Style
+from office.official.document import Official, Paragraph, Signer, Style
 from office.official.texts import dated
 from office.outgoing.operations import State
 from office.outgoing.store import list_papers
 from office.outgoing.tables import OutgoingPaper, outgoing, signers
 from office.paperwork.signers import Places, choose_signers, extract_signers
+from office.record.account import Account, Decision
 from office.record.annexes.files import sheet_of
+from office.record.drafting import DraftLine
 from office.record.drafting.lines import as_clause
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from sqlalchemy import Connection
-
-    from office.official.document import Official
-    from office.record.account import Account, Decision
-    from office.record.drafting import DraftLine
 
 SETTING = ("opening", "venue", "presidium", "secretaries")
 GAP = Paragraph("[…]")

@@ -6,29 +6,28 @@ An account is a session's verified record, reduced to what its readers may know.
 leaves out what happened behind closed doors.
 """
 
+from collections.abc import Iterable, Iterator
 from functools import partial
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
 from hub.catalogue import text
 from hub.meeting.base import SECOND
-from office.official.document import Annex, Official, Paragraph, Picture, Style, Table
+from office.official.document import Annex, Block, Official, Paragraph, Picture, Style, Table
 from office.official.files import official_pdf
-from office.record.account import Part, to_local_time
+from office.record.account import Account, Part, to_local_time
 from office.record.annexes.attendance import attendance
 from office.record.annexes.ballot_counts import counting
-from office.record.annexes.contents import AnnexContext
+from office.record.annexes.contents import (
+    AnnexContents,
+    AnnexContext,
+    Content,
+    Drawing,
+    Spreadsheet,
+)
 from office.record.annexes.questioning import questioning
 from office.record.annexes.speeches import speaking
 from office.record.annexes.votes import votes
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from office.official.document import Block
-    from office.record.account import Account
-    from office.record.annexes.contents import AnnexContents, Content, Drawing, Spreadsheet
 
 PRESS = "-bao-chi"
 PRESS_ROWS = 40  # more never fit on a page

@@ -1,16 +1,17 @@
 """Questions to office-holders, and what they promised."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.state.question_state import QuestionStage
+from hub.record.question_shapes import PromiseRecord, QuestionRecord
 from office.kit.rendering import format_iso_date
-from office.record.annexes.contents import AnnexContents, Section, number_rows
+from office.official.document import Table
+from office.record.annexes.contents import (
+    AnnexContents,
+    AnnexContext,
+    Section,
+    TableRow,
+    number_rows,
+)
 from office.record.drafting.floor import respondent
-
-if TYPE_CHECKING:
-    from hub.record.question_shapes import PromiseRecord, QuestionRecord
-    from office.official.document import Table
-    from office.record.annexes.contents import AnnexContext, TableRow
 
 QUESTIONS = "number asker respondent matter outcome"
 PROMISES = "number body promise due"

@@ -1,14 +1,11 @@
 """Who spoke how often and how long, by person and by delegate group."""
 
 from collections import defaultdict
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from office.kit.formats import format_duration
-from office.record.annexes.contents import AnnexContents, Chart, Section, number_rows
-
-if TYPE_CHECKING:
-    from office.official.document import Table
-    from office.record.annexes.contents import AnnexContext
+from office.official.document import Table
+from office.record.annexes.contents import AnnexContents, AnnexContext, Chart, Section, number_rows
 
 BARS = 20
 

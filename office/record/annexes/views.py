@@ -4,11 +4,13 @@ An extract quotes the minutes on one decision. The page shows nothing of what ha
 doors.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Row, select
+from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from hub.web.typed_text import within
 from office.documents.dossiers.paths import item_path
 from office.documents.tables import documents
@@ -21,6 +23,7 @@ from office.kit.roles import RECORD_KEEPERS, RECORD_READERS
 from office.official.files import official_docx, official_pdf
 from office.outgoing.operations import STANDING
 from office.outgoing.tables import OutgoingPaper
+from office.record.account import Account
 from office.record.annexes.certification import SUBMIT, SubmitArgs, of_session, papers_of
 from office.record.annexes.contents import Chart, Seats
 from office.record.annexes.extracts import (
@@ -37,16 +40,8 @@ from office.record.loader import account_for
 from office.record.minutes.files import final_lines
 from office.record.minutes.paper import recipients_in
 from office.record.minutes.submission import RECIPIENTS_LETTERS
-from office.session.access import get_session
+from office.session.access import SessionContext, get_session
 from office.signing.issuing import chosen_path, load_chosen
-
-if TYPE_CHECKING:
-    from sqlalchemy import Row
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.record.account import Account
-    from office.session.access import SessionContext
 
 WRITERS = {"pdf": official_pdf, "docx": official_docx}
 

@@ -6,22 +6,28 @@ with an encrypted ballot box.
 """
 
 from collections import Counter
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator
+from typing import NamedTuple
 
 from hub.meeting.kinds import VoteStage
 from hub.meeting.verifiable.hashes import grouped
+from hub.record.vote_shapes import VoteRecord
 from office.kit.rendering import format_percent
 from office.official.document import Paragraph, Style
-from office.record.annexes.contents import AnnexContents, Mark, Seats, Section, format_time
+from office.record.annexes.contents import (
+    AnnexContents,
+    AnnexContext,
+    Content,
+    Mark,
+    Seats,
+    Section,
+    Spreadsheet,
+    TableRow,
+    format_time,
+)
 from office.record.drafting.repeats import with_status
 from office.session.paper.verifiable import notice
 from office.session.seats.picture import picture_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.record.vote_shapes import VoteRecord
-    from office.record.annexes.contents import AnnexContext, Content, Spreadsheet, TableRow
 
 ON_ROLL = (Mark.FOR, Mark.AGAINST, Mark.ABSTAIN, Mark.NOT_VOTED)
 

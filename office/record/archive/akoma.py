@@ -5,6 +5,7 @@ paragraph of the minutes.
 """
 
 import re
+from collections.abc import Iterable, Sequence
 from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 from xml.etree.ElementTree import Element, SubElement, indent, tostring
@@ -12,20 +13,15 @@ from xml.etree.ElementTree import Element, SubElement, indent, tostring
 from msgspec.structs import replace
 
 from hub.meeting.kinds import RequestKind, ResultStatus, Unreached
-from office.official.document import Paragraph, Style, Table
+from hub.record.shapes import SpeechRecord
+from hub.record.vote_shapes import VoteRecord
+from office.official.document import Annex, Block, Official, Paragraph, Style, Table
 from office.official.inline_styles import display_block
-from office.record.account import to_local_time
+from office.record.account import Account, to_local_time
 from office.record.archive.holdings import slug
-from office.record.archive.outline import outline, split_closing
+from office.record.archive.outline import Node, outline, split_closing
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from hub.record.shapes import SpeechRecord
-    from hub.record.vote_shapes import VoteRecord
-    from office.official.document import Annex, Block, Official
-    from office.record.account import Account
-    from office.record.archive.outline import Node
     from office.record.drafting import DraftLine
 
 NAMESPACE = "http://docs.oasis-open.org/legaldocml/ns/akn/3.0"

@@ -4,8 +4,6 @@ The open archive leaves out what happened behind closed doors; the whole archive
 rendition is an uploaded file as converted to PDF and pages for reading.
 """
 
-from typing import TYPE_CHECKING
-
 from sqlalchemy import select
 
 from hub.catalogue import text
@@ -15,10 +13,7 @@ from office.documents.rules import State
 from office.documents.tables import VersionDetails, documents, pages, versions
 from office.kit.database.records import fetch_all
 from office.record.account import Part
-from office.record.archive.holdings import ArchivedPaper, Group, slug
-
-if TYPE_CHECKING:
-    from office.record.archive.holdings import ArchiveWriter
+from office.record.archive.holdings import ArchivedPaper, ArchiveWriter, Group, slug
 
 
 def issued_versions(writer: ArchiveWriter) -> list[VersionDetails]:

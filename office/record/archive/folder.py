@@ -5,34 +5,28 @@ it. The head is the digest of the journal's last event, and a holding is the ent
 the archive's list.
 """
 
+from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import msgspec
+from sqlalchemy import Engine
 
 from hub.clock import machine_time
 from hub.errors import UserError
 from hub.record.moments import moment
+from hub.settings import Settings
 from office.record.account import Part
 from office.record.archive import documents, papers, recordings, verify
 from office.record.archive.akoma import debate_xml
 from office.record.archive.holdings import ArchiveWriter, Group
 from office.record.archive.index_page import notices, write_front
 from office.record.archive.office_rows import write_rows
-from office.record.archive.record import record_in, write_json, write_record
+from office.record.archive.record import JournalWithBoxes, record_in, write_json, write_record
 from office.record.archive.secrecy import secrets_of
 from office.record.drafting import Wording, draft
 from office.record.loader import account_in
 from office.record.minutes.files import final_lines
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
-    from office.record.archive.record import JournalWithBoxes
 
 SCHEMA, METADATA, SUMS = "nghitruong-archive/1", "metadata.json", "SHA256SUMS"
 

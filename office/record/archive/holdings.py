@@ -1,25 +1,20 @@
 """Writes the files of an archive, and lists each paper with the facts that an archivist needs."""
 
 import re
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from msgspec import Struct
+from sqlalchemy import Engine
 
 from hub.errors import UserError
 from hub.meeting.sitting.names import fold
+from hub.settings import Settings
 from office.kit.files.content import hash_chunks, storage_key
 from office.kit.files.store import open_store, require_disk_space, store_errors
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-    from pathlib import Path
-
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
-    from office.record.account import Account
+from office.record.account import Account
 
 LONGEST_NAME = 50  # Windows unpacks no path of more than 260 characters
 

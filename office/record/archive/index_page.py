@@ -5,10 +5,10 @@ An event is withheld if the archive gives only its hash.
 
 import re
 import shutil
+from collections.abc import Iterator, Mapping
 from functools import partial
 from importlib.resources import files
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import msgspec
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
@@ -18,18 +18,12 @@ from hub.meeting.kinds import Stage, VoteStage
 from hub.web.bundle import bundle_dir
 from hub.web.whitespace import ExplicitWhitespace
 from office.kit.formats import format_number
-from office.record.account import Part
-from office.record.archive.holdings import Group
+from office.record.account import Account, Part
+from office.record.archive.holdings import ArchiveWriter, Group
+from office.record.archive.record import JournalWithBoxes
+from office.record.archive.recordings import Spoken
 from office.record.archive.timeline import Timeline
 from office.record.drafting import Wording
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from office.record.account import Account
-    from office.record.archive.holdings import ArchiveWriter
-    from office.record.archive.record import JournalWithBoxes
-    from office.record.archive.recordings import Spoken
 
 HERE = Path(__file__).parent
 VIEWER = "viewer"

@@ -5,30 +5,26 @@ doors.
 """
 
 import shutil
+from collections.abc import Collection
 from datetime import timedelta
 from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory, TemporaryFile
-from typing import IO, TYPE_CHECKING
+from typing import IO
 from zipfile import ZIP_DEFLATED, ZIP_STORED, ZipFile
 
 from msgspec import Struct
+from sqlalchemy import Engine
 
 from office.documents.dossiers.bundle.storage import FOLDER, drop_bundles
+from office.kit.changes import Change
 from office.kit.files.content import storage_key
 from office.kit.files.store import open_store, require_disk_space, store_errors
 from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
 from office.kit.jobs.args import SessionArgs
+from office.kit.jobs.tables import StoredJob
 from office.record.account import Part
 from office.record.archive.secrecy import secrets_of
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Engine
-
-    from office.kit.changes import Change
-    from office.kit.jobs.tables import StoredJob
 
 TEXTS = frozenset({".jsonl", ".json", ".js", ".xml", ".txt", ".csv"})
 

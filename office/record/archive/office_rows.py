@@ -5,38 +5,32 @@ converted to PDF and pages for reading. A speech is `spoken` if the archive has 
 """
 
 import json
+from collections.abc import Collection, Sequence
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
-from sqlalchemy import Date, select
+from sqlalchemy import Column, Connection, Date, Engine, Table, select
 
 from hub.auth.audit import ActingUser
 from hub.clock import machine_time
 from hub.meeting.base import HUB_ACTOR
+from hub.settings import Settings
 from office.documents.pipeline.queue import start_rendition
 from office.documents.tables import VersionDetails, documents, paper_items, recipients, versions
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.database.rows import Values
 from office.kit.files.content import save_file
 from office.kit.search.index import index
 from office.outgoing.tables import deliveries, outgoing, signers
 from office.record.account import Part
 from office.record.annexes.tables import extracts
+from office.record.archive.holdings import ArchiveWriter
 from office.record.archive.record import write_json
 from office.record.archive.verify import hashes
 from office.record.minutes.tables import editions
 from office.record.resolutions.tables import relations, resolutions, texts
 from office.record.transcripts.tables import passages, transcripts
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
-    from pathlib import Path
-
-    from sqlalchemy import Column, Connection, Engine, Table
-
-    from hub.settings import Settings
-    from office.kit.changes import Change
-    from office.record.archive.holdings import ArchiveWriter
 
 OFFICE = "office.json"
 Rows = list[Values]  # as they are written to the file, and inserted again

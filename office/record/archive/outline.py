@@ -6,18 +6,14 @@ A unit is an article, a clause (1., 2.) or a point (a), b)).
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from msgspec import Struct
 
+from office.documents.compare.clauses import Place
 from office.official.document import Block, Paragraph, Style
 from office.official.inline_styles import display_block
 from office.record.resolutions.text.pieces import ENACTED, Piece, mark_in, paragraph, units_of
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from office.documents.compare.clauses import Place
 
 RANKS = ("", "chapter", "section", "article", "clause", "point")  # Akoma Ntoso's names
 _UNITS = RANKS[3:]

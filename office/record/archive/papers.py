@@ -6,8 +6,8 @@ paper in the archive's list.
 """
 
 import re
+from collections.abc import Iterable, Iterator
 from itertools import groupby
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 from sqlalchemy import select
@@ -15,7 +15,7 @@ from sqlalchemy import select
 from hub.catalogue import text
 from hub.clock import machine_time
 from office.kit.text import capfirst
-from office.official.document import Official, Paragraph
+from office.official.document import Block, Official, Paragraph
 from office.official.files import MAKERS, read_blocks
 from office.outgoing.operations import State
 from office.outgoing.queries import not_withheld
@@ -24,19 +24,12 @@ from office.outgoing.tables import OutgoingPaper, outgoing, signers
 from office.record.account import Part
 from office.record.annexes.files import PRESS, annex_contents, annex_files
 from office.record.archive.akoma import act_xml
-from office.record.archive.holdings import ArchivedPaper, Group, slug
+from office.record.archive.holdings import ArchivedPaper, ArchiveWriter, Group, slug
 from office.record.minutes.files import NAME, minutes_files, name_of
 from office.record.minutes.paper import add_page_mark, official_of
 from office.record.minutes.queries import load_history, minutes_of
-from office.record.resolutions.adopted import adopted_in
+from office.record.resolutions.adopted import AdoptedResolution, adopted_in
 from office.record.resolutions.text.pieces import Piece
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from office.official.document import Block
-    from office.record.archive.holdings import ArchiveWriter
-    from office.record.resolutions.adopted import AdoptedResolution
 
 OF_THE_RECORD = ("minutes:", "resolution:")
 

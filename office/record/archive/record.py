@@ -6,8 +6,10 @@ its readers may know.
 """
 
 import json
+from collections.abc import Mapping
 from hashlib import sha256
-from typing import TYPE_CHECKING, Any, NamedTuple
+from pathlib import Path
+from typing import Any, NamedTuple
 
 import msgspec
 
@@ -15,20 +17,15 @@ from db import journal
 from db.box_lines import CountedLine
 from hub.errors import UserError
 from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.votes import UNDECIDED
 from hub.record.boxes import EMPTY, Box
 from hub.record.folder import boxes_of
 from hub.record.replay import replay
+from hub.settings import Settings
 from office.kit.database.live import read_live
+from office.record.account import Account
 from office.record.archive.sealed_events import withheld_in
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from pathlib import Path
-
-    from hub.meeting.state.vote_state import Vote
-    from hub.settings import Settings
-    from office.record.account import Account
 
 JOURNAL, COUNTS = "journal.jsonl", "counts.json"
 

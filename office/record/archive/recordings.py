@@ -5,23 +5,17 @@ of one speech or vote.
 """
 
 import shutil
+from collections.abc import Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.meeting.media.clips import FILE, MADE, Subject, folder_name
-from office.record.account import Part, to_local_time
+from office.record.account import Account, Part, to_local_time
+from office.record.archive.holdings import ArchiveWriter
 from office.record.archive.record import write_json
+from office.record.drafting import SpeechText
 from office.record.recordings.storage import RecordingFolder
-from office.record.transcripts.queries import speech_texts, words_in
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from office.record.account import Account
-    from office.record.archive.holdings import ArchiveWriter
-    from office.record.drafting import SpeechText
-    from office.record.transcripts.queries import Word
+from office.record.transcripts.queries import Word, speech_texts, words_in
 
 RECORDINGS, TRANSCRIPTS = "recordings", "transcripts"
 Spoken = dict[str, tuple["SpeechText", list["Word"]]]

@@ -1,7 +1,10 @@
 """Turns an archive into a data folder, which is then restored as any backup is."""
 
 import json
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
+from pathlib import Path
+
+from sqlalchemy import Connection
 
 from db import journal
 from db.box import counted_ballot
@@ -10,21 +13,14 @@ from db.box_loss import store_bare_trackers
 from db.engine import live_engine, write
 from db.migrate import upgrade
 from hub.errors import UserError
+from hub.meeting.state.meeting import Meeting
+from hub.record.boxes import Box
+from hub.settings import Settings
 from office.kit.database.engine import open_office
 from office.record.archive import verify
 from office.record.archive.folder import METADATA, SCHEMA
 from office.record.archive.office_rows import read_rows
 from office.record.archive.record import meeting_after, read_record
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from pathlib import Path
-
-    from sqlalchemy import Connection
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.record.boxes import Box
-    from hub.settings import Settings
 
 
 def unpack(archive: Path, empty: Settings) -> int:

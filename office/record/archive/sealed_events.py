@@ -6,19 +6,17 @@ see. A veil is a period behind closed doors.
 """
 
 import json
+from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
 from hub.meeting.agenda.agenda_tree import new_item_id
 from hub.meeting.kinds import Form, VoteStage
-from office.record.account import Part
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
+from office.record.account import Account, Part
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-
     from db.journal import Row
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
-    from office.record.account import Account
 
 # Written before anybody knows whether the matter will be dealt with in the open.
 PREPARATIONS = frozenset(

@@ -1,14 +1,9 @@
 """Tells whether anything has become a state secret since an archive was begun."""
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import func, select
+from sqlalchemy import Engine, func, select
 
 from office.documents.tables import paper_items, renditions
 from office.kit.files.content import hash_chunks
-
-if TYPE_CHECKING:
-    from sqlalchemy import Engine
 
 
 def secrets_of(office: Engine, session: int) -> str:

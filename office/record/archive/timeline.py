@@ -4,8 +4,9 @@ A moment is one entry in that list, such as a speech, a vote's opening or its re
 a session's verified record, reduced to what its readers may know.
 """
 
+from collections.abc import Iterator, Mapping
 from datetime import datetime
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -13,23 +14,16 @@ from msgspec.structs import replace
 from hub.meeting.base import HALL
 from hub.meeting.media.clips import Subject
 from hub.meeting.rules.thresholds import percent as share
+from hub.record.shapes import SittingRecord, SpeechRecord
+from hub.record.vote_shapes import FrozenRecord, TallyRecord, VoteRecord
 from office.kit.rendering import format_percent
-from office.record.account import to_local_time
-from office.record.drafting import DraftLine
+from office.record.account import Account, Happening, to_local_time
+from office.record.archive.recordings import Spoken
+from office.record.drafting import DraftLine, Wording
 from office.record.drafting.repeats import status_note, with_status
 from office.record.drafting.votes import unreached_clauses, vote_lines
 from office.record.recordings.storage import unrecorded_in
 from office.session.paper.verifiable import brief, notice
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-    from pathlib import Path
-
-    from hub.record.shapes import SittingRecord, SpeechRecord
-    from hub.record.vote_shapes import FrozenRecord, TallyRecord, VoteRecord
-    from office.record.account import Account, Happening
-    from office.record.archive.recordings import Spoken
-    from office.record.drafting import Wording
 
 PAUSES = {
     "SittingOpened": "opened",

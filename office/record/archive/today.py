@@ -1,12 +1,13 @@
 """Reminds whoever submitted the minutes to archive the session once they are issued."""
 
+from collections.abc import Iterator
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_all
 from office.kit.jobs.tables import ACTIVE, State, StoredJob, jobs
 from office.kit.today import Todo
@@ -14,11 +15,6 @@ from office.outgoing import operations
 from office.outgoing.series import MINUTES
 from office.outgoing.tables import OutgoingPaper, outgoing
 from office.record.archive.jobs import PACK, pack_args, page_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.web.requests import PageRequest
 
 REMINDED = timedelta(days=14)  # less than ended jobs are kept, which tell that it was made
 OF_A_SESSION = outgoing.c.session.is_not(None)

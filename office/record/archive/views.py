@@ -4,15 +4,15 @@
 doors. A paper's subject is the key of what it is about, such as `minutes:3`.
 """
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
 from hub.errors import NotFound, UserError
 from hub.meeting.people import Role
 from hub.meeting.votes.votes import UNDECIDED
+from hub.web.requests import PageRequest
 from office.documents.dossiers.bundle.storage import stored_bundles
 from office.documents.tables import paper_items
 from office.kit.database.records import fetch_all
@@ -26,14 +26,7 @@ from office.outgoing import operations
 from office.outgoing.tables import outgoing
 from office.record.account import Part
 from office.record.archive.jobs import PACK, PackArgs, pack_args, page_of, zip_name
-from office.session.access import get_session
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.session.access import SessionContext
+from office.session.access import SessionContext, get_session
 
 WHOLE_FOR = frozenset({Role.SECRETARY, Role.PRESIDING})
 

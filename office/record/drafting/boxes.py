@@ -6,21 +6,16 @@ key and the journal events that it rests on. A text block is a standard sentence
 which the office may reword.
 """
 
+from collections.abc import Iterator
 from itertools import groupby
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from office.record.drafting.lines import DraftLine
+from hub.record.shapes import ActRecord
+from hub.record.vote_shapes import VoteRecord
+from office.record.account import Account
+from office.record.drafting.lines import DraftLine, Wording
 from office.session.paper.verifiable import facts
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.record.shapes import ActRecord
-    from hub.record.vote_shapes import VoteRecord
-    from office.record.account import Account
-    from office.record.drafting.lines import Wording
 
 WORDS = {
     "SealingBegun": "boxed.begun",

@@ -5,22 +5,24 @@ An account is a session's verified record, reduced to what its readers may know.
 that a delegate puts to an office-holder.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Mapping
 
 from msgspec.structs import replace
 
 from hub.meeting.base import HALL
 from hub.meeting.state.question_state import OfficeHolder, QuestionStage
+from hub.record.question_shapes import QuestionRecord
+from hub.record.shapes import SpeechRecord
 from office.kit.formats import format_days_off, format_duration
-from office.record.drafting.lines import DraftLine, as_clause, join_clauses, sentence
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from hub.record.question_shapes import QuestionRecord
-    from hub.record.shapes import SpeechRecord
-    from office.record.account import Account
-    from office.record.drafting.lines import SpeechText, Wording
+from office.record.account import Account
+from office.record.drafting.lines import (
+    DraftLine,
+    SpeechText,
+    Wording,
+    as_clause,
+    join_clauses,
+    sentence,
+)
 
 NOT_PUT = frozenset({QuestionStage.WITHDRAWN, QuestionStage.REJECTED})
 

@@ -5,17 +5,13 @@ reword. The catalogue is the software's own set of translated texts.
 """
 
 import re
-from collections.abc import Mapping
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Mapping
 
 from msgspec import Struct
 
 from hub.catalogue import catalogue, choose_plurals, text
 from office.official.document import Paragraph, Picture, Runs, Style, Table
 from office.record.account import to_local_time
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
 
 BLOCK = re.compile(r"record\.block_(\w+)")
 PLACEHOLDER = re.compile(r"\{(\w+)\}")

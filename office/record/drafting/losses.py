@@ -4,18 +4,12 @@ A loss is a stretch of journal events that a server failure destroyed. A line is
 the minutes.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from hub.meeting.kinds import VoteStage
-from hub.meeting.state.loss_state import LossEffect
-from office.record.drafting.lines import DraftLine, as_clause, join_clauses
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.meeting.state.loss_state import Loss, LostVote
-    from office.record.account import Account
-    from office.record.drafting.lines import Wording
+from hub.meeting.state.loss_state import Loss, LossEffect, LostVote
+from office.record.account import Account
+from office.record.drafting.lines import DraftLine, Wording, as_clause, join_clauses
 
 DECLARED = {True: "record.loss_passed", False: "record.loss_failed", None: "record.loss_declared"}
 

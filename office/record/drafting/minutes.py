@@ -6,24 +6,19 @@ during which an agenda item was under way. A text block is a standard sentence o
 the office may reword.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Iterator, Mapping
 
 from msgspec.structs import replace
 
 from hub.meeting.people import Role
 from hub.meeting.personnel.offices import Office, office_of, offices_in
+from hub.record.shapes import ItemRecord, PersonRecord, SittingRecord
 from office.official.document import Style
+from office.record.account import Account
 from office.record.drafting import boxes, floor, sittings, votes
-from office.record.drafting.lines import DraftLine, Wording, as_clause, join_clauses
+from office.record.drafting.lines import DraftLine, SpeechText, Wording, as_clause, join_clauses
 from office.record.drafting.order import Span, sections
 from office.record.item_states import ItemState, is_over, item_state
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping
-
-    from hub.record.shapes import ItemRecord, PersonRecord, SittingRecord
-    from office.record.account import Account
-    from office.record.drafting.lines import SpeechText
 
 PLANNED = (1,)  # the event that holds the session's plan
 STANDARD = Wording()

@@ -5,14 +5,14 @@ A line is placed by the first of those events.
 """
 
 from collections import defaultdict
+from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import groupby
 from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from collections.abc import Sequence
+from office.record.account import Account, Happening
 
-    from office.record.account import Account, Happening
+if TYPE_CHECKING:
     from office.record.drafting.lines import DraftLine
 
 Position = tuple[int, int, int]  # where its section begins, where its span does, and its own event

@@ -7,19 +7,15 @@ paragraph of the minutes, with a lasting key and the journal events that it rest
 function takes `line`, that is the vote's own line, which it copies with a new key and text.
 """
 
+from collections.abc import Iterable, Iterator
 from operator import itemgetter
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
 from hub.meeting.kinds import ResultStatus
+from hub.record.vote_shapes import VoteRecord
+from office.record.account import Account, Happening
 from office.record.drafting.lines import DraftLine, Wording, as_clause, join_clauses, sentence
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from hub.record.vote_shapes import VoteRecord
-    from office.record.account import Account, Happening
 
 ANNULLED_AFTER = {
     "SittingOpened": "record.annulled",

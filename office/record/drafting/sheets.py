@@ -4,22 +4,17 @@ A line is one paragraph of the minutes. A sheet is a ballot on persons, and a ma
 a voter can make for a person on it.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from msgspec.structs import replace
 
 from hub.meeting.state.election_state import Nomination
+from hub.record.sheet_export import SheetRecord
+from hub.record.vote_shapes import VoteRecord
 from office.kit.rendering import format_percent
-from office.record.drafting.lines import as_clause, join_clauses
+from office.record.account import Account, Nominee, SheetWords
+from office.record.drafting.lines import DraftLine, Wording, as_clause, join_clauses
 from office.session.paper.sheet_minutes import person_words
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.record.sheet_export import SheetRecord
-    from hub.record.vote_shapes import VoteRecord
-    from office.record.account import Account, Nominee, SheetWords
-    from office.record.drafting.lines import DraftLine, Wording
 
 
 def list_lines(

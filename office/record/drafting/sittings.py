@@ -5,24 +5,18 @@ A mandate is a person's standing as a delegate.
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+from datetime import date
 
 from hub.meeting.kinds import AttendanceKind
 from hub.meeting.sitting.attendance import quorum_needed
+from hub.record.shapes import AttendanceRecord, SittingRecord
 from office.kit.text import capfirst
 from office.official.document import Style
-from office.record.account import Part, substitutes_at, to_local_time
-from office.record.drafting.lines import DraftLine, as_clause, join_clauses, sentence
+from office.record.account import Account, Part, substitutes_at, to_local_time
+from office.record.drafting.lines import DraftLine, Wording, as_clause, join_clauses, sentence
 from office.record.drafting.losses import loss_lines
 from office.record.drafting.repeats import handover_line, handovers_during, visible_handovers
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import date
-
-    from hub.record.shapes import AttendanceRecord, SittingRecord
-    from office.record.account import Account
-    from office.record.drafting.lines import Wording
 
 NAMED = tuple(kind for kind in AttendanceKind if kind is not AttendanceKind.PRESENT)
 BREAKS = {"SittingSuspended": "suspended", "SittingResumed": "resumed"}

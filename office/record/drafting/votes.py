@@ -5,27 +5,22 @@ A vote is declared when the chair announces its result. `frozen` has the numbers
 they were fixed when the vote opened.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 from msgspec.structs import replace
 
 from hub.meeting.kinds import Outcome, ResultStatus, VoteStage
 from hub.meeting.rules.thresholds import percent as share
 from hub.meeting.votes.votes import OVER
+from hub.record.vote_shapes import FrozenRecord, TallyRecord, VoteRecord
 from office.kit.rendering import format_percent
 from office.kit.text import capfirst
 from office.official.citations import format_citation
+from office.record.account import Account
 from office.record.drafting.boxes import box_lines
-from office.record.drafting.lines import DraftLine, as_clause, join_clauses, sentence
+from office.record.drafting.lines import DraftLine, Wording, as_clause, join_clauses, sentence
 from office.record.drafting.repeats import annulment_lines, halt_lines, repeat_lines, status_note
 from office.record.drafting.sheets import count_texts, list_lines
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.record.vote_shapes import FrozenRecord, TallyRecord, VoteRecord
-    from office.record.account import Account
-    from office.record.drafting.lines import Wording
 
 
 def lines(account: Account, wording: Wording) -> Iterator[DraftLine]:

@@ -5,19 +5,16 @@ have days of their own. A redating is a change that a later act makes to such a 
 article, clause or point of an act.
 """
 
+from collections.abc import Iterable
 from datetime import date, timedelta
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from office.record.life.matching import Reference
 from office.record.life.relation import Redating, Relation, own_days
 from office.record.life.rules import ENDS, STARTS
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from office.record.resolutions.register import IssuedResolution
+from office.record.resolutions.register import IssuedResolution
 
 
 class Calendar(NamedTuple):

@@ -6,23 +6,18 @@ points so named.
 """
 
 import re
+from collections.abc import Iterable, Sequence
 from functools import cache, partial
 from itertools import groupby
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec.structs import replace
-from sqlalchemy import case, select
+from sqlalchemy import Connection, case, select
 
 from office.documents.compare.clauses import Place
+from office.record.life.relation import Relation
 from office.record.life.rules import REPEALS, SUSPENDS
 from office.record.life.tables import passages
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from sqlalchemy import Connection
-
-    from office.record.life.relation import Relation
 
 _NUMBER = r"(?-i:[IVXL]+|\d+)\b"
 _HEADING = re.compile(

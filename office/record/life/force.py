@@ -9,10 +9,11 @@ act has bounds: a shortest and a longest possible life.
 
 import re
 from collections import defaultdict
+from collections.abc import Callable, Collection, Iterable, Iterator
 from datetime import date, timedelta
 from enum import IntEnum
 from itertools import chain
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -41,11 +42,7 @@ from office.record.life.rules import (
     STARTS,
     SUSPENDS,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterable, Iterator
-
-    from office.record.resolutions.register import IssuedResolution
+from office.record.resolutions.register import IssuedResolution
 
 # The status that a relation gives to what it concerns wholly, and to what it concerns in part.
 _EFFECTS = {

@@ -4,6 +4,7 @@ An act is a legal document. An empty issuer means this council, and None an unkn
 """
 
 import re
+from collections.abc import Iterable
 from datetime import date
 from functools import lru_cache
 from typing import TYPE_CHECKING
@@ -14,8 +15,6 @@ from office.kit.tables.words import normalize_text
 from office.record.life.issuers import MERGED_ON, territory_key
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-
     from office.record.resolutions.effect import IssuedResolution
 
 

@@ -6,31 +6,26 @@ is an act or a proposal (one without a number yet), and `effects` is the loaded 
 relations. `typed` holds a form's values.
 """
 
+from collections.abc import Mapping
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.errors import UserError
+from office.kit.changes import Change
 from office.kit.council.profile import COUNCIL
 from office.kit.council.store import read_profile
 from office.outgoing.operations import State
 from office.outgoing.series import RESOLUTION, check_typed_number
 from office.record.life.matching import Reference, across_merger, best_matches
 from office.record.life.names import issuer_key
+from office.record.life.queries import Life
 from office.record.life.renumbering import former_names
 from office.record.life.rules import LinkState, entered_key
 from office.record.life.tables import drafts, entered, link_passages, links, stages
+from office.record.resolutions.effect import Effects, IssuedResolution
 from office.record.resolutions.register import UNDATED, ActIndex
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
-    from office.record.life.queries import Life
-    from office.record.resolutions.effect import Effects, IssuedResolution
 
 MOST_LINKS = 200
 

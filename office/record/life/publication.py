@@ -4,26 +4,21 @@ The upgrade is the day on which this installation got its current rules for dead
 """
 
 import re
+from collections.abc import Mapping
 from contextlib import suppress
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.meeting.rules.laws import PROVINCE_MODEL
+from office.deadlines.calculator import Deadlines
+from office.deadlines.rules import Due
+from office.record.life.queries import Life
 from office.record.life.rules import Stage
 from office.record.life.tables import stages
 from office.record.resolutions.tables import texts
 from office.record.resolutions.text.pieces import ENACTED
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection
-
-    from office.deadlines.calculator import Deadlines
-    from office.deadlines.rules import Due
-    from office.record.life.queries import Life
 
 LIMIT = "resolution_publication"
 _PASSED = re.compile(ENACTED.pattern + r"\D*?(\d\d?) tháng (\d\d?) năm (\d{4})")

@@ -5,11 +5,11 @@ session held here. A subject is the key of a session's resolution among the outg
 `effects` is the loaded register of acts.
 """
 
+from collections.abc import Collection
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import select, true
+from sqlalchemy import Connection, select, true
 
 from hub.errors import NotFound
 from office.kit.rights import Policy
@@ -22,11 +22,6 @@ from office.record.resolutions.effect import NUMBERED, Effects, IssuedResolution
 from office.record.resolutions.register import TYPED, key_conditions
 from office.record.resolutions.store import KEPT, subject_of
 from office.record.resolutions.tables import resolutions, texts
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Connection
 
 KEEP = Policy(all=OFFICE | COMMITTEES)
 # Of a closed sitting, nothing shows before it is issued in the open.

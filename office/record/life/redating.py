@@ -8,12 +8,12 @@ reading is what the library's parser found in an act's text.
 
 import re
 from collections import defaultdict
+from collections.abc import Iterator, Sequence
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, convert
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from office.documents.compare.clauses import Place
 from office.record.life.matching import law_name
@@ -21,11 +21,6 @@ from office.record.life.relation import WHOLE, Redating, Relation, contains, ove
 from office.record.life.rules import AMENDS, ENDS, KEEPS_DATES, OWN_DATES, REPEALS, STARTS, SUSPENDS
 from office.record.life.tables import date_provisions
 from office.record.resolutions.register import at_least
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from sqlalchemy import Connection
 
 ABOUT_TIME = re.compile(
     r"hiệu lực|thời (?:hạn|gian|điểm)|kéo dài|gia hạn|giai đoạn|đến (?:hết|năm|ngày)", re.IGNORECASE

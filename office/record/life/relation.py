@@ -6,10 +6,11 @@ article, clause or point of an act. A relation's `part` is the wording that says
 """
 
 import re
+from collections.abc import Iterable
 from datetime import date
 from enum import IntEnum
 from string import ascii_lowercase
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec import Struct
 
@@ -17,9 +18,6 @@ from office.documents.compare.clauses import Place
 from office.record.life.matching import Reference
 from office.record.life.rules import OWN_DATES, STARTS
 from office.record.resolutions.register import UNDATED, IssuedResolution, Name
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
 
 WHOLE = Place()
 _ANNEX = re.compile("kèm theo|Quy định(?! tại| về)|[Qq]uy chế|[Pp]hụ lục|Điều lệ|Nội quy")

@@ -4,9 +4,9 @@ A name is a resolution's number and year. An edition is one version of a paper t
 for signature. A typed resolution was entered by hand, not adopted at a session held here.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import Select, Text, cast, select
+from sqlalchemy import Connection, Select, Text, cast, select
 
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.rows import decode
@@ -16,13 +16,9 @@ from office.outgoing.tables import outgoing
 from office.record.life.rules import entered_key
 from office.record.life.tables import entered
 from office.record.resolutions.articles import KEY
+from office.record.resolutions.effect import Effects, IssuedResolution, Name
 from office.record.resolutions.register import TYPED
 from office.record.resolutions.tables import resolutions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.record.resolutions.effect import Effects, IssuedResolution, Name
 
 
 @cached_sql

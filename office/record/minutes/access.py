@@ -4,24 +4,18 @@ The part is either the open minutes, or the separate minutes of the closed sitti
 drafted from the whole record (`Part.WHOLE`).
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct
+from sqlalchemy import Connection
 
 from hub.errors import UserError
 from hub.meeting.people import Role
+from hub.web.requests import PageRequest
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.slice import SESSION
 from office.record.account import Account, Part
 from office.record.loader import account_for
-from office.record.minutes.queries import minutes_of
+from office.record.minutes.queries import Minutes, minutes_of
 from office.session.access import SessionContext, get_session
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.record.minutes.queries import Minutes
 
 OPEN, CLOSED = f"{SESSION}/minutes", f"{SESSION}/minutes/closed"
 SECRETARY = frozenset({Role.SECRETARY})

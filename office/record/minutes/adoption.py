@@ -6,29 +6,21 @@ are issued.
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.meeting.agenda.purposes import MINUTES, plain, says
 from hub.meeting.kinds import ResultStatus
 from hub.meeting.people import Role
+from office.kit.changes import Change
 from office.kit.notices import notify
 from office.kit.notices.tables import notice
-from office.record.account import to_local_time
-from office.record.drafting import Wording, draft
+from office.record.account import Account, Happening, to_local_time
+from office.record.drafting import DraftLine, Wording, draft
 from office.record.minutes.access import OPEN
 from office.record.minutes.queries import Minutes, load_history, submitted_entries
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
-    from office.record.account import Account, Happening
-    from office.record.drafting import DraftLine
-    from office.record.minutes.rules import Entry
+from office.record.minutes.rules import Entry
 
 NOTICE = "minutes.changed_after_adoption"
 _EARLIER = re.compile(r"\bhop (?:lan )?(?:truoc|thu (\d+))")

@@ -4,23 +4,19 @@ A line is one paragraph. A correction is a separate paper that changes minutes a
 issued. A paper's subject is the key of what it is about, such as `minutes:3:correction:1`.
 """
 
-from typing import TYPE_CHECKING
+from sqlalchemy import Engine
 
 from hub.clock import machine_time
+from hub.settings import Settings
 from office.kit.files.content import read_stored_file
 from office.official.files import MAKERS
+from office.record.account import Account
+from office.record.drafting import DraftLine
 from office.record.loader import account_in
 from office.record.minutes import paper
 from office.record.minutes.handouts import record_export
 from office.record.minutes.queries import load_history, load_settings, minutes_of
 from office.record.minutes.rules import lines_of
-
-if TYPE_CHECKING:
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
-    from office.record.account import Account
-    from office.record.drafting import DraftLine
 
 NAME = "bien-ban"
 

@@ -5,25 +5,18 @@ fingerprint of one line (paragraph). The two parts are the open minutes and thos
 sittings.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
 
 from db.engine import write
 from hub.errors import UserError
 from office.kit.fingerprints import fingerprint_of
-from office.official.document import Paragraph
+from office.official.document import Official, Paragraph
+from office.record.account import Account
 from office.record.minutes.rules import fingerprint_line
 from office.record.minutes.tables import handouts
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection, Engine
-
-    from office.official.document import Official
-    from office.record.account import Account
 
 KEPT = 200  # notes a session
 

@@ -5,18 +5,15 @@ An account is a session's verified record, reduced to what its readers may know.
 """
 
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from hub.catalogue import text
 from office.kit.formats import format_duration
 from office.paperwork.drawing import marked_runs
-from office.record.account import to_local_time
+from office.record.account import Account, Happening, to_local_time
+from office.record.drafting import DraftLine
 from office.record.event_names import key_of_event
-
-if TYPE_CHECKING:
-    from office.record.account import Account, Happening
-    from office.record.drafting import DraftLine
-    from office.record.minutes.rules import Entry
+from office.record.minutes.rules import Entry
 
 AROUND = 20  # events shown before and after a line's own
 

@@ -4,14 +4,16 @@
 is withheld if it names a state secret.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.meeting.sitting.schedule import first_day
+from hub.web.requests import PageRequest
 from office.agenda.links import placements
 from office.agenda.operations import Agenda, Matter
 from office.documents.operations import Facts, add_document
@@ -19,15 +21,8 @@ from office.documents.pipeline import start_rendition
 from office.documents.tables import documents
 from office.kit.changes import change
 from office.record.minutes.files import name_of
-from office.record.minutes.queries import load_history
+from office.record.minutes.queries import PaperHistory, load_history
 from office.session.access import get_session, get_session_by_number
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.record.minutes.queries import PaperHistory
 
 
 class NextSession(NamedTuple):

@@ -5,15 +5,19 @@ pending until its paper is issued. `seen` is the fingerprint of the line as the 
 whose `holds` is false is an edit that was taken back.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from msgspec import Struct, to_builtins
 from sqlalchemy import select
 
 from hub.errors import UserError
 from office.documents.tables import paper_items
+from office.kit.changes import Change
 from office.official.document import Paragraph
+from office.record.drafting import DraftLine
+from office.record.minutes.queries import Minutes
 from office.record.minutes.rules import (
+    Entry,
     changes_counts,
     fingerprint_line,
     normalize_paragraph,
@@ -21,14 +25,6 @@ from office.record.minutes.rules import (
     tidy,
 )
 from office.record.minutes.tables import edits
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from office.kit.changes import Change
-    from office.record.drafting import DraftLine
-    from office.record.minutes.queries import Minutes
-    from office.record.minutes.rules import Entry
 
 LINE_LETTERS, REASON_LETTERS = 100_000, 500
 

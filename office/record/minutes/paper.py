@@ -4,9 +4,9 @@ A correction is a separate paper that changes minutes after they are issued. An 
 (line) of the minutes together with its manual edit, if any. An edit is pending until it is issued.
 """
 
+from collections.abc import Iterator, Sequence
 from functools import partial
 from textwrap import wrap
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
@@ -17,16 +17,11 @@ from office.official.document import Official, Paragraph, Style
 from office.official.files import official_pdf, place_of
 from office.paperwork.signers import Places, choose_signers, minutes_signers
 from office.paperwork.word import origin_name
+from office.record.account import Account
 from office.record.annexes import annexes_of
-from office.record.minutes.rules import lines_of, tidy
+from office.record.minutes.queries import Minutes
+from office.record.minutes.rules import Entry, lines_of, tidy
 from office.roster.rules import parse_term
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from office.record.account import Account
-    from office.record.minutes.queries import Minutes
-    from office.record.minutes.rules import Entry
 
 
 def places_of(minutes: Minutes) -> Places:

@@ -6,12 +6,10 @@ into one paper: the open minutes, the closed sittings' minutes, or one correctio
 is the key of what it is about, such as `minutes:3`.
 """
 
-from typing import TYPE_CHECKING
-
 import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
 from hub.meeting.rules.time_limits import usual_days
@@ -24,9 +22,6 @@ from office.record.drafting import Wording, draft
 from office.record.minutes.rules import Entry, ManualEdit, apply_edits, of_closed_sittings
 from office.record.minutes.tables import blocks, customs, editions, edits
 from office.record.transcripts.queries import speech_texts
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
 
 USUAL_DAYS = usual_days("minutes")
 

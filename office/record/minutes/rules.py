@@ -8,7 +8,7 @@ neither.
 import re
 import unicodedata
 from collections import defaultdict
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -18,12 +18,8 @@ from office.kit.fingerprints import fingerprint_of
 from office.official.document import Paragraph, Picture, Runs, Style, Table
 from office.official.inline_styles import normalize_runs
 from office.paperwork.rewording import keeps_counts
+from office.record.account import Account
 from office.record.drafting import DraftLine
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-
-    from office.record.account import Account
 
 VERDICT = re.compile(r"(không |chưa |)(?:được )?(thông qua|trúng cử)|(kết quả[^.;]* hủy)")
 UNWRITABLE = re.compile("[\x00-\x08\x0e-\x1b\ud800-\udfff\ufffe\uffff]")  # in a DOCX

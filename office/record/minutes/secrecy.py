@@ -1,21 +1,17 @@
 """Removes an item that is marked a state secret from the edits and papers of the minutes."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection
 
 import msgspec
 from sqlalchemy import select
 
 from office.documents.pipeline.erasure import FINISH_ERASING, ErasedFiles
+from office.kit.changes import Change
 from office.kit.jobs import enqueue
 from office.kit.redaction import redact_rows
 from office.paperwork.secrecy import withhold_editions
 from office.record.minutes.queries import load_history, submitted_entries
 from office.record.minutes.tables import editions, edits
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from office.kit.changes import Change
 
 BLANK = {"original": "", "text": "", "bold": [], "reason": "", "holds": False}
 BLANK |= {"runs": [], "inset": None}

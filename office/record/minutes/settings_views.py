@@ -4,15 +4,17 @@ A text block is a standard sentence of the minutes, which the office may reword.
 placeholder in it, stored as `{name}` and shown as words in square brackets.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec.structs import asdict
 from sqlalchemy import select
+from starlette.responses import Response
 
 from hub.catalogue import LANGUAGES, text
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.convening.forms import DaysField
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.fingerprints import fingerprint_of
 from office.kit.forms import Form, LongTextField
 from office.kit.rendering import render
@@ -24,12 +26,6 @@ from office.record.minutes.queries import load_settings, wording_of
 from office.record.minutes.rules import tidy
 from office.record.minutes.submission import RECIPIENTS_LETTERS
 from office.record.minutes.tables import blocks, customs
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 PATH = "/office/minutes"
 BLOCK_LETTERS = 1000

@@ -1,10 +1,11 @@
 """Tells the signers of minutes where manual edits make them differ from the journal."""
 
+from collections.abc import Iterator
 from textwrap import shorten
-from typing import TYPE_CHECKING
 from urllib.parse import quote
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.slice import SigningNote
 from office.official.document import Paragraph
 from office.outgoing.operations import UNISSUED
@@ -13,12 +14,7 @@ from office.paperwork.rewording import Severity, gives_work, judge, kinds_named,
 from office.paperwork.store import get_edition
 from office.record.minutes.access import OPEN
 from office.record.minutes.queries import has_edition, load_history, submitted_entries
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.web.requests import PageRequest
-    from office.record.minutes.rules import Entry
+from office.record.minutes.rules import Entry
 
 QUOTED = 200  # letters of a line
 

@@ -4,18 +4,18 @@ A line is one paragraph of the minutes. `seen` is the fingerprint of all lines a
 approved them. A correction is a separate paper that changes minutes after they are issued.
 """
 
-from typing import TYPE_CHECKING
-
 import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.auth.audit import ActingUser
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from hub.web.typed_text import one_line, within
 from office.kit.acts import run_idempotent
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
+from office.official.document import Official
 from office.outgoing.series import MINUTES
 from office.paperwork.corrections import replaced_edition, replacement_note
 from office.paperwork.signers import choose_signers, edition_signers
@@ -26,17 +26,11 @@ from office.record.minutes import paper
 from office.record.minutes.access import OPEN, MinutesContext
 from office.record.minutes.handouts import record_export
 from office.record.minutes.operations import require_same_secrets
-from office.record.minutes.queries import load_settings, minutes_of
+from office.record.minutes.queries import Minutes, load_settings, minutes_of
 from office.record.minutes.rules import fingerprint_minutes, is_over
 from office.record.minutes.tables import editions
 from office.record.resolutions import access as resolutions
 from office.record.transcripts.queries import speech_texts
-
-if TYPE_CHECKING:
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.official.document import Official
-    from office.record.minutes.queries import Minutes
 
 RECIPIENTS_LETTERS = 2000
 

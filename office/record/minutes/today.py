@@ -5,22 +5,18 @@ session's agenda (the step "carry").
 """
 
 from datetime import date, timedelta
-from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.kinds import Mark, Stage
+from hub.meeting.sitting.outline import Outline
+from hub.web.requests import PageRequest
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.today import Todo
 from office.record.minutes.access import OPEN
 from office.record.minutes.next_session import find_next_session
-from office.record.minutes.queries import load_history, load_settings
+from office.record.minutes.queries import PaperHistory, load_history, load_settings
 from office.session.access import roles_by_session
-
-if TYPE_CHECKING:
-    from hub.meeting.sitting.outline import Outline
-    from hub.web.requests import PageRequest
-    from office.record.minutes.queries import PaperHistory
 
 # Minutes that nobody has begun here for so long after their day were written another way.
 GIVEN_UP = timedelta(days=30)

@@ -5,19 +5,21 @@ The journal is the session's log of events. A layer names the paper that edits g
 or a correction of issued minutes.
 """
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from pathlib import Path
+from typing import Any, NamedTuple
 from urllib.parse import quote
 
 from msgspec.structs import replace
-from sqlalchemy import func, select
+from sqlalchemy import Row, func, select
 from starlette.responses import PlainTextResponse, Response
 
 from hub.errors import NotFound, UserError
 from hub.web.rendering import with_cookies
+from hub.web.requests import PageRequest
 from office.kit.changes import change
 from office.kit.download import download
 from office.kit.fingerprints import fingerprint_of
-from office.kit.jobs.display import recent_jobs
+from office.kit.jobs.display import JobSummary, recent_jobs
 from office.kit.rendering import render
 from office.kit.roles import CLOSED_RECORD_READERS
 from office.official.document import Paragraph
@@ -25,11 +27,11 @@ from office.outgoing.tables import OutgoingPaper
 from office.record.account import Part
 from office.record.item_states import ItemState, item_state
 from office.record.minutes import margin_notes, next_session, operations
-from office.record.minutes.access import OPEN, get_context, load_minutes, part_asked
+from office.record.minutes.access import OPEN, MinutesContext, get_context, load_minutes, part_asked
 from office.record.minutes.adoption import warnings_of
 from office.record.minutes.operations import LineEdit
-from office.record.minutes.queries import load_history
-from office.record.minutes.rules import is_over
+from office.record.minutes.queries import Minutes, load_history
+from office.record.minutes.rules import Entry, is_over
 from office.record.minutes.submission import SUBMIT, approval_context, queue
 from office.record.minutes.tables import edits
 from office.record.recordings.storage import unrecorded_in
@@ -37,17 +39,6 @@ from office.record.resolutions.submission import SUBMIT as SUBMIT_RESOLUTIONS
 from office.record.transcripts.queries import clip_of
 from office.session.access import command_id, get_session
 from office.signing.issuing import load_issuing
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from sqlalchemy import Row
-
-    from hub.web.requests import PageRequest
-    from office.kit.jobs.display import JobSummary
-    from office.record.minutes.access import MinutesContext
-    from office.record.minutes.queries import Minutes
-    from office.record.minutes.rules import Entry
 
 
 class Clip(NamedTuple):

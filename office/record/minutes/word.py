@@ -5,17 +5,28 @@ A line is one paragraph. A file's origin says which paper it was exported from, 
 """
 
 from collections import Counter
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
+from sqlalchemy import Connection
 
 from hub.catalogue import text
 from hub.errors import UserError
+from office.kit.changes import Change
 from office.kit.fingerprints import fingerprint_of
-from office.official.document import Origin, Paragraph, Table
+from office.official.document import (
+    Block,
+    Official,
+    Origin,
+    Paragraph,
+    Picture,
+    ReturnedBody,
+    Table,
+)
 from office.official.marks import format_mark, text_mark
-from office.paperwork.file_changes import Source
-from office.paperwork.word import WordTarget
+from office.paperwork.file_changes import FileChange, Source
+from office.paperwork.word import ChosenChanges, WordTarget
+from office.record.account import Account
 from office.record.minutes import handouts, operations, paper
 from office.record.minutes.operations import LineEdit
 from office.record.minutes.queries import load_settings, minutes_of
@@ -26,17 +37,6 @@ from office.record.minutes.rules import (
     normalize_paragraph,
     overturns_result,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
-    from office.official.document import Block, Official, Picture, ReturnedBody
-    from office.paperwork.file_changes import FileChange
-    from office.paperwork.word import ChosenChanges
-    from office.record.account import Account
 
 
 class MinutesTarget(WordTarget):

@@ -1,27 +1,22 @@
 """The minutes as a file, and the way back from Word. An uploaded file is read but never kept."""
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.kit.download import download, make_file
 from office.kit.files.content import send_file
 from office.kit.rendering import render
 from office.official.files import MAKERS
 from office.paperwork.word import take_upload
 from office.record.minutes import paper
-from office.record.minutes.access import get_context, load_minutes
+from office.record.minutes.access import MinutesContext, get_context, load_minutes
 from office.record.minutes.files import NAME, name_of
 from office.record.minutes.handouts import record_export
 from office.record.minutes.queries import load_settings
 from office.record.minutes.word import MinutesTarget
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.record.minutes.access import MinutesContext
 
 
 def as_file(request: PageRequest) -> Response:

@@ -1,16 +1,11 @@
 """Reads the retention period of recordings, and when one was deleted."""
 
-from typing import TYPE_CHECKING
+from datetime import date
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from hub.meeting.media.clips import folder_name
 from office.record.recordings.tables import deletions, periods
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
 
 
 def retention_days(connection: Connection) -> int | None:

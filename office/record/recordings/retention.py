@@ -5,13 +5,13 @@ to-dos, which shows the warning.
 """
 
 import shutil
+from collections.abc import Iterator
 from datetime import date, timedelta
 from enum import StrEnum, auto
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import or_, select
+from sqlalchemy import Connection, or_, select
 
 from db.engine import write
 from db.summaries import read_outline_rows
@@ -19,8 +19,10 @@ from hub.auth.audit import ActingUser
 from hub.clock import localtime
 from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import Stage
+from hub.meeting.state.meeting import Meeting
 from hub.record.sketch import sketch_in
-from office.kit.changes import change
+from hub.settings import Settings
+from office.kit.changes import Change, change
 from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind, enqueue
 from office.outgoing.operations import STANDING, State
@@ -28,15 +30,6 @@ from office.outgoing.tables import outgoing
 from office.record.recordings.queries import retention_days
 from office.record.recordings.storage import RecordingFolder
 from office.record.recordings.tables import choices, deletions, periods, warnings
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.settings import Settings
-    from office.kit.changes import Change
 
 WARNING = timedelta(days=14)  # no recording is deleted sooner after Today first says so
 TRASH = ".deleted"  # in the folder of recordings: what is being deleted, as SESSION/SITTING

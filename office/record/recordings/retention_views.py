@@ -1,15 +1,17 @@
 """The page that sets how long recordings are kept, and the warning on the to-do page."""
 
+from collections.abc import Iterator
 from itertools import groupby
 from operator import attrgetter
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
 from hub.meeting.sitting.terms import distinct_names
 from hub.web.rendering import may_see
+from hub.web.requests import PageRequest
 from hub.web.users import known_outlines
 from office.kit.changes import change
 from office.kit.formats import parse_id
@@ -19,16 +21,8 @@ from office.kit.rendering import render
 from office.kit.today import Todo
 from office.record.recordings import retention
 from office.record.recordings.queries import retention_days
+from office.record.recordings.retention import Recording
 from office.record.recordings.tables import choices, warnings
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.record.recordings.retention import Recording
 
 PATH = "/office/recordings"
 PERIOD_PATH = f"{PATH}/period"

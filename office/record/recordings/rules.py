@@ -8,6 +8,7 @@ The desk is the chair's console. A span is a stretch of time, a voice is an audi
 is a recorded video. A `Wanted` is one clip that is to be cut, and the plan lists them all.
 """
 
+from collections.abc import Iterable, Iterator
 from itertools import groupby
 from typing import TYPE_CHECKING, Protocol
 
@@ -25,13 +26,10 @@ from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.sitting.roll import party_of
 from hub.meeting.speaking.floor_return import never_held
 from hub.meeting.speaking.undo import Undone
-from hub.meeting.state.meeting import Speech
+from hub.meeting.state.meeting import Meeting, Speech
+from hub.meeting.state.vote_state import Vote
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
     from hub.record.replay import Step
 
 BEFORE_VOTE, AFTER_VOTE = 5 * SECOND, 15 * SECOND

@@ -4,23 +4,19 @@ A shelf is the folder of one sitting's recording. A clip is the audio of one spe
 from the sitting's recording. Its plan lists the clips, and a film is a recorded video.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Mapping, Sequence
 
 from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.meeting.media.clips import Span
 from hub.meeting.public_record import public_record
+from hub.web.requests import PageRequest
 from office.documents.tables import paper_items
 from office.record.account_builder import with_children
 from office.record.recordings.storage import RecordingFolder
 from office.record.replay.process import times_of_items
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
-
-    from hub.web.requests import PageRequest
-    from office.session.access import SessionContext
+from office.session.access import SessionContext
 
 
 def open_shelf(request: PageRequest, context: SessionContext, sitting: str) -> RecordingFolder:

@@ -5,7 +5,6 @@ video.
 """
 
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec import Struct
@@ -24,10 +23,8 @@ from hub.meeting.media.clips import (
     folder_name,
 )
 from hub.meeting.state.meeting import Meeting
+from hub.settings import Settings
 from office.record.recordings.rules import public_plan
-
-if TYPE_CHECKING:
-    from hub.settings import Settings
 
 
 class RecordingFolder(Struct, frozen=True):

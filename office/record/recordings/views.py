@@ -4,7 +4,8 @@ A clip is the audio of one speech or vote, cut from the sitting's recording. A `
 clip, a `Made` a finished one, and a film a recorded video. The shelf is the recording's folder.
 """
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from datetime import date
+from typing import Any, NamedTuple
 
 from starlette.responses import JSONResponse, Response
 
@@ -14,8 +15,19 @@ from hub.catalogue import text
 from hub.errors import NotFound, UserError
 from hub.meeting.base import SECOND
 from hub.meeting.kinds import Stage
-from hub.meeting.media.clips import FLOOR, HALF_HEIGHT, Made, Subject, Wanted, waveform
+from hub.meeting.media.clips import (
+    FLOOR,
+    HALF_HEIGHT,
+    Film,
+    Made,
+    Plan,
+    Progress,
+    Subject,
+    Wanted,
+    waveform,
+)
 from hub.web.rendering import with_cookies
+from hub.web.requests import PageRequest
 from office.kit.download import download
 from office.kit.rendering import render
 from office.kit.roles import RECORD_KEEPERS
@@ -28,15 +40,9 @@ from office.record.recordings.rules import by_item, clock, file_name, film_of
 from office.record.recordings.secrecy import open_shelf
 from office.record.recordings.storage import RecordingFolder
 from office.record.transcripts.search import transcript_status
+from office.record.transcripts.speeches import Speech
 from office.record.transcripts.views import TranscriptOverview, load_overview
 from office.session.access import SessionContext, get_session
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from hub.meeting.media.clips import Film, Plan, Progress
-    from hub.web.requests import PageRequest
-    from office.record.transcripts.speeches import Speech
 
 TYPES = {
     "mp3": "audio/mpeg",

@@ -4,18 +4,14 @@ The journal is the session's log of numbered events. A checkpoint is the meeting
 every so many events.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from db import journal
+from hub.meeting.base import Event, Stamp
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import apply_event
 from hub.record.replay import check_place, step_of
 from office.record.replay.contents import Contents
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.base import Event, Stamp
 
 STRIDE = 50
 MOST_CHECKPOINTS = 200

@@ -1,15 +1,13 @@
 """An index of a journal's events, items and speeches. It knows nothing of who may see what."""
 
 from collections import defaultdict
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 import msgspec
 
+from hub.record.replay import Step
 from office.record.account_builder import happening_of
 from office.record.replay.secrecy import WORDY, words_in
-
-if TYPE_CHECKING:
-    from hub.record.replay import Step
 
 
 class Entry(NamedTuple):

@@ -7,21 +7,15 @@ A live screen is the hall display, the chair's console or a delegate's tablet, a
 built scripts and styles. The presented pages are those of documents shown in the hall.
 """
 
-from typing import TYPE_CHECKING
-
-from starlette.responses import HTMLResponse
+from starlette.responses import HTMLResponse, Response
 
 from hub.web.bundle import load_bundle
 from hub.web.rendering import render_to_string
+from hub.web.requests import PageRequest
 from office.kit.rendering import static_url, templates
 from office.record.replay.shapes import Screen
 from office.record.replay.views import screen_of
 from office.session.access import get_session
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 BUNDLES = {Screen.HALL: "room_display", Screen.DESK: "chair_console", Screen.TABLET: "delegate_ui"}
 POLICY = (

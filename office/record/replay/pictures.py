@@ -4,7 +4,7 @@ The visitor is the user of the replay page. A screen receives the meeting's stat
 messages called frames. The desk is the chair's console.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 
@@ -12,15 +12,12 @@ from hub import wire
 from hub.meeting import views
 from hub.meeting.base import HALL
 from hub.meeting.sitting.discussion import discussing_in
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.viewer_roles import viewer_for
 from hub.meeting.viewers import ViewerKind
 from office.record.replay.privacy import PrivacyFilter
-from office.record.replay.shapes import Screen, ScreenSnapshot
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from office.record.replay.shapes import ReplayQuery
-    from office.record.replay.visibility import Visibility
+from office.record.replay.shapes import ReplayQuery, Screen, ScreenSnapshot
+from office.record.replay.visibility import Visibility
 
 
 def room_of(then: Meeting, query: ReplayQuery) -> str:

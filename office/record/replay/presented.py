@@ -1,7 +1,9 @@
 """Serves the document pages that were shown in the hall, to whoever may read them today."""
 
-from typing import TYPE_CHECKING
+from sqlalchemy import ColumnElement
+from starlette.responses import Response
 
+from hub.web.requests import PageRequest
 from office.documents.access import findable, reader_of, select_versions, version_for
 from office.documents.page_responses import described_page, picture_of
 from office.documents.queries import find_page
@@ -15,14 +17,7 @@ from office.documents.tables import (
 from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
-from office.session.access import get_session
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.session.access import SessionContext
+from office.session.access import SessionContext, get_session
 
 
 def find_readable_version(

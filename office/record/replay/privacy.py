@@ -8,19 +8,16 @@ parts are the named JSON objects that it was sent; "own" is the one about its us
 meeting at the replayed moment, and `end` its state today.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from typing import Any
 
 from hub.meeting.kinds import Form
 from hub.meeting.people import Role
 from hub.meeting.sitting.notices import MESSAGE_KIND
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes.vote_visibility import sight
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.meeting.state.meeting import Meeting
-    from office.record.replay.shapes import Visitor
+from office.record.replay.shapes import Visitor
 
 Json = dict[str, Any]
 

@@ -7,7 +7,8 @@ event.
 """
 
 from functools import lru_cache
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
 import msgspec
 
@@ -16,16 +17,11 @@ from db.engine import read_only_engine
 from hub.errors import UserError
 from hub.meeting.media.clips import Span
 from hub.record.replay import VerificationError
+from hub.web.requests import PageRequest
 from office.kit.processes import apart, make_file
 from office.record.replay.checkpoints import ReplayedJournal
 from office.record.replay.seek import moment_on
-from office.record.replay.shapes import Moment
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from hub.web.requests import PageRequest
-    from office.record.replay.shapes import ReplayQuery
+from office.record.replay.shapes import Moment, ReplayQuery
 
 MAX_CACHED = 2
 UNENDED = 2**62

@@ -4,7 +4,6 @@ The scrubber is the time bar below the replayed screen, and a block is a sitting
 vote on it. An `hour` is a wall-clock time in microseconds since 1970.
 """
 
-from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
 from hub.catalogue import text
@@ -12,10 +11,7 @@ from hub.clock import localtime
 from hub.meeting.base import HALL, SECOND
 from office.kit.formats import format_weekday
 from office.record.event_names import key_of_event
-from office.record.replay.shapes import Screen
-
-if TYPE_CHECKING:
-    from office.record.replay.shapes import Block, EventRow, Moment, ReplayQuery
+from office.record.replay.shapes import Block, EventRow, Moment, ReplayQuery, Screen
 
 TICK_MINUTES = (1, 2, 5, 10, 15, 30, 60, 120, 240, 720, 1440)
 MOST_TICKS = 7

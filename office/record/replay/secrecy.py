@@ -8,14 +8,14 @@ The parts are the named JSON objects that a screen receives. To strike a text is
 """
 
 import re
+from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
 
-if TYPE_CHECKING:
-    from collections.abc import Iterator
+from hub.meeting.state.meeting import Meeting
 
-    from hub.meeting.state.meeting import Meeting
+if TYPE_CHECKING:
     from office.record.replay.contents import Contents
 
 STRUCK = "Nội dung mật"  # in the language of the programme it stands in

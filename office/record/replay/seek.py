@@ -5,21 +5,17 @@ An `hour` is a wall-clock time in microseconds since 1970.
 
 from contextlib import suppress
 from datetime import date
-from typing import TYPE_CHECKING
 
 from hub.clock import localtime
 from hub.errors import UserError
 from hub.meeting.base import SECOND
 from hub.meeting.conditions import business_room
+from office.record.replay.checkpoints import ReplayedJournal
 from office.record.replay.pictures import picture_of, room_of
-from office.record.replay.shapes import Moment
+from office.record.replay.shapes import Moment, ReplayQuery
 from office.record.replay.time_parser import parse_typed_time
 from office.record.replay.timeline import Timeline, sittings_of
 from office.record.replay.visibility import Visibility
-
-if TYPE_CHECKING:
-    from office.record.replay.checkpoints import ReplayedJournal
-    from office.record.replay.shapes import ReplayQuery
 
 
 def moment_on(replay: ReplayedJournal, query: ReplayQuery) -> Moment:

@@ -5,9 +5,9 @@ Times are microseconds since 1970. `shown` is the day that the replay page is sh
 
 import re
 import unicodedata
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import date, datetime, time, timedelta
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
@@ -16,11 +16,7 @@ from hub.errors import UserError
 from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
 from office.kit.tables.times import NOON, ExtractedTimes, extract_times
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from office.record.replay.shapes import Block
+from office.record.replay.shapes import Block
 
 LONGEST = 60
 MINUTE = 60 * SECOND

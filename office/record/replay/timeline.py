@@ -6,22 +6,18 @@ since 1970.
 """
 
 from bisect import bisect_left
+from collections.abc import Iterable, Iterator
 from itertools import groupby
-from typing import TYPE_CHECKING
 
 from hub.meeting.base import SECOND
 from hub.meeting.kinds import ResultStatus
+from hub.meeting.state.meeting import Sitting
 from hub.meeting.votes.effective_results import results_of
 from office.record.account_builder import BALLOTS, OF_THE_SITTING
+from office.record.replay.checkpoints import ReplayedJournal
+from office.record.replay.contents import Entry
 from office.record.replay.shapes import Block, EventRow, Scrubber
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from hub.meeting.state.meeting import Sitting
-    from office.record.replay.checkpoints import ReplayedJournal
-    from office.record.replay.contents import Entry
-    from office.record.replay.visibility import Visibility
+from office.record.replay.visibility import Visibility
 
 AROUND = 12  # lines before the moment, and after it
 GROUPED_EVENTS = BALLOTS | {

@@ -4,17 +4,18 @@ The visitor is the user of this page. Only one who is `at_desk` may see the chai
 tablets; anybody else sees the hall display.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import quote, urlencode
 
 from msgspec.structs import replace
 from sqlalchemy import select
-from starlette.responses import HTMLResponse
+from starlette.responses import HTMLResponse, Response
 
 from hub.errors import UserError
 from hub.meeting.base import HALL, SECOND
-from hub.meeting.people import Role
+from hub.meeting.people import Person, Role
 from hub.web.rendering import render_to_string
+from hub.web.requests import PageRequest
 from hub.web.security import POLICY
 from office.documents.tables import paper_items
 from office.kit.formats import parse_id
@@ -23,16 +24,8 @@ from office.record.recordings.secrecy import open_shelf
 from office.record.replay.presented import find_readable_version
 from office.record.replay.process import moment_for
 from office.record.replay.scrubber import MomentFormatter
-from office.record.replay.shapes import ReplayQuery, Screen, Visitor
-from office.session.access import get_session
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.meeting.people import Person
-    from hub.web.requests import PageRequest
-    from office.record.replay.shapes import Moment
-    from office.session.access import SessionContext
+from office.record.replay.shapes import Moment, ReplayQuery, Screen, Visitor
+from office.session.access import SessionContext, get_session
 
 WITH_FRAME = f"{POLICY.format(socket='')}; frame-src 'self'"
 

@@ -4,17 +4,13 @@ A visitor is a user of the replay page; one who is `at_desk` may see what the ch
 closed period (a veil) is a time behind closed doors.
 """
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.outside import without_any_closed_period
+from hub.meeting.state.meeting import Meeting
 from office.record.account_builder import OF_ITEMS, OF_THE_SITTING, with_children
+from office.record.replay.checkpoints import ReplayedJournal
+from office.record.replay.contents import Entry
 from office.record.replay.secrecy import Secrets
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from office.record.replay.checkpoints import ReplayedJournal
-    from office.record.replay.contents import Entry
-    from office.record.replay.shapes import ReplayQuery
+from office.record.replay.shapes import ReplayQuery
 
 # What anybody in the open hall sees happen.
 IN_PLAIN_VIEW = (

@@ -4,12 +4,14 @@ A resolution is identified by its agenda item. It is submitted when it is sent f
 locked from then on. It is `closed` if it rests on a closed sitting.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection
 
 from msgspec import Struct
+from sqlalchemy import Connection
 
 from db.engine import write
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.jobs import enqueue
 from office.kit.jobs.queue import active_args
 from office.kit.roles import CLOSED_RECORD_READERS
@@ -26,13 +28,6 @@ from office.record.resolutions.submission import SUBMIT, SubmitArgs
 from office.record.resolutions.sync import follow_soon, is_followed
 from office.record.resolutions.voted_draft import lacks_voted
 from office.session.access import SessionContext, get_session
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
 
 
 class ResolutionsContext(Struct, frozen=True):

@@ -9,14 +9,16 @@ individual.
 """
 
 from datetime import date
-from typing import TYPE_CHECKING
 
 from sqlalchemy import select
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from hub.web.typed_text import within
 from office.documents.access import findable, reader_of
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.formats import parse_id, parse_list, to_iso_date
 from office.kit.jobs import enqueue
 from office.kit.jobs.args import SessionArgs
@@ -28,6 +30,7 @@ from office.record.resolutions.access import visit
 from office.record.resolutions.annexes import AttachedAnnex, available_annexes
 from office.record.resolutions.checks import FORBIDDEN
 from office.record.resolutions.effect import KINDS, name_in
+from office.record.resolutions.resolution import VotedResolution
 from office.record.resolutions.store import ResolutionWithText, store_text
 from office.record.resolutions.sync import READ
 from office.record.resolutions.tables import relations, resolutions, usual_recipients
@@ -35,13 +38,6 @@ from office.record.resolutions.text.final_text import MOST_EDITS, Edit
 from office.record.resolutions.text.pieces import tidy
 from office.record.resolutions.text.word_edits import require_same_people, require_same_verdict
 from office.session.access import require_unchanged
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.record.resolutions.resolution import VotedResolution
 
 LONGEST_REASON, LONGEST_TEXT, MOST_RELATIONS = 500, 500_000, 300
 

@@ -5,26 +5,21 @@ file into pieces (paragraphs and tables), which must wait until the file has bee
 pages. `doubt` says why a person should check the result.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct, convert
 from msgspec.structs import replace
+from sqlalchemy import ColumnElement, Connection, Engine
 
 from db.engine import write
+from hub.settings import Settings
 from office.documents.access import select_versions
 from office.documents.rules import Kind, State
 from office.documents.tables import VersionDetails, versions
 from office.kit.database.records import fetch_all
 from office.record.resolutions import sources
+from office.record.resolutions.decided import DraftDecision
 from office.record.resolutions.store import ResolutionWithText, find_resolution, store_text
 from office.record.resolutions.text.extraction import extract_annex
 from office.record.resolutions.text.pieces import Piece
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, Engine
-
-    from hub.settings import Settings
-    from office.record.resolutions.decided import DraftDecision
 
 
 class AttachedAnnex(Struct, frozen=True):

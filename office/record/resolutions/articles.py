@@ -6,10 +6,9 @@ has been sent for signature.
 
 from collections import defaultdict
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import convert
-from sqlalchemy import Text, cast, select
+from sqlalchemy import Connection, Text, cast, select
 
 from office.kit.database.records import Record, fetch_first
 from office.official.document import Official
@@ -18,9 +17,6 @@ from office.outgoing.tables import outgoing
 from office.record.resolutions.store import KEPT
 from office.record.resolutions.tables import resolutions, texts
 from office.record.resolutions.text.pieces import Piece, units_of
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
 
 KEY = cast(resolutions.c.session, Text) + ":" + resolutions.c.item
 OPEN = (

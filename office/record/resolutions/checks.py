@@ -4,24 +4,18 @@ A point is one thing to confirm, with the keys of the paragraphs (pieces) that i
 normative resolution lays down general rules, and must give `NOTICE` before it takes effect.
 """
 
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from collections.abc import Container, Iterator, Sequence
+from datetime import date, timedelta
 
 from hub.meeting.rules.time_limits import usual_days
 from office.kit.fingerprints import fingerprint_of
 from office.kit.word_text.gaps import gaps_in
+from office.official.document import Signer
+from office.record.resolutions.text.details import Details
 from office.record.resolutions.text.effective_dates import effective_dates, main_date
 from office.record.resolutions.text.final_text import Matter, Point
-from office.record.resolutions.text.pieces import misnumbered
-
-if TYPE_CHECKING:
-    from collections.abc import Container, Iterator, Sequence
-    from datetime import date
-
-    from office.official.document import Signer
-    from office.record.resolutions.text.details import Details
-    from office.record.resolutions.text.pieces import Piece
-    from office.record.resolutions.voted_draft import VotedDraft
+from office.record.resolutions.text.pieces import Piece, misnumbered
+from office.record.resolutions.voted_draft import VotedDraft
 
 NOTICE = timedelta(days=usual_days("resolution_effect"))
 PREFIX = "detail-"

@@ -6,25 +6,20 @@ dossier is the set of documents for an agenda item.
 """
 
 import re
+from collections.abc import Iterator
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
 from hub.meeting.agenda.purposes import RESOLUTION, says
 from hub.meeting.kinds import ItemKind, Outcome, ResultStatus
+from hub.record.shapes import ItemRecord
+from hub.record.vote_shapes import VoteRecord
 from office.kit.fingerprints import fingerprint_of
 from office.kit.text import capfirst
-from office.record.account import to_local_time
+from office.record.account import Account, Decision, to_local_time
 from office.record.resolutions.text.final_text import VOTES, Matter
 from office.record.resolutions.text.pieces import tidy
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.record.shapes import ItemRecord
-    from hub.record.vote_shapes import VoteRecord
-    from office.record.account import Account, Decision
 
 _NORMATIVE = re.compile(
     r"(về việc |về )?(quy định|ban hành (quy|bảng|định mức)|chính sách|mức (chi|thu|hỗ trợ))"

@@ -8,11 +8,11 @@ absent act is cited, but is not in the register.
 
 import re
 from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
-from sqlalchemy import Text, cast, select, true
+from sqlalchemy import ColumnElement, Connection, Text, cast, select, true
 
 from hub.errors import UserError
 from office.documents.compare.clauses import Place
@@ -40,11 +40,6 @@ from office.record.resolutions.register import (
 from office.record.resolutions.register import IssuedResolution as IssuedResolution
 from office.record.resolutions.register import Name as Name
 from office.record.resolutions.tables import relations
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping, Sequence
-
-    from sqlalchemy import ColumnElement, Connection
 
 KINDS = {"amends": "amended", "replaces": "replaced", "annuls": "annulled"}
 MAX_ROUNDS = 12  # of following relations outwards; then it is quicker to load them all

@@ -4,12 +4,11 @@ An edition is one version of a paper that was submitted for signature. A subject
 which a paper is stored; the letter's subject holds the id of the edition that it corrects.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.formats import parse_id
 from office.official.document import DOTS
 from office.official.texts import dated, lower_first, territory_of
@@ -22,11 +21,6 @@ from office.paperwork.figures import require_filled
 from office.paperwork.store import Edition, get_edition, last_editions
 from office.record.resolutions.store import ISSUED, READERS, WRITERS, list_resolutions, path_of
 from office.record.resolutions.tables import resolutions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
 
 
 class Erratum(Struct, frozen=True):

@@ -6,11 +6,12 @@ imported, and has a key such as `n12`. A reference is a citation of an act.
 """
 
 from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator
 from datetime import date, timedelta
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import Text, cast, false, literal, select, true
+from sqlalchemy import ColumnElement, Connection, Text, cast, false, literal, select, true
 
 from office.kit.formats import parse_id
 from office.outgoing.operations import State
@@ -21,11 +22,6 @@ from office.record.life.rules import AFTER_CHECK, LIBRARY, Stage, entered_key
 from office.record.life.tables import entered, stages
 from office.record.resolutions.store import KEPT
 from office.record.resolutions.tables import resolutions, texts
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Iterator
-
-    from sqlalchemy import ColumnElement, Connection
 
 # What a closed sitting has adopted has its number in the register alone.
 NUMBERED = outgoing.c.state.in_((State.ISSUED, State.ANNULLED)) & ~resolutions.c.withheld

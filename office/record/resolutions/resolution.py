@@ -8,12 +8,13 @@ down general rules; any other is individual.
 """
 
 import re
+from collections.abc import Container, Iterator
+from datetime import date
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 from msgspec import convert
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
 from office.kit.council.profile import current_profile
@@ -25,6 +26,7 @@ from office.outgoing.operations import STANDING, State
 from office.paperwork.recipients import named_bodies
 from office.paperwork.signers import certifier, is_council_chair
 from office.paperwork.word import origin_name
+from office.record.account import Account
 from office.record.resolutions.annexes import AttachedAnnex, attached_to, has_unread_annex
 from office.record.resolutions.checks import (
     FORBIDDEN,
@@ -37,7 +39,7 @@ from office.record.resolutions.checks import (
     replacement_checks,
     signer_checks,
 )
-from office.record.resolutions.decided import draft_decisions, seems_normative
+from office.record.resolutions.decided import DraftDecision, draft_decisions, seems_normative
 from office.record.resolutions.store import (
     ResolutionWithText,
     lacks_details,
@@ -54,15 +56,6 @@ from office.record.resolutions.text.final_text import Edit, Matter, Point, Revis
 from office.record.resolutions.text.pieces import Piece
 from office.record.resolutions.voted_draft import VotedDraft, is_supplied, lacks_voted, voted_draft
 from office.roster.queries import former_leaders
-
-if TYPE_CHECKING:
-    from collections.abc import Container, Iterator
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.record.account import Account
-    from office.record.resolutions.decided import DraftDecision
 
 COMMUNE = re.compile(r"(HĐND|nhân dân) (xã|phường|đặc khu)\b", re.IGNORECASE)
 

@@ -4,23 +4,19 @@ To forget a resolution is to erase it so. An agenda item is marked when the offi
 state secret. An edition is one version of a paper that was submitted for signature.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection
 
 from sqlalchemy import exists, select
 
 from office.documents.access import SHELF
 from office.documents.tables import documents, paper_items, renditions, versions
+from office.kit.changes import Change
 from office.kit.search.index import index
 from office.paperwork.secrecy import erase_papers
 from office.paperwork.store import erase_texts
 from office.record.resolutions.erratum import erratum_subjects
 from office.record.resolutions.store import ResolutionWithText, list_resolutions, subject_of
 from office.record.resolutions.tables import resolutions, texts
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from office.kit.changes import Change
 
 
 def forget_secrets(tx: Change) -> None:

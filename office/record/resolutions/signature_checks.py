@@ -4,15 +4,17 @@ The journal is the session's log of events. A point is a check that the secretar
 supplied text is one that the office put in place of the voted draft.
 """
 
+from collections.abc import Iterator
 from textwrap import shorten
-from typing import TYPE_CHECKING
 
 from msgspec import convert
-from sqlalchemy import select
+from sqlalchemy import Engine, select
 
 from db import journal
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.settings import Settings
+from hub.web.requests import PageRequest
 from office.documents.compare.rules import diff_words
 from office.kit.database.live import read_live
 from office.kit.slice import SigningNote
@@ -27,14 +29,6 @@ from office.record.resolutions.sync import DECIDING, UNISSUED
 from office.record.resolutions.tables import resolutions
 from office.record.resolutions.text.final_text import Edit, net_changes
 from office.record.resolutions.voted_draft import is_supplied, voted_draft
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
-    from hub.web.requests import PageRequest
 
 MOST_QUOTED = 10  # changes; the page of differences has all
 

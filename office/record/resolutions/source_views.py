@@ -4,17 +4,21 @@ A dossier is the set of documents for an agenda item. A version is one upload of
 """
 
 import io
-from typing import TYPE_CHECKING
+
+from sqlalchemy import ColumnElement
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.web.download import safe_name
+from hub.web.requests import PageRequest
 from office.documents.access import findable, reader_of, select_versions, version_for
 from office.documents.operations import Facts, add_document
 from office.documents.pipeline import start_rendition
 from office.documents.rules import Kind
 from office.documents.tables import VersionDetails, versions
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.files.content import save_file
 from office.kit.files.file_types import detect_type
@@ -23,16 +27,9 @@ from office.kit.rendering import render
 from office.record.resolutions import sources
 from office.record.resolutions.access import visit
 from office.record.resolutions.actions import new_edit, submitted_text
+from office.record.resolutions.resolution import VotedResolution
 from office.record.resolutions.store import store_typed_draft
 from office.record.resolutions.sync import choose_version, follow_soon
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.record.resolutions.resolution import VotedResolution
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:

@@ -5,11 +5,12 @@ and its rendition is that file converted to pages. The text columns are those of
 in `texts`; `doubts` lists the reasons why a person should check what was read.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
-from sqlalchemy import exists, select
+from sqlalchemy import ColumnElement, Connection, Engine, exists, select
 
 from hub.errors import UserError
+from hub.settings import Settings
 from office.documents.access import Reader, not_withheld, select_versions
 from office.documents.pipeline.tables import unfinished
 from office.documents.rules import Kind, State
@@ -17,22 +18,14 @@ from office.documents.tables import VersionDetails, documents, pages, versions
 from office.documents.word_files import load_docx
 from office.kit.changes import history
 from office.kit.database.records import fetch_all, fetch_first
+from office.kit.database.rows import Values
 from office.kit.jobs.tables import ACTIVE, jobs
-from office.official.document import Table
+from office.official.document import Block, Table
 from office.official.files import read_draft
+from office.record.resolutions.decided import DraftDecision
 from office.record.resolutions.store import detail_columns
 from office.record.resolutions.text.details import details_in
 from office.record.resolutions.text.extraction import extract_draft, read_pages
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import ColumnElement, Connection, Engine
-
-    from hub.settings import Settings
-    from office.kit.database.rows import Values
-    from office.official.document import Block
-    from office.record.resolutions.decided import DraftDecision
 
 KEPT = not_withheld(Reader(person="", roles=frozenset()))
 

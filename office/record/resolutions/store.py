@@ -4,30 +4,27 @@ A subject is the key under which the register of outgoing papers keeps a resolut
 `resolution:SESSION:ITEM`. A draft's details are its title and recipients.
 """
 
+from datetime import date
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote
 
 from msgspec import to_builtins
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, select
 
 from hub.auth.audit import ActingUser
 from hub.errors import UserError
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all, fetch_first
+from office.kit.database.rows import Values
 from office.kit.roles import ORGANIZERS, RECORD_READERS
 from office.kit.slice import SESSION
 from office.outgoing.tables import outgoing
 from office.record.resolutions.tables import Resolution, resolutions, texts
+from office.record.resolutions.text.details import Details
 from office.record.resolutions.text.extraction import extract_draft
 from office.record.resolutions.text.pieces import parse_blocks
 
 if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from office.kit.changes import Change
-    from office.kit.database.rows import Values
-    from office.record.resolutions.text.details import Details
     from office.record.resolutions.text.final_text import Edit
 
 WRITERS, READERS = ORGANIZERS, ORGANIZERS | RECORD_READERS

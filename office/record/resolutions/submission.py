@@ -4,11 +4,12 @@ To submit is to typeset a resolution and send it for signature, which locks its 
 the set of documents for an agenda item. A `withheld` resolution was adopted in a closed sitting.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Sequence
+from typing import Any
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, Row, select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
@@ -18,9 +19,11 @@ from office.documents.filing import file_issued, issue_when_ready
 from office.documents.rules import Kind
 from office.documents.tables import recipients, versions
 from office.kit.changes import Change, change
+from office.kit.database.rows import Values
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
 from office.kit.jobs.queue import active_args
 from office.kit.search.index import index
+from office.official.document import Official
 from office.official.texts import dated
 from office.outgoing import operations as outgoing_operations
 from office.outgoing.reached import note_filed
@@ -29,6 +32,7 @@ from office.outgoing.tables import OutgoingPaper
 from office.paperwork.corrections import replaced_edition
 from office.paperwork.store import withdraw_paper
 from office.paperwork.submitting import Typeset, submit_typeset, typesetting
+from office.record.account import Account
 from office.record.resolutions import sources
 from office.record.resolutions.erratum import erratum_subject
 from office.record.resolutions.resolution import (
@@ -45,15 +49,6 @@ from office.record.resolutions.store import (
 )
 from office.record.resolutions.sync import account_of, follow_soon
 from office.record.resolutions.tables import resolutions, texts
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection, Row
-
-    from office.kit.database.rows import Values
-    from office.official.document import Official
-    from office.record.account import Account
 
 
 class SubmitArgs(Struct, frozen=True):

@@ -9,9 +9,8 @@ empty if none does. `submitted_on` is the basis that it had when it was sent for
 """
 
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
 
 from db import journal
 from db.engine import write
@@ -19,6 +18,7 @@ from hub.catalogue import text
 from hub.errors import UserError
 from hub.meeting.base import SECOND
 from hub.record.sketch import council_journals
+from hub.settings import Settings
 from office.kit.changes import Change, change
 from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind, Retry, enqueue
@@ -26,6 +26,7 @@ from office.kit.jobs.args import SessionArgs
 from office.kit.jobs.queue import active_args, queue_time
 from office.kit.jobs.tables import ACTIVE, State, jobs
 from office.kit.notices import notify
+from office.official.document import Official
 from office.outgoing import operations
 from office.record.account import Account, Part
 from office.record.loader import account_in
@@ -33,7 +34,7 @@ from office.record.minutes.adoption import notify_secretaries
 from office.record.resolutions import sources
 from office.record.resolutions.annexes import follow_annexes, has_unread_annex, read_annexes
 from office.record.resolutions.composed import compose_texts, store_composed
-from office.record.resolutions.decided import draft_decisions
+from office.record.resolutions.decided import DraftDecision, draft_decisions
 from office.record.resolutions.secrecy import forget, forget_secrets
 from office.record.resolutions.store import (
     HUB,
@@ -48,13 +49,6 @@ from office.record.resolutions.store import (
 )
 from office.record.resolutions.tables import resolutions, watched
 from office.record.resolutions.voted_draft import lacks_voted, read_voted, store_voted_version
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Engine
-
-    from hub.settings import Settings
-    from office.official.document import Official
-    from office.record.resolutions.decided import DraftDecision
 
 DECIDING = ("ResultDeclared", "SheetDeclared", "VoteAnnulled", "ItemReopened")
 UNISSUED = (operations.State.SIGNING, operations.State.SIGNED)

@@ -4,23 +4,19 @@ Today is each user's page of to-dos. A resolution has fallen if the votes that a
 changed since it was submitted for signature.
 """
 
+from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.roles import CLOSED_RECORD_READERS
 from office.kit.today import Todo
 from office.outgoing.operations import STANDING, State
 from office.outgoing.tables import outgoing
 from office.record.resolutions.store import KEPT, WRITERS, list_path, path_of
 from office.record.resolutions.tables import resolutions, texts
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.web.requests import PageRequest
 
 
 def today(request: PageRequest) -> Iterator[Todo]:

@@ -5,13 +5,16 @@ is `closed` if it rests on a closed sitting.
 """
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
+from sqlalchemy import Row
+from starlette.responses import Response
 
 from db.engine import write
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.documents.access import findable, reader_of, select_versions
 from office.documents.compare.rules import ClauseDiff, diff_words
 from office.documents.compare.summary import encoded_lines
@@ -38,17 +41,11 @@ from office.record.resolutions.annexes import available_annexes
 from office.record.resolutions.checks import NOTICE
 from office.record.resolutions.effect import KINDS, Effects
 from office.record.resolutions.register import NUMBERED
+from office.record.resolutions.resolution import VotedResolution
 from office.record.resolutions.store import list_path, list_resolutions, path_of, subject_of
 from office.record.resolutions.submission import SUBMIT, full_title
 from office.record.resolutions.tables import resolutions
 from office.signing.issuing import load_issuing
-
-if TYPE_CHECKING:
-    from sqlalchemy import Row
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.record.resolutions.resolution import VotedResolution
 
 LONGEST_MARKED = 3000  # letters; a longer paragraph is marked as a whole, which takes no time
 

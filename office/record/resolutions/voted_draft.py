@@ -4,21 +4,16 @@ A version is one uploaded file of the draft. To read it is to parse it into piec
 tables), which a job does once the file has been converted to pages.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct, convert, field
+from sqlalchemy import Connection, Engine
 
 from db.engine import write
+from hub.settings import Settings
 from office.record.resolutions import sources
+from office.record.resolutions.decided import DraftDecision
 from office.record.resolutions.store import ResolutionWithText, find_resolution, store_text
 from office.record.resolutions.text.details import Details
 from office.record.resolutions.text.pieces import Piece
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Engine
-
-    from hub.settings import Settings
-    from office.record.resolutions.decided import DraftDecision
 
 
 class VotedDraft(Struct, frozen=True):

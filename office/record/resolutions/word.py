@@ -1,12 +1,17 @@
 """Takes a resolution back from Word. Each changed paragraph becomes an edit with a reason."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from hub.web.typed_text import within
-from office.official.document import Picture
-from office.paperwork.file_changes import apply_changes
-from office.paperwork.word import WordTarget, take_upload
+from office.kit.changes import Change
+from office.official.document import Block, Official, Picture
+from office.paperwork.file_changes import FileChange, apply_changes
+from office.paperwork.word import ChosenChanges, WordTarget, take_upload
 from office.record.resolutions import views
 from office.record.resolutions.access import visit
 from office.record.resolutions.actions import LONGEST_REASON, new_edit, recipient_names
@@ -15,18 +20,6 @@ from office.record.resolutions.store import store_text
 from office.record.resolutions.tables import resolutions
 from office.record.resolutions.text.final_text import Edit
 from office.record.resolutions.text.word_edits import edits_from
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.official.document import Block, Official
-    from office.paperwork.file_changes import FileChange
-    from office.paperwork.word import ChosenChanges
 
 _VOTED = ("resolutions.person_fixed", "resolutions.verdict_fixed")
 

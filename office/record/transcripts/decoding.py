@@ -6,8 +6,9 @@ Hints are names and terms that the speech may contain.
 
 import math
 from bisect import bisect_right
+from collections.abc import Iterator, Sequence
 from itertools import accumulate
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 from faster_whisper.audio import pad_or_trim
@@ -19,9 +20,6 @@ from office.record.transcripts.inventions import without_inventions
 from office.record.transcripts.model import RATE, Heard
 from office.record.transcripts.spelling import Vocabulary
 from office.record.transcripts.voice import TEMPO, Samples, Span, clarify, find_speech
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
 
 # In seconds. Whisper writes at most 224 tokens for a window, too few for 30 s of fast Vietnamese.
 WINDOW = 25

@@ -1,17 +1,12 @@
 """Erases the words spoken on an item in the very transaction that marks it a state secret."""
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from office.documents.pipeline.traces import overwrite_deleted
 from office.documents.tables import paper_items
 from office.kit.jobs import JobKind, enqueue
 from office.record.transcripts.storage import remove
 from office.record.transcripts.tables import Origin, transcripts
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
 
 OVERWRITE = JobKind("transcripts.overwrite", lambda job: overwrite_deleted(job.office), attempts=30)
 

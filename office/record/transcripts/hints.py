@@ -3,13 +3,12 @@
 A hint is one such phrase, which is given to the speech model as its prompt.
 """
 
+from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
 from hub.meeting.sitting.names import fold
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-
     from office.record.account import Account
 
 # The glossary's terms that are spoken in the hall.

@@ -1,15 +1,11 @@
 """Recognises text that Whisper makes up: loops, lines from video subtitles, and its own prompt."""
 
 import re
+from collections.abc import Iterator
 from difflib import SequenceMatcher
-from typing import TYPE_CHECKING
 
 from hub.meeting.sitting.names import fold
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from office.record.transcripts.model import Heard
+from office.record.transcripts.model import Heard
 
 # "Đăng ký kênh" alone could be about a canal or the council's own channel.
 _SUBTITLE = re.compile(

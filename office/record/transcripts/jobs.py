@@ -6,15 +6,18 @@ capacity to run one job.
 """
 
 import logging
+from collections.abc import Iterator
 from datetime import date, timedelta
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.engine import write
 from hub.errors import UserError
 from hub.meeting.base import SECOND
-from hub.meeting.media.clips import MADE
+from hub.meeting.media.clips import MADE, Made
+from hub.settings import Settings
 from office.kit.formats import parse_id
 from office.kit.jobs import Job, JobKind, Retry
 from office.kit.jobs.queue import run_again
@@ -30,15 +33,6 @@ from office.record.transcripts.queries import Word, clip_name
 from office.record.transcripts.rules import in_passages, split
 from office.record.transcripts.speeches import Speech, speeches_of
 from office.record.transcripts.tables import Origin, transcripts
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from sqlalchemy import Connection
-
-    from hub.meeting.media.clips import Made
-    from hub.settings import Settings
 
 log = logging.getLogger(__name__)
 

@@ -2,6 +2,7 @@
 
 import os
 import sys
+from collections.abc import Iterator, Sequence
 from importlib.util import find_spec
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -15,8 +16,6 @@ from office.ml_models.processor import processor_is_too_old
 from office.ml_models.store import model_folder, read_manifest
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
     from hub.settings import Settings
     from office.record.transcripts.voice import Samples
 

@@ -4,12 +4,13 @@ A passage is a few consecutive sentences of a transcript. To confirm a transcrip
 it was checked. A clip is the speech's audio.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.engine import write
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
 from office.record.transcripts import storage
@@ -21,15 +22,8 @@ from office.record.transcripts.rules import (
     spread,
     text_of,
 )
+from office.record.transcripts.speeches import Speech
 from office.record.transcripts.tables import Origin, Transcript, replacements
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.record.transcripts.speeches import Speech
 
 
 def retyped(form: Mapping[str, str]) -> dict[int, str]:

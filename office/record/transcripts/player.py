@@ -4,24 +4,22 @@ A clip is the speech's audio file, a film is a recorded video, and the shelf is 
 sitting's recording.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from hub.meeting.base import SECOND
 from hub.meeting.media.clips import HALF_HEIGHT, waveform
+from hub.web.requests import PageRequest
 from office.kit.demo_hooks import DemoSound, demo_hooks
 from office.record.recordings.context import SittingContext
 from office.record.recordings.rules import film_of
 from office.record.recordings.secrecy import open_shelf
+from office.record.recordings.storage import RecordingFolder
 from office.record.transcripts.queries import clip_name
 from office.record.transcripts.search import path_of
+from office.record.transcripts.speeches import Speech
 from office.record.transcripts.storage import find_transcript
 from office.record.transcripts.tables import Origin
-
-if TYPE_CHECKING:
-    from hub.web.requests import PageRequest
-    from office.record.recordings.storage import RecordingFolder
-    from office.record.transcripts.speeches import Speech
-    from office.session.access import SessionContext
+from office.session.access import SessionContext
 
 
 class Player(NamedTuple):

@@ -1,23 +1,19 @@
 """Runs speech recognition in a child process, with a time limit for each clip."""
 
 import time
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from msgspec import json
 
 from hub.errors import UserError
+from hub.settings import Settings
 from office.documents.pipeline.children import job_time_limit
 from office.kit.processes import Child, start_child
 from office.record.transcripts import recogniser
 from office.record.transcripts.model import child_command, child_environment
 from office.record.transcripts.queries import Word
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-    from pathlib import Path
-
-    from hub.settings import Settings
 
 PATIENCE = 480.0  # seconds for loading, or for a sentence; less than a job may be silent
 SLOWEST = 30  # transcribing may take this many times as long as the clip

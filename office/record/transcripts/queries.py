@@ -4,22 +4,17 @@ A speech is open if it was not made behind closed doors or on a secret item. A p
 consecutive sentences of a transcript.
 """
 
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 from msgspec import Struct, convert
-from sqlalchemy import select
+from sqlalchemy import Column, Connection, Select, select
 
 from hub.meeting.media.clips import Subject
+from hub.settings import Settings
 from office.record.drafting.lines import SpeechText
 from office.record.recordings.storage import RecordingFolder
 from office.record.transcripts.tables import passages, transcripts
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from sqlalchemy import Column, Connection, Select
-
-    from hub.settings import Settings
 
 
 class Word(Struct, frozen=True, omit_defaults=True):

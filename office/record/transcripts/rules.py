@@ -5,17 +5,14 @@ doubted it, and `by_hand` if a person typed it.
 """
 
 import unicodedata
+from collections.abc import Iterable, Sequence
 from difflib import SequenceMatcher
 from itertools import groupby
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
 from hub.errors import UserError
 from office.record.transcripts.queries import Word
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
 
 SHORTEST, LONGEST = 18, 60  # words in a passage
 PAUSE = 1.0

@@ -7,17 +7,14 @@ import re
 from difflib import SequenceMatcher
 from importlib.util import find_spec
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
 from hub.errors import UserError
 from hub.meeting.sitting.names import fold
+from hub.settings import Settings
+from office.ml_models.files import Progress
 from office.record.transcripts.process import PATIENCE, start_recogniser
-
-if TYPE_CHECKING:
-    from hub.settings import Settings
-    from office.ml_models.files import Progress
 
 SOUND = Path(__file__).with_suffix(".mp3")
 TEXT = "Hôm nay chúng ta họp về tình hình kinh tế xã hội của Việt Nam. Xin cảm ơn."

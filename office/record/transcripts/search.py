@@ -4,18 +4,21 @@ A passage is a few consecutive sentences of a transcript. A transcript is confir
 has checked it. Today is each user's page of to-dos.
 """
 
+from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from sqlalchemy import exists, func, select
 
 from hub.catalogue import text
 from hub.meeting.base import SECOND
+from hub.web.requests import PageRequest
 from hub.web.users import known_outlines
 from office.documents.tables import paper_items
 from office.kit.database.records import fetch_all
 from office.kit.roles import RECORD_KEEPERS, RECORD_READERS
 from office.kit.search.index import MAX_HITS, ROW_INDEX, filter_by_terms
+from office.kit.search.rules import Query
 from office.kit.search.sources import Hit, OwnSearch, joined
 from office.kit.search.tables import search_terms
 from office.kit.today import Todo
@@ -23,12 +26,6 @@ from office.record.recordings.rules import clock
 from office.record.transcripts.erasure import follow_mark
 from office.record.transcripts.tables import Origin, Transcript, passages, transcripts
 from office.session.access import roles_by_session
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.web.requests import PageRequest
-    from office.kit.search.rules import Query
 
 HAS_TEXT = exists().where(passages.c.transcript == transcripts.c.id)
 

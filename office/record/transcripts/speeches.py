@@ -1,17 +1,13 @@
 """The speeches that may have a text: those made in the open, on no secret item."""
 
 from datetime import datetime
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
-from office.record.account import to_local_time
+from hub.record.shapes import SpeechRecord
+from office.record.account import Account, to_local_time
 from office.record.drafting.floor import describe_speaker
 from office.record.drafting.lines import Wording
-
-if TYPE_CHECKING:
-    from hub.record.shapes import SpeechRecord
-    from office.record.account import Account
 
 
 class Speech(Struct, frozen=True, kw_only=True):

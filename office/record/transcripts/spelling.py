@@ -4,16 +4,12 @@ import re
 import string
 import unicodedata
 from collections import defaultdict
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from msgspec.structs import replace
 
 from office.kit.old_fonts.encodings import TONES, to_nfc
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from office.record.transcripts.model import Heard
+from office.record.transcripts.model import Heard
 
 Sound = tuple[str, ...]  # onset, vowel, coda and tone
 

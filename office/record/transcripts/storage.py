@@ -4,10 +4,10 @@ A passage is a few consecutive sentences of a transcript. A transcript's revisio
 changes.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from msgspec import convert, to_builtins
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from office.documents.tables import paper_items
 from office.kit.database.records import fetch_all, fetch_first
@@ -15,14 +15,8 @@ from office.kit.search.index import store_terms
 from office.kit.search.rules import terms_of
 from office.record.transcripts.queries import Word
 from office.record.transcripts.rules import text_of
+from office.record.transcripts.speeches import Speech
 from office.record.transcripts.tables import Origin, Transcript, passages, replacements, transcripts
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from sqlalchemy import Connection
-
-    from office.record.transcripts.speeches import Speech
 
 
 def find_transcript(connection: Connection, session: int, speech: str) -> Transcript | None:

@@ -5,20 +5,22 @@ transcript is confirmed once a person has checked it, and withheld if its speech
 transcribed.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 from urllib.parse import urlencode
 
-from sqlalchemy import select
-from starlette.responses import FileResponse
+from sqlalchemy import Connection, select
+from starlette.responses import FileResponse, Response
 
 from hub.clock import localtime
 from hub.errors import UserError
 from hub.meeting.base import SECOND
+from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.jobs.tables import State, jobs
 from office.kit.rendering import render
 from office.kit.roles import RECORD_KEEPERS
+from office.record.account import Account
 from office.record.loader import account_for
 from office.record.recordings.queries import deleted_on
 from office.record.recordings.rules import clock
@@ -26,20 +28,13 @@ from office.record.transcripts import operations, storage
 from office.record.transcripts.jobs import WRITE_DOWN, untranscribed_clips
 from office.record.transcripts.model import missing_requirement
 from office.record.transcripts.player import demo_sound, player_of
+from office.record.transcripts.queries import Word
 from office.record.transcripts.replacing.offers import offers_query, read_offers
 from office.record.transcripts.rules import runs, text_of
 from office.record.transcripts.search import HAS_TEXT, path_of, transcript_status
 from office.record.transcripts.speeches import Speech, speeches_of
 from office.record.transcripts.tables import Origin, Transcript, transcripts
 from office.session.access import SessionContext, get_session
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.record.account import Account
-    from office.record.transcripts.queries import Word
 
 
 class ListedTranscript(Transcript, frozen=True):

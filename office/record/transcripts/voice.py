@@ -1,8 +1,9 @@
 """Finds where somebody speaks, and prepares that sound. Only child processes import this."""
 
+from collections.abc import Iterator
 from contextlib import suppress
 from itertools import pairwise
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 import av
 import numpy as np
@@ -10,9 +11,6 @@ from faster_whisper.vad import get_vad_model
 from numpy.typing import NDArray
 
 from office.record.transcripts.model import RATE
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 Samples = NDArray[np.float32]
 

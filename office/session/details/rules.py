@@ -1,18 +1,14 @@
 """Moves a session's sittings, and updates their titles, when the session moves to other days."""
 
 import re
+from collections.abc import Mapping
 from datetime import date, timedelta
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
 from hub.meeting.sitting.session_changes import DAY, CorrectSitting
+from hub.meeting.state.meeting import Meeting, Session, Sitting
 from office.kit.text import capfirst
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from hub.meeting.state.meeting import Meeting, Session, Sitting
 
 # "25/01", "25-1-2027", "25.01.27", "25 tháng 01 năm 2027"
 DATE = re.compile(

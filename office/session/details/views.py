@@ -1,16 +1,18 @@
 """The page on which the session, one of its sittings or one of its items is corrected."""
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
+from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.meeting.agenda.agenda_tree import known_item
 from hub.meeting.agenda.programme import LONGEST, PREPARING, ChangeItem
+from hub.meeting.base import Command
 from hub.meeting.conditions import has_begun, require_sitting
 from hub.meeting.kinds import ItemKind
+from hub.meeting.people import Role
 from hub.meeting.sitting.outline import outline_of
 from hub.meeting.sitting.session_changes import OF_SESSION, CorrectSession, CorrectSitting
+from hub.web.requests import PageRequest
 from office.kit.formats import to_iso_date, to_iso_datetime
 from office.kit.rendering import format_iso_date, render
 from office.session.access import SessionContext, get_session, require_unchanged, run_commands
@@ -23,13 +25,6 @@ from office.session.convener import (
 )
 from office.session.details.rules import sitting_moves, update_title
 from office.session.importing.by_hand import KINDS
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.meeting.base import Command
-    from hub.meeting.people import Role
-    from hub.web.requests import PageRequest
 
 Fields = dict[str, str]
 

@@ -5,12 +5,13 @@ constituency. A `Share` lists the delegate groups and single delegates assigned 
 """
 
 from collections import Counter
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Mapping
 
 from msgspec import Struct
 
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.meeting.base import Command
 from hub.meeting.kinds import ItemKind, ItemStage
 from hub.meeting.people import Person
 from hub.meeting.sitting.discussion import group_rooms, groups_places
@@ -19,13 +20,7 @@ from hub.meeting.sitting.names import sort_key
 from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.sitting.rooms import AddRoom, AppointPresiding
 from hub.meeting.sitting.summaries import AppointGroupSecretary
-from hub.meeting.state.meeting import Room
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting, Room
 
 MOST_AT_ONCE = 20
 GROUP, PERSON = "group-", "person-"  # prefixes of the form's field names

@@ -1,26 +1,22 @@
 """The page on which discussion groups are created and get their leaders and members."""
 
 from collections import Counter
-from typing import TYPE_CHECKING
+
+from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.meeting.kinds import Stage
-from hub.meeting.sitting.group_rooms import GiveUpGroupRoom, ShareDelegatesOut, shares_of
+from hub.meeting.sitting.group_rooms import GiveUpGroupRoom, Share, ShareDelegatesOut, shares_of
 from hub.meeting.sitting.names import sort_key
 from hub.meeting.sitting.namesakes import told_apart
+from hub.meeting.state.meeting import Meeting, Room
+from hub.web.requests import PageRequest
 from office.kit.fingerprints import fingerprint_of
 from office.kit.hooks import Slot
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.session.access import SessionContext, get_session, require_unchanged, run_commands
 from office.session.groups import rules
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.meeting.sitting.group_rooms import Share
-    from hub.meeting.state.meeting import Meeting, Room
-    from hub.web.requests import PageRequest
 
 FIELDS = 1500  # one for every delegate and every delegate group
 

@@ -4,20 +4,15 @@ The appraiser is the council's committee that examines a draft before the sessio
 """
 
 import logging
-from typing import TYPE_CHECKING
 
+from sqlalchemy import Engine
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import write
 from hub.meeting.kinds import ItemKind
+from hub.meeting.sitting.session import Plan
 from office.session.importing.tables import appraisers
-from office.session.reading.plan import PlannedResolution
-
-if TYPE_CHECKING:
-    from sqlalchemy import Engine
-
-    from hub.meeting.sitting.session import Plan
-    from office.session.reading.plan import SessionPlan
+from office.session.reading.plan import PlannedResolution, SessionPlan
 
 log = logging.getLogger(__name__)
 

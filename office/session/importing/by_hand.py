@@ -5,8 +5,8 @@ is the council's dated register of delegates and posts. Respondents are the offi
 answer the delegates' questions.
 """
 
+from collections.abc import Container, Mapping
 from datetime import date, timedelta
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
@@ -17,14 +17,9 @@ from hub.meeting.conditions import MAX_TITLE_LENGTH
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.home import HOME
 from hub.meeting.sitting.session import Plan
-from hub.meeting.state.meeting import Room, Session, Sitting
+from hub.meeting.state.meeting import Meeting, Room, Session, Sitting
 from hub.web.typed_text import within
 from office.kit.formats import to_iso_date
-
-if TYPE_CHECKING:
-    from collections.abc import Container, Mapping
-
-    from hub.meeting.state.meeting import Meeting
 
 KINDS = ("regular", "thematic", "urgent", "first")
 FIELDS = ("name", "council", "term", "number", "venue")

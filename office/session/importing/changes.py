@@ -4,18 +4,14 @@ The plan is the session as the import would store it.
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.meeting.base import HALL
+from hub.meeting.people import Person
+from hub.meeting.sitting.session import Plan
+from hub.meeting.state.meeting import Item, Meeting, Sitting
 from office.kit.rendering import format_iso_date, hours
-from office.session.importing.differences import after
-
-if TYPE_CHECKING:
-    from hub.meeting.people import Person
-    from hub.meeting.sitting.session import Plan
-    from hub.meeting.state.meeting import Item, Meeting, Sitting
-    from office.session.importing.differences import Differences
+from office.session.importing.differences import Differences, after
 
 _BY_TITLE = ("sittings_added", "sittings_gone", "rooms_changed", "items_added", "items_gone")
 LabelledValues = dict[str, str]  # values by the key of their label

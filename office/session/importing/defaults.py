@@ -6,23 +6,20 @@ session the files update (`target`), and which tables they lack (`supplied`).
 """
 
 from itertools import count
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
+from hub.meeting.people import Person
+from hub.meeting.sitting.session import Plan
 from hub.meeting.sitting.session_changes import OF_SESSION
+from hub.meeting.state.meeting import Meeting
 from office.kit.council.profile import current_profile
+from office.roster.rules import Roster
 from office.session.importing.by_hand import for_later_session, with_people_of
 from office.session.importing.differences import pair_titles
+from office.session.importing.placement import Placement
 from office.session.importing.rules import carry_over, fits, with_leaders
 from office.session.membership.plans import with_roster
-
-if TYPE_CHECKING:
-    from hub.meeting.people import Person
-    from hub.meeting.sitting.session import Plan
-    from hub.meeting.state.meeting import Meeting
-    from office.roster.rules import Roster
-    from office.session.importing.placement import Placement
 
 
 def complete_plan(

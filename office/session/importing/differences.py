@@ -3,25 +3,19 @@
 A plan is the session as an import would store it: details, sittings, items, people and rooms.
 """
 
+from collections.abc import Iterable
 from difflib import SequenceMatcher
 from operator import attrgetter
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.meeting.base import HALL, HUB_ACTOR, Stamp
 from hub.meeting.people import Person
-from hub.meeting.sitting.session import SessionPlanned
+from hub.meeting.sitting.session import Plan, SessionPlanned
 from hub.meeting.sitting.session_changes import OF_SESSION, OF_SITTING
-from hub.meeting.state.meeting import Item, Sitting
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.sitting.session import Plan
-    from hub.meeting.state.meeting import Meeting, Room
-    from office.session.matching.rules import MatchResult
+from hub.meeting.state.meeting import Item, Meeting, Room, Sitting
+from office.session.matching.rules import MatchResult
 
 _CONTENT = attrgetter("title", "kind", "presenter", "minutes", "sitting", "resolution")
 _OTHERS = {

@@ -5,33 +5,33 @@ roster is the council's dated register of delegates.
 """
 
 import logging
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 from sqlalchemy.exc import SQLAlchemyError
+from starlette.responses import Response
 
 from db.engine import write
 from hub.auth import accounts
 from hub.auth.audit import AuditAction, record_audit
-from hub.meeting.sitting.session import PlanSession
+from hub.meeting.sitting.outline import Outline
+from hub.meeting.sitting.session import Plan, PlanSession
+from hub.meeting.state.meeting import Meeting
+from hub.web.requests import PageRequest
 from office.kit.rendering import render
 from office.kit.roles import ORGANIZERS
 from office.roster.queries import roster_spans
-from office.session.access import accessible_sessions, command_context, command_id, run_commands
+from office.session.access import (
+    SessionContext,
+    accessible_sessions,
+    command_context,
+    command_id,
+    run_commands,
+)
 from office.session.clerks import office_clerks, with_clerks
 from office.session.importing.differences import changes_nothing
 from office.session.importing.placement import NO_ROSTER, RosterDays
 from office.session.settings.following import apply_rules
 from office.session.settings.store import get_or_create_council_rules
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.meeting.sitting.outline import Outline
-    from hub.meeting.sitting.session import Plan
-    from hub.meeting.state.meeting import Meeting
-    from hub.web.requests import PageRequest
-    from office.session.access import SessionContext
 
 log = logging.getLogger(__name__)
 

@@ -6,28 +6,23 @@ delegates. The roster, the council's dated register of delegates, can supply the
 """
 
 import re
+from collections.abc import Mapping
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.meeting.sitting.bodies import council_sessions
 from hub.meeting.sitting.names import fold
+from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.schedule import first_day
 from hub.meeting.sitting.session import Plan
 from hub.meeting.sitting.session_changes import DAY
+from hub.meeting.state.meeting import Session
+from office.kit.tables.review import Decisions
 from office.session.membership.plans import session_day
-from office.session.reading import Problem, Reading, read_sources, with_first_day
+from office.session.reading import Problem, Reading, Source, read_sources, with_first_day
 from office.session.reading.commands import plan_of
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from hub.meeting.sitting.outline import Outline
-    from hub.meeting.state.meeting import Session
-    from office.kit.tables.review import Decisions
-    from office.session.reading import Source
 
 SEPARATE = 0  # wanted in place of a session's number: a session of its own
 ROSTER = -1  # in place of the number of the session that gives its people

@@ -7,43 +7,44 @@ The slow steps run in a child process, and only after their input has changed.
 `before` is the target, or else the council's current session.
 """
 
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from hub.auth import accounts
 from hub.errors import UserError
-from hub.meeting.sitting.outline import outline_of
+from hub.meeting.kinds import Convener
+from hub.meeting.sitting.outline import Outline, outline_of
 from hub.meeting.sitting.plan_checks import refuse_wrong_plan
+from hub.meeting.sitting.session import Plan
 from hub.meeting.state.meeting import Meeting
+from hub.web.requests import PageRequest
 from office.kit.fingerprints import fingerprint_of
 from office.kit.preview.layouts import LayoutStore
 from office.kit.tables.isolation import read_in_child
 from office.kit.tables.problems import Unreadable
 from office.kit.tables.review import Decisions
 from office.roster.queries import roster_on
-from office.session.access import get_session_by_number
+from office.roster.rules import Roster
+from office.session.access import SessionContext, get_session_by_number
 from office.session.convener import parse_convener
 from office.session.importing.defaults import complete_plan, with_profile
 from office.session.importing.labels import KIND
 from office.session.importing.operations import council_session, mark_plan, open_to, roster_days
+from office.session.importing.placement import RosterDays
 from office.session.importing.rules import refuse_more_rights
-from office.session.importing.state import MOST_FILES, ImportState, ImportStateT, read, with_doubts
-from office.session.matching.rules import comparisons, doubts_about, existing_people, match_people
+from office.session.importing.state import MOST_FILES, ImportState, read, with_doubts
+from office.session.matching.rules import (
+    ExistingPerson,
+    MatchResult,
+    comparisons,
+    doubts_about,
+    existing_people,
+    match_people,
+)
 from office.session.membership.queries import known_people
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-
-    from hub.meeting.kinds import Convener
-    from hub.meeting.sitting.outline import Outline
-    from hub.meeting.sitting.session import Plan
-    from hub.web.requests import PageRequest
-    from office.roster.rules import Roster
-    from office.session.access import SessionContext
-    from office.session.importing.placement import RosterDays
-    from office.session.matching.rules import ExistingPerson, MatchResult
 
 FEW_COMPARISONS = 1000  # of names: quicker than starting a process
 
@@ -174,7 +175,9 @@ def _refusal(request: PageRequest, prepared: PreparedImport) -> UserError | None
     return prepared.refusal
 
 
-def find_doubts(work: ImportStateT, existing_persons: Sequence[ExistingPerson]) -> ImportStateT:
+def find_doubts[ImportStateT: ImportState](
+    work: ImportStateT, existing_persons: Sequence[ExistingPerson]
+) -> ImportStateT:
     """Return the import with its doubts: the rows that may or may not be a known person."""
     plan, years = work.placed.plan, work.placed.birth_years
     mark = fingerprint_of((plan.people, plan.groups, years, existing_persons))

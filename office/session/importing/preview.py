@@ -3,33 +3,27 @@
 The roster is the council's dated register of delegates.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
+from starlette.responses import Response
 
+from hub.errors import UserError
 from hub.meeting.kinds import Convener
 from hub.meeting.sitting.outline import Outline
+from hub.web.requests import PageRequest
 from office.kit.preview.view import View
 from office.kit.rendering import render
 from office.roster.queries import roster_on
 from office.session.convener import convener_of, guess_convener
 from office.session.importing.changes import changes, format_sitting
-from office.session.importing.contacts import contact_changes
+from office.session.importing.contacts import ContactChange, contact_changes
 from office.session.importing.differences import differences, resolved_differences
 from office.session.importing.labels import labels_in
 from office.session.importing.operations import open_to
 from office.session.importing.placement import lists_offered
+from office.session.importing.plan import PreparedImport
 from office.session.importing.rules import retained_staff
 from office.session.membership.plans import off_roster
 from office.session.seats.picture import picture_of
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.errors import UserError
-    from hub.web.requests import PageRequest
-    from office.session.importing.contacts import ContactChange
-    from office.session.importing.plan import PreparedImport
 
 MOST_OFFERED = 12  # sessions to be replaced, the latest; any other is opened first
 

@@ -4,7 +4,7 @@ A plan is the session as it will be stored; `before` is the stored session that 
 follows.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from msgspec.structs import replace
 
@@ -12,12 +12,8 @@ from hub.errors import UserError
 from hub.meeting.base import HALL
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.membership import STAFF
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.sitting.session import Plan
-    from hub.meeting.state.meeting import Meeting, Room, SeatPlan
+from hub.meeting.sitting.session import Plan
+from hub.meeting.state.meeting import Meeting, Room, SeatPlan
 
 STANDING = frozenset({Role.ADMINISTRATOR, Role.TECHNICIAN})
 

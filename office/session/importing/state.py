@@ -2,21 +2,17 @@
 
 import zlib
 from collections import Counter
-from typing import TYPE_CHECKING
+from collections.abc import Mapping, Sequence
 
 import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
+from hub.meeting.sitting.outline import Outline
 from office.kit.tables.review import Decisions
 from office.session.importing.placement import NO_ROSTER, Placement, RosterDays, find_placement
 from office.session.matching.rules import Doubt
 from office.session.reading import Source, open_source
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from hub.meeting.sitting.outline import Outline
 
 MOST_FILES = 10
 

@@ -4,9 +4,8 @@
 person. The roster is the council's dated register of delegates.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
+from starlette.responses import Response
 
 from db.journal import meeting_of
 from hub.auth import accounts
@@ -14,6 +13,8 @@ from hub.auth.service import DAY
 from hub.catalogue import LANGUAGES, text
 from hub.errors import UserError
 from hub.meeting.kinds import Mark
+from hub.meeting.sitting.session import Plan
+from hub.web.requests import PageRequest
 from office.kit.changes import change
 from office.kit.demo_hooks import demo_hooks
 from office.kit.doubles import ask_if_listed, wording
@@ -57,12 +58,6 @@ from office.session.importing.preview import preview_page
 from office.session.importing.rules import as_convened, carry_over, refuse_more_rights
 from office.session.importing.state import ImportState
 from office.session.membership.plans import session_day, with_roster
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.meeting.sitting.session import Plan
-    from hub.web.requests import PageRequest
 
 FIELDS = 20_000  # for each row of two tables a question and a cell, as shown and as sent
 ANSWER = "who-"

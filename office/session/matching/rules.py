@@ -7,25 +7,20 @@ the import's preview. A plan is the session that was read from the file.
 
 import re
 from collections import Counter, defaultdict
+from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from difflib import SequenceMatcher, get_close_matches
 from itertools import count
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.errors import UserError
-from hub.meeting.people import Person
+from hub.meeting.people import Group, Person
 from hub.meeting.sitting.names import fold
 from hub.meeting.sitting.session import Plan
+from hub.meeting.state.meeting import Meeting
 from office.kit.same_person import Evidence, comparable_name, compare_births, format_birth
 from office.roster.rules import is_same_term
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
-
-    from hub.meeting.people import Group
-    from hub.meeting.state.meeting import Meeting
 
 NEW = ""  # the answer "nobody we know"
 ALIKE, ALIKE_WITH_ID = 0.88, 0.7  # how much of two names is the same before anybody is asked

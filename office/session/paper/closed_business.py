@@ -4,6 +4,7 @@ Closed business is what the council dealt with in a private sitting. A meeting h
 if any of its record is hidden for that reason.
 """
 
+from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
@@ -11,14 +12,11 @@ from msgspec.structs import replace
 from hub.meeting.kinds import ResultStatus, VoteStage
 from hub.meeting.public_record import public_record
 from hub.meeting.sitting.closed import sits_in_private
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.effective_results import results_of
-from office.official.document import Paragraph
+from office.official.document import Paragraph, Printout
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.meeting.state.meeting import Meeting
-    from office.official.document import Printout
     from office.session.paper.sheets import PrintRequest
 
 

@@ -4,25 +4,21 @@ A personnel ballot (an election or a confidence vote) has a `sheet`, its list of
 entered on a page of its own.
 """
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.sitting.namesakes import told_apart
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.count_figures import FIELDS
 from hub.meeting.votes.effective_results import results_of
 from hub.meeting.votes.hands import OFFICE, SECOND_PERSON, ConfirmCount, EnterHands, EnterPaper
+from hub.web.requests import PageRequest
 from office.kit.rendering import render
 from office.session.access import SessionContext, get_session, run_commands
 from office.session.paper.rounds import heading_of
 from office.session.paper.sheet_counts import MOST, parse_count
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
-    from hub.web.requests import PageRequest
 
 WAITING = frozenset({VoteStage.OPEN, VoteStage.CLOSED})
 

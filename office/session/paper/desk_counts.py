@@ -5,16 +5,17 @@ the sitting is run, where somebody else is signed in. A proof is an encrypted to
 has just identified themselves there.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 import msgspec
 from msgspec.structs import replace
-from starlette.responses import JSONResponse
+from starlette.responses import JSONResponse, Response
 
 from hub.auth import forms
 from hub.auth.identity_check import verify_identity
 from hub.errors import UserError
 from hub.meeting.base import CommandContext
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.desk_counts import EnterFigures, counted_by
 from hub.meeting.votes.hands import OFFICE
 from hub.web.rendering import error_message, with_cookies
@@ -23,13 +24,6 @@ from hub.web.users import csrf_token
 from office.session.access import SessionContext, command_id, get_session
 from office.session.paper.counts import counted_vote
 from office.session.paper.views import pdf
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from starlette.responses import Response
-
-    from hub.meeting.state.vote_state import Vote
 
 
 def token(request: PageRequest) -> dict[str, str]:

@@ -1,6 +1,6 @@
 """Writes the counting committee's minutes, with dots where a figure must be added by hand."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 from msgspec import Struct
 
@@ -9,23 +9,17 @@ from hub.meeting.kinds import Base, Form, VoteStage
 from hub.meeting.rules.thresholds import MAJORITY_OF_TOTAL, needed, percent
 from hub.meeting.sitting.attendance import present_delegates, total_delegates
 from hub.meeting.sitting.namesakes import told_apart
-from hub.meeting.state.vote_state import Counted
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Counted, Rule, Vote
 from hub.meeting.votes.unreached import unreached_counts
 from office.kit.rendering import format_percent as written
 from office.official.citations import format_citation
-from office.official.document import DOTS, Paragraph, Style, fact_lines
+from office.official.document import DOTS, Block, Paragraph, Style, fact_lines
 from office.session.paper.unreached import unreached_rows
 from office.session.paper.verifiable import box_blocks, form_blocks
 
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Rule, Vote
-    from office.official.document import Block
-
-    _Say = Callable[..., str]
-    _Rows = tuple[tuple[str, str], ...]
+type _Say = Callable[..., str]
+type _Rows = tuple[tuple[str, str], ...]
 
 
 class Figures(Struct, frozen=True):

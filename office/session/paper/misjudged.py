@@ -4,11 +4,11 @@ A vote is misjudged if its result was declared under a repealed rule, which set 
 of all delegates, and the present law gives somebody another outcome.
 """
 
+from collections.abc import Iterator
 from datetime import timedelta
 from functools import partial
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db import journal
 from db.engine import write
@@ -18,8 +18,11 @@ from hub.meeting.personnel.consequences import is_on_all_delegates
 from hub.meeting.personnel.sheet_results import misjudged
 from hub.meeting.registry import decode_event
 from hub.meeting.sitting.closed import was_private
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.effective_results import results_of
 from hub.meeting.votes.vote_start import VotePrepared
+from hub.web.requests import PageRequest
 from office.kit.database.live import read_live
 from office.kit.hooks import ChecklistItem, Phase
 from office.kit.jobs import Job, JobKind
@@ -27,16 +30,7 @@ from office.kit.notices import notify
 from office.kit.notices.tables import notice
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.slice import SESSION
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
-    from hub.web.requests import PageRequest
-    from office.session.access import SessionContext
+from office.session.access import SessionContext
 
 NOTICE = "paper.misjudged"
 

@@ -4,16 +4,19 @@ A series is a set of votes that belong together: on one draft issue by issue, or
 at once. Each issue or draft is a part. A block is a paragraph or table of the printout.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from hub.catalogue import text
+from hub.meeting.agenda.agenda_changes import Difference
 from hub.meeting.agenda.agenda_versions import unvoted
 from hub.meeting.agenda.next_items import left_open
 from hub.meeting.agenda.progress import left_unvoted
 from hub.meeting.kinds import Choice, ItemStage, Outcome, SeriesKind, SubjectKind, VoteStage
 from hub.meeting.rules.thresholds import percent
 from hub.meeting.sitting.namesakes import told_apart
-from hub.meeting.state.vote_state import Subject
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.procedure_state import Amendment, Draft, Series, Version
+from hub.meeting.state.vote_state import Subject, Vote
 from hub.meeting.votes.drafts import deciding
 from hub.meeting.votes.vote_subjects import (
     amendment_outcome,
@@ -25,17 +28,8 @@ from hub.meeting.votes.vote_subjects import (
 from hub.record.box_export import box_record
 from hub.web.rendering import format_timestamp
 from office.kit.rendering import format_percent as written
-from office.official.document import Paragraph, Style, Table
+from office.official.document import Block, Paragraph, Style, Table
 from office.session.paper.verifiable import brief
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.agenda.agenda_changes import Difference
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.procedure_state import Amendment, Draft, Series, Version
-    from hub.meeting.state.vote_state import Vote
-    from office.official.document import Block
 
 NOTHING = "–"
 WIDTHS = (12.0, 66.0, 27.0, 28.0, 19.0, 19.0)

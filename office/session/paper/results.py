@@ -3,18 +3,13 @@
 A question is an ordinary vote. A ballot on persons has a `sheet`, its list of names.
 """
 
-from typing import TYPE_CHECKING
-
 from hub.catalogue import text
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.effective_results import results_of
 from hub.meeting.votes.vote_subjects import outcome_of
-from office.official.document import Paragraph, Style
+from office.official.document import Block, Paragraph, Style
 from office.session.paper.procedure import Annex
 from office.session.paper.sheet_minutes import CountingRecord
-
-if TYPE_CHECKING:
-    from hub.meeting.state.vote_state import Vote
-    from office.official.document import Block
 
 
 class Results(Annex):

@@ -1,13 +1,9 @@
 """Names a vote on paper and in lists. An election's later round says which round it is."""
 
-from typing import TYPE_CHECKING
-
 from hub.catalogue import text
 from hub.meeting.personnel.sheet_views import rounds
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 
 
 def heading_of(meeting: Meeting, vote: Vote, language: str) -> str:

@@ -1,16 +1,12 @@
 """The counting committee's record of sealing paper ballots (model regulations, Form 4)."""
 
-from typing import TYPE_CHECKING
-
 from hub.catalogue import text
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.sitting.namesakes import told_apart
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from office.kit.text import capfirst
 from office.official.document import DOTS, Paragraph, Signer, fact_lines
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 DIGITS = ("không", "một", "hai", "ba", "bốn", "năm", "sáu", "bảy", "tám", "chín")
 

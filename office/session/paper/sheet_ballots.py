@@ -4,14 +4,17 @@ A personnel vote is an election or a confidence vote. Its `Sheet` is the ballot'
 for each person and, in an election, a part for each post.
 """
 
-from typing import TYPE_CHECKING
-
 from hub.catalogue import text
-from hub.meeting.personnel.sheets import MARKS, InvalidScope, SheetKind, SheetStyle, sections_of
+from hub.meeting.personnel.sheets import (
+    MARKS,
+    InvalidScope,
+    Sheet,
+    SheetKind,
+    SheetPart,
+    SheetStyle,
+    sections_of,
+)
 from office.official.document import EMPTY, Ballots, BallotSection, Table
-
-if TYPE_CHECKING:
-    from hub.meeting.personnel.sheets import Sheet, SheetPart
 
 BOX_WIDE = 26.0
 

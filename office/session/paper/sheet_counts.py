@@ -5,30 +5,24 @@ confidence vote. Its sheet has a line for each person, and a mark is a choice th
 on a line.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
 from msgspec.structs import asdict
+from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.personnel.sheet_counts import PAPERS, ConfirmSheets, EnterSheets, differences
-from hub.meeting.personnel.sheets import MARKS, MOST_CANDIDATES, InvalidScope
+from hub.meeting.personnel.sheets import MARKS, MOST_CANDIDATES, InvalidScope, Sheet
 from hub.meeting.sitting.namesakes import told_apart
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.committee import ChooseCommittee
 from hub.meeting.votes.count_figures import entries_of, names_of, optional_figures, sheet_tally
 from hub.meeting.votes.hands import OFFICE, SECOND_PERSON
 from hub.meeting.votes.votes import sheet_of
+from hub.web.requests import PageRequest
 from office.kit.rendering import render
 from office.session.access import SessionContext, get_session, run_commands
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from starlette.responses import Response
-
-    from hub.meeting.personnel.sheets import Sheet
-    from hub.meeting.state.vote_state import Vote
-    from hub.web.requests import PageRequest
 
 MOST = 1000
 MOST_FIELDS = 3 * MOST_CANDIDATES + 100  # two marks and what is not counted, and the papers

@@ -5,28 +5,31 @@ an election, a part for each post. A mark is a choice that a voter can make on a
 printed where something must be written by hand.
 """
 
-from typing import TYPE_CHECKING
-
 from hub.catalogue import text
 from hub.meeting.kinds import Form, VoteStage
 from hub.meeting.personnel.consequences import is_on_all_delegates
 from hub.meeting.personnel.sheet_results import Standing, as_told, base_of, outcomes
-from hub.meeting.personnel.sheets import MARKS, SheetKind
+from hub.meeting.personnel.sheets import MARKS, SheetKind, SheetLine, SheetTally
 from hub.meeting.rules.thresholds import percent
 from hub.meeting.sitting.namesakes import told_apart
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.unreached import unreached_counts
 from hub.meeting.votes.votes import frozen_of, sheet_of
 from hub.web.rendering import format_timestamp
 from office.kit.rendering import format_percent as written
-from office.official.document import DOTS, Paragraph, Signer, Style, Table, fact_lines, hand_signers
+from office.official.document import (
+    DOTS,
+    Block,
+    Paragraph,
+    Signer,
+    Style,
+    Table,
+    fact_lines,
+    hand_signers,
+)
 from office.session.paper.unreached import unreached_rows
 from office.session.paper.verifiable import box_blocks, form_blocks
-
-if TYPE_CHECKING:
-    from hub.meeting.personnel.sheets import SheetLine, SheetTally
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
-    from office.official.document import Block
 
 PAPERS = ("issued", "returned", "valid", "invalid")
 SILENT = frozenset({"none", "not_reached", "outvoted"})

@@ -4,8 +4,6 @@ A sheet here is one printout, chosen by its key. `vote.sheet` is something else:
 of an election or a confidence vote. Closed business is what was dealt with in private.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import Struct
 from msgspec.structs import replace
 
@@ -13,6 +11,7 @@ from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
 from hub.meeting.kinds import AttendanceKind, Choice
+from hub.meeting.people import Person
 from hub.meeting.personnel.sheets import MOST_LINES
 from hub.meeting.sitting.attendance import (
     ABSENT,
@@ -23,7 +22,7 @@ from hub.meeting.sitting.attendance import (
 )
 from hub.meeting.sitting.names import sort_key
 from hub.meeting.sitting.namesakes import group_of, told_apart
-from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Attendance, Meeting
 from hub.meeting.state.vote_state import Vote
 from hub.web.rendering import format_timestamp
 from office.kit.rendering import paper_mark
@@ -48,10 +47,6 @@ from office.session.paper.rounds import heading_of
 from office.session.paper.sealing import sealing_record
 from office.session.paper.sheet_ballots import ballots_of, title_of
 from office.session.paper.sheet_minutes import CountingRecord
-
-if TYPE_CHECKING:
-    from hub.meeting.people import Person
-    from hub.meeting.state.meeting import Attendance
 
 MOST_COPIES = 500
 KEYS = ("roll", "named", "ballots", "minutes", "results", "series", "programme")

@@ -3,14 +3,10 @@
 Their device was cut off, or their remote room never reported its hands.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
 from hub.catalogue import text
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from hub.meeting.kinds import Unreached
+from hub.meeting.kinds import Unreached
 
 
 def unreached_rows(counts: Mapping[Unreached, int], language: str) -> list[tuple[str, str]]:

@@ -5,22 +5,16 @@ its electronic ballot box, which trustees open with their keys; a sealing is one
 tracker is the code by which a voter finds their ballot.
 """
 
+from collections.abc import Callable, Iterator
 from itertools import zip_longest
-from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.meeting.sitting.namesakes import told_apart
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.verifiable.hashes import grouped
-from hub.record.box_export import box_record
-from office.official.document import Paragraph, Style, Table, fact_lines
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
-    from hub.record.box_export import BoxRecord
-    from office.official.document import Block
+from hub.record.box_export import BoxRecord, box_record
+from office.official.document import Block, Paragraph, Style, Table, fact_lines
 
 COLUMNS = 2  # in the larger type of an annex, three would break each tracker
 

@@ -5,8 +5,10 @@ personnel ballot (an election or a confidence vote). Closed business is what was
 private.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlencode
+
+from starlette.responses import Response
 
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
@@ -14,22 +16,18 @@ from hub.errors import NotFound, UserError
 from hub.meeting.base import HALL
 from hub.meeting.kinds import Form, ItemKind, VoteStage
 from hub.meeting.sitting.attendance import present_delegates, sitting_at_hand, total_delegates
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.votes import put_by
+from hub.web.requests import PageRequest
 from office.kit.download import download, make_file
 from office.kit.rendering import render
 from office.kit.roles import CLOSED_RECORD_READERS, VOTE_COUNT_ROLES
+from office.official.document import Printout
 from office.official.files import official_docx, official_pdf
 from office.session.access import SessionContext, get_session
 from office.session.paper.rounds import heading_of
 from office.session.paper.sheets import ANNEXES, KEYS, MOST_COPIES, PrintRequest, sheet
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
-    from hub.web.requests import PageRequest
-    from office.official.document import Printout
 
 BY_HAND = frozenset({Form.HANDS, Form.PAPER})
 

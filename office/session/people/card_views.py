@@ -1,13 +1,17 @@
 """Prints sign-in cards and PIN slips, and asks before it replaces earlier ones."""
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from hub.auth import accounts, cards
+from hub.auth.accounts import Account
+from hub.auth.cards import NewCard
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.meeting.people import Person
 from hub.meeting.sitting import names
 from hub.meeting.sitting.namesakes import with_apart
 from hub.web.rendering import format_timestamp, translate_name
+from hub.web.requests import PageRequest
 from office.kit.download import download, make_file
 from office.kit.holdings.handover import sign_out_devices
 from office.kit.rendering import paper_mark, render
@@ -15,14 +19,6 @@ from office.session.access import SessionContext, get_session
 from office.session.people.card_data import PrintedCard, Printing, print_cards
 from office.session.people.rules import gets_card
 from office.session.people.views import render_people
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.auth.accounts import Account
-    from hub.auth.cards import NewCard
-    from hub.meeting.people import Person
-    from hub.web.requests import PageRequest
 
 FIELDS = 1100  # one box for each person
 # By the form's choice: whether a card, and whether a PIN, is issued.

@@ -1,16 +1,12 @@
 """Sign-in cards on paper: a card with its QR code, and the PIN on a slip to be torn off."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 import segno
 
 from hub.catalogue import text
 from office.kit.pdf import SANS, SERIF, A4PdfWriter
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from office.session.people.card_data import PrintedCard, Printing
+from office.session.people.card_data import PrintedCard, Printing
 
 WIDTH, HEIGHT = 85.6, 54.0  # a bank card's size: it fits every holder
 LEFT, TOP, GAP = 16.4, 13.5, 6.0

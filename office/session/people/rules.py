@@ -3,7 +3,8 @@
 A remote room is a room elsewhere that joins the hall by video.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Mapping, Sequence
+from typing import NamedTuple
 
 from hub.auth.rights import ATTENDING, LEADING
 from hub.meeting.conditions import MAX_TITLE_LENGTH
@@ -12,13 +13,9 @@ from hub.meeting.sitting import names
 from hub.meeting.sitting.discussion import roles_anywhere
 from hub.meeting.sitting.home import HOME
 from hub.meeting.sitting.membership import STAFF
+from hub.meeting.state.meeting import Meeting, Room
 from hub.web.typed_text import within
 from office.accounts.lookup import find_by_seat
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from hub.meeting.state.meeting import Meeting, Room
 
 GIVEN = (
     Role.DELEGATE,

@@ -1,6 +1,6 @@
 """The pages of a session's people: the list, one person, the end of a mandate."""
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.catalogue import text
@@ -8,9 +8,10 @@ from hub.errors import UserError
 from hub.meeting.base import HUB_ACTOR, CommandContext
 from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import Stage
-from hub.meeting.people import Role
+from hub.meeting.people import Person, Role
 from hub.meeting.sitting.membership import STAFF, AddPerson, ChangePerson, without_mandate
 from hub.meeting.sitting.rooms import AppointPresiding
+from hub.web.requests import PageRequest
 from office.kit.doubles import check_new_name
 from office.kit.fingerprints import fingerprint_of
 from office.kit.hooks import Slot
@@ -28,12 +29,6 @@ from office.session.access import (
 from office.session.clerks import office_clerks, with_role
 from office.session.people import rules
 from office.session.start.rules import has_card_and_pin
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.meeting.people import Person
-    from hub.web.requests import PageRequest
 
 
 def people(request: PageRequest) -> Response:

@@ -4,26 +4,20 @@ Questioning (chất vấn) is the part of a session in which delegates question 
 is a question handed in in writing, and a promise is a commitment made in an answer.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 
 from hub.catalogue import text
-from hub.meeting.questioning.question_report import report
+from hub.meeting.questioning.question_report import Report, ReportedQuestion, report
 from hub.meeting.rules.day_count import day_of
 from hub.meeting.sitting.namesakes import told_apart
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.question_state import Promise, Question
 from hub.web.rendering import format_timestamp
+from office.kit.hooks import PromiseResults
 from office.kit.rendering import format_iso_date
-from office.official.document import Paragraph, Printout, Style, Table, fact_lines
+from office.official.document import Block, Paragraph, Printout, Style, Table, fact_lines
 from office.session.paper.closed_business import filtered_report
 from office.session.paper.sheets import PrintRequest, blank
-
-if TYPE_CHECKING:
-    from hub.meeting.questioning.question_report import Report, ReportedQuestion
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.question_state import Promise, Question
-    from office.kit.hooks import PromiseResults
-    from office.official.document import Block
 
 KEY = "questioning"
 FIGURES = ("groups", "forms", "asked", "aloud", "received", "owed", "overdue", "promises")

@@ -5,9 +5,10 @@ chosen for it, and sorting a question assigns it to a group. `ticked` has the va
 checkboxes.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Mapping
 
 from hub.errors import NotFound, UserError
+from hub.meeting.base import Command
 from hub.meeting.questioning.office_holders import ListOfficeHolder, UnlistOfficeHolder
 from hub.meeting.questioning.promises import RewordPromise, WithdrawPromise
 from hub.meeting.questioning.question_groups import AdoptGroups, DropGroup, ProposeGroup
@@ -16,13 +17,8 @@ from hub.meeting.questioning.written_answers import DeferAnswer, DeliverQuestion
 from hub.meeting.state.question_state import InWriting
 from office.kit.formats import to_iso_date
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
-    from hub.meeting.base import Command
-
-    Form = Mapping[str, str]
-    Ticked = Mapping[str, list[str]]
+type Form = Mapping[str, str]
+type Ticked = Mapping[str, list[str]]
 
 
 def _list_holder(form: Form, ticked: Ticked) -> Command:

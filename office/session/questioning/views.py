@@ -6,13 +6,14 @@ commitment made in an answer.
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
 
 from sqlalchemy.exc import SQLAlchemyError
+from starlette.responses import Response
 
 from db.engine import write
 from hub.auth.audit import AuditAction, record_audit
 from hub.errors import NotFound, UserError
+from hub.meeting.base import Command
 from hub.meeting.kinds import ItemKind, ItemStage
 from hub.meeting.public_record import public_record
 from hub.meeting.questioning.office_holders import ListOfficeHolder
@@ -24,27 +25,22 @@ from hub.meeting.questioning.written_answers import SETTLED, ReceiveAnswer
 from hub.meeting.rules.day_count import day_of, read_day
 from hub.meeting.sitting.names import sort_key
 from hub.meeting.sitting.namesakes import told_apart
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.question_state import GroupStage, InWriting, OfficeHolder, QuestionStage
 from hub.meeting.votes.effective_results import results_of
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines
 from office.kit.doubles import ask_if_listed, wording
 from office.kit.hooks import PromiseResults, Slot
 from office.kit.registry import active_slices, load_sections
 from office.kit.rendering import render
+from office.official.document import Printout
 from office.session.access import SessionContext, get_session, require_unchanged, run_commands
 from office.session.membership.following import refuse_former_holder
 from office.session.paper.sheets import PrintRequest
 from office.session.paper.views import includes_closed, render_printout, send_pdf
 from office.session.questioning.paper import FIGURES, KEY, form_day, name_of, paper, result, who
 from office.session.questioning.rules import parse_command
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
-    from hub.web.requests import PageRequest
-    from office.official.document import Printout
 
 FIELDS = 60
 

@@ -8,7 +8,6 @@ one constituency.
 import re
 from collections import Counter
 from itertools import count
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
@@ -19,7 +18,7 @@ from office.kit.tables.words import normalize_text
 from office.session.reading.build_agenda import agenda_of, resolutions_of, sittings_of
 from office.session.reading.build_questioning import issue_groups_of, office_holders_of
 from office.session.reading.contact_cells import read_contact
-from office.session.reading.draft import SessionDraft
+from office.session.reading.draft import Entries, SessionDraft, Tables
 from office.session.reading.headings import choose
 from office.session.reading.plan import (
     DelegateGroup,
@@ -32,9 +31,6 @@ from office.session.reading.plan import (
     RemoteRoom,
 )
 from office.session.reading.posts import roles_of
-
-if TYPE_CHECKING:
-    from office.session.reading.draft import Entries, Tables
 
 
 def draft_of(tables: Tables) -> SessionDraft:

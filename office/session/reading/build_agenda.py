@@ -5,22 +5,20 @@
 """
 
 import re
-from datetime import datetime, timedelta
+from datetime import date, datetime, time, timedelta
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
 from hub.meeting.kinds import ItemKind
 from office.kit.tables.cells import abbreviate_value
+from office.kit.tables.rows import Row
 from office.kit.tables.words import normalize_text, search_words
 from office.kit.text import capfirst
 from office.session.reading.headings import choose, guess_item_kind
 from office.session.reading.plan import PlannedItem, PlannedResolution, PlannedSitting
 
 if TYPE_CHECKING:
-    from datetime import date, time
-
-    from office.kit.tables.rows import Row
     from office.session.reading.draft import Entries, Tables
 
 # "B1 - sáng 09/07": the sitting's own id, then what it is called.

@@ -5,20 +5,24 @@ is a topic chosen for it. `row.report` notes a problem for the import's preview.
 """
 
 import re
+from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import ItemKind
 from hub.meeting.state.question_state import MOST_RESPONDENTS
+from office.kit.tables.rows import Row
 from office.kit.tables.words import normalize_text
-from office.session.reading.plan import PlannedHolder, PlannedIssueGroup
+from office.session.reading.plan import (
+    PlannedDelegate,
+    PlannedHolder,
+    PlannedIssueGroup,
+    PlannedItem,
+    PlannedPerson,
+)
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from office.kit.tables.rows import Row
     from office.session.reading.draft import Entries, Tables
-    from office.session.reading.plan import PlannedDelegate, PlannedItem, PlannedPerson
 
 
 @dataclass(frozen=True)

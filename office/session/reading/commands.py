@@ -4,35 +4,30 @@ A `SessionPlan` is the session as its files state it. The functions here convert
 kind each, to those of the hub (the server that runs sittings).
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
+from datetime import date, time
 
 from hub.catalogue import text
 from hub.meeting.base import HALL
-from hub.meeting.kinds import ItemKind
+from hub.meeting.kinds import ItemKind, Mark
 from hub.meeting.people import Group, Person, Role, Sex
 from hub.meeting.rules.settings import USUAL_SETTINGS
 from hub.meeting.sitting.session import Plan
-from hub.meeting.state.meeting import Item, Room, Session, Sitting
+from hub.meeting.state.meeting import Item, Room, SeatPlan, Session, Sitting
 from hub.meeting.state.question_state import IssueGroup, OfficeHolder
-from office.session.reading.plan import DelegateRole, PlannedDelegate
+from office.session.reading.plan import (
+    DelegateRole,
+    DiscussionGroup,
+    PlannedDelegate,
+    PlannedHolder,
+    PlannedIssueGroup,
+    PlannedItem,
+    PlannedPerson,
+    PlannedSession,
+    PlannedSitting,
+    SessionPlan,
+)
 from office.session.reading.seat_plan import assign_seats, generate_plan
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import date, time
-
-    from hub.meeting.kinds import Mark
-    from hub.meeting.state.meeting import SeatPlan
-    from office.session.reading.plan import (
-        DiscussionGroup,
-        PlannedHolder,
-        PlannedIssueGroup,
-        PlannedItem,
-        PlannedPerson,
-        PlannedSession,
-        PlannedSitting,
-        SessionPlan,
-    )
 
 _SEXES = {"Nam": Sex.MALE, "Nữ": Sex.FEMALE}
 _ROLES = {

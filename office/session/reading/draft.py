@@ -1,26 +1,23 @@
 """The records read from a session's files, each kept beside its row for reporting problems."""
 
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
 
-from office.session.reading.plan import SessionPlan
-
-if TYPE_CHECKING:
-    from office.kit.tables.findings import Findings
-    from office.kit.tables.rows import Row
-    from office.session.reading.plan import (
-        DelegateGroup,
-        DiscussionGroup,
-        PlannedDelegate,
-        PlannedHolder,
-        PlannedIssueGroup,
-        PlannedItem,
-        PlannedPerson,
-        PlannedResolution,
-        PlannedSession,
-        PlannedSitting,
-        RemoteRoom,
-    )
+from office.kit.tables.findings import Findings
+from office.kit.tables.rows import Row
+from office.session.reading.plan import (
+    DelegateGroup,
+    DiscussionGroup,
+    PlannedDelegate,
+    PlannedHolder,
+    PlannedIssueGroup,
+    PlannedItem,
+    PlannedPerson,
+    PlannedResolution,
+    PlannedSession,
+    PlannedSitting,
+    RemoteRoom,
+    SessionPlan,
+)
 
 type Entries[T] = list[tuple[Row, T]]
 

@@ -8,15 +8,12 @@ run is an item with a stated hour or length, and the items below it that have ne
 import re
 from datetime import date, time
 from itertools import groupby, pairwise
-from typing import TYPE_CHECKING
 
 from office.kit.tables.cells import as_date, as_minutes, as_time, format_value
 from office.kit.tables.findings import choices
+from office.kit.tables.rows import Row
 from office.kit.tables.times import NOON, extract_times, minutes_between
 from office.kit.tables.words import search_words
-
-if TYPE_CHECKING:
-    from office.kit.tables.rows import Row
 
 DAWN = time(6)  # no council sits before it: `1h30` is a length, or half past one
 

@@ -6,15 +6,12 @@ DELEGATES, PEOPLE (guests and staff), KEEP and SKIP.
 """
 
 import re
-from typing import TYPE_CHECKING
 
 from office.kit.tables.cells import as_flag
 from office.kit.tables.review import KEEP, SKIP
+from office.kit.tables.rows import Row
 from office.kit.tables.words import first_matching_key, search_words
 from office.session.reading.headings import WORDINGS, choose
-
-if TYPE_CHECKING:
-    from office.kit.tables.rows import Row
 
 DELEGATES, PEOPLE = LISTS = "delegates", "people"
 

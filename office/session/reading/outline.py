@@ -7,8 +7,8 @@ clerk on the preview; the first choice holds until they answer.
 """
 
 import re
-from typing import TYPE_CHECKING
 
+from office.kit.tables.blocks import Block
 from office.kit.tables.findings import choices
 from office.kit.tables.records import part_of
 from office.kit.tables.review import KEEP, SKIP
@@ -16,9 +16,6 @@ from office.kit.tables.rows import Cell, Row
 from office.kit.tables.times import extract_times, split_hours
 from office.kit.tables.words import COMMON, search_words, split_marker
 from office.session.reading.headings import WORDINGS, guess_item_kind
-
-if TYPE_CHECKING:
-    from office.kit.tables.blocks import Block
 
 TIMES = ("date", "sitting", "time", "start", "end", "minutes")
 DAY_NUMBER = "^ngày (làm việc |họp )?thứ|^ngày(?= \\d$)"

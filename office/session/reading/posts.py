@@ -5,16 +5,12 @@ is chair, "pho" vice, "hdnd" People's Council, "chu toa" presiding and "thu ky" 
 """
 
 import re
-from typing import TYPE_CHECKING
 
 from office.kit.tables.findings import literal_choice
+from office.kit.tables.rows import Row
 from office.kit.tables.words import normalize_text
 from office.session.reading.headings import WORDINGS, choose
-from office.session.reading.plan import DelegateRole
-
-if TYPE_CHECKING:
-    from office.kit.tables.rows import Row
-    from office.session.reading.plan import PlannedSession
+from office.session.reading.plan import DelegateRole, PlannedSession
 
 _LEVELS = ("tinh", "thanh pho", "quan", "huyen", "thi xa", "dac khu", "phuong", "thi tran", "xa")
 _COUNCIL = rf"hdnd(?: (?:cap )?(?P<level>{'|'.join(_LEVELS)})\b)?(?P<place>.*)"

@@ -1,20 +1,16 @@
 """Reads a session from a JSON file of the form `hdnd-session/1`."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
 import msgspec
 
+from office.kit.tables.findings import Findings
 from office.kit.tables.formats.charsets import unicode_text
 from office.kit.tables.problems import Problem, Unreadable
 from office.kit.tables.review import SKIP
 from office.kit.tables.rows import Cell, Row
 from office.session.reading import headings
 from office.session.reading.draft import TABLES, Tables
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from office.kit.tables.findings import Findings
 
 SCHEMA = "hdnd-session/1"
 UNKNOWN_LIMIT = 20

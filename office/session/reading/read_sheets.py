@@ -6,10 +6,13 @@ and questions for the import's preview. `row.why` is the reason why a row is lef
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
+from office.kit.tables.blocks import Block
 from office.kit.tables.cells import as_date
 from office.kit.tables.date_columns import resolve_date_order
+from office.kit.tables.findings import Findings
+from office.kit.tables.grid import Grid
 from office.kit.tables.problems import Problem
 from office.kit.tables.reader import read_tables
 from office.kit.tables.records import read_labelled_record
@@ -23,13 +26,6 @@ from office.session.reading.roster import read_roster
 from office.session.reading.timetable import Timetable, ask_swapped
 from office.session.reading.titles import parse_titles
 from office.session.reading.totals import check_totals
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from office.kit.tables.blocks import Block
-    from office.kit.tables.findings import Findings
-    from office.kit.tables.grid import Grid
 
 
 def read_sheets(grids: Iterable[Grid], findings: Findings) -> Tables:

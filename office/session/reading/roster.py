@@ -10,11 +10,12 @@ answer. `is_nobody` says that a text is not a person's name.
 import re
 from dataclasses import dataclass, replace
 from itertools import pairwise
-from typing import TYPE_CHECKING
 
+from office.kit.tables.blocks import Block
 from office.kit.tables.findings import choices
 from office.kit.tables.names import is_nobody, is_person
 from office.kit.tables.review import KEEP, SKIP
+from office.kit.tables.rows import Row
 from office.kit.tables.words import (
     first_matching_key,
     normalize_text,
@@ -32,10 +33,6 @@ from office.session.reading.roster_cells import (
     one_each,
 )
 from office.session.reading.totals import is_counted
-
-if TYPE_CHECKING:
-    from office.kit.tables.blocks import Block
-    from office.kit.tables.rows import Row
 
 _TELLING = ("id", "birth_year", "born", "delegation_no", "district", "seat", "sex")
 

@@ -7,7 +7,6 @@ left out, and `row.corrected` the cells that the clerk has retyped. `row.put` se
 
 import re
 from itertools import count
-from typing import TYPE_CHECKING
 
 from office.kit.tables.cells import as_date, as_flag, as_year
 from office.kit.tables.findings import choices, literal_choice
@@ -20,12 +19,9 @@ from office.kit.tables.names import (
     split_name,
 )
 from office.kit.tables.records import part_of
-from office.kit.tables.rows import Cell
+from office.kit.tables.rows import Cell, Row
 from office.kit.tables.words import COMMON, canonical_words, parse_numeral, search_words
 from office.session.reading.headings import choose
-
-if TYPE_CHECKING:
-    from office.kit.tables.rows import Row
 
 _PARTS = ("family", "middle", "given")
 _NUMBERED = (

@@ -4,26 +4,25 @@ A draft is the session as read from imported files, with each record beside its 
 """
 
 import re
+from collections.abc import Iterable
 from datetime import date, datetime, time, timedelta
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from hub.meeting.kinds import ItemKind
 from hub.meeting.people import Role
+from office.kit.tables.rows import Row
 from office.kit.tables.words import COMMON, normalize_text, search_words
-from office.session.reading.plan import DelegateRole
+from office.session.reading.plan import (
+    DelegateRole,
+    PlannedDelegate,
+    PlannedItem,
+    PlannedPerson,
+    PlannedSitting,
+)
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from office.kit.tables.rows import Row
     from office.session.reading.draft import Entries, SessionDraft
-    from office.session.reading.plan import (
-        PlannedDelegate,
-        PlannedItem,
-        PlannedPerson,
-        PlannedSitting,
-    )
 
 
 def check(draft: SessionDraft) -> None:

@@ -5,19 +5,14 @@ seat's id is its label, so that a delegate's `seat` names it.
 """
 
 import re
+from collections.abc import Iterable, Sequence
 from math import asin, cos, sin
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from hub.meeting.state.meeting import Seat, SeatPlan
-from office.session.reading.plan import DelegateRole, PlannedDelegate
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from office.session.reading.plan import RemoteRoom
+from office.session.reading.plan import DelegateRole, PlannedDelegate, RemoteRoom
 
 WIDTH = 700.0
 FLOOR, PRESIDIUM, SECRETARIES = "floor", "presidium", "secretaries"

@@ -2,22 +2,19 @@
 
 import io
 from datetime import date, time
-from typing import TYPE_CHECKING
 
 from openpyxl import Workbook
+from openpyxl.cell.cell import Cell, MergedCell
 from openpyxl.styles import Alignment, Border, Font, PatternFill, Side
 from openpyxl.utils import get_column_letter
 from openpyxl.worksheet.datavalidation import DataValidation
+from openpyxl.worksheet.worksheet import Worksheet
 
 from hub.catalogue import for_level, text
 from office.kit.council.profile import current_profile
 from office.session.reading.headings import SCHEMA, WORDINGS
 from office.session.reading.plan import PlannedSession, SessionPlan
 from office.session.reading.template_rows import EXAMPLES, rows_of
-
-if TYPE_CHECKING:
-    from openpyxl.cell.cell import Cell, MergedCell
-    from openpyxl.worksheet.worksheet import Worksheet
 
 HEADINGS_ROW = 5
 LAST_ROW = 400

@@ -1,14 +1,11 @@
 """What stands in the rows of a session's workbook: its records, or one example of each."""
 
 from datetime import date, time
-from typing import TYPE_CHECKING
 
 from msgspec.structs import asdict
 
 from office.session.reading.headings import WORDINGS
-
-if TYPE_CHECKING:
-    from office.session.reading.plan import SessionPlan
+from office.session.reading.plan import SessionPlan
 
 SheetRow = dict[str, object]
 

@@ -8,19 +8,16 @@ evening. `put_question` asks the clerk on the preview; the first choice holds un
 import dataclasses
 import re
 from datetime import date, time, timedelta
-from typing import TYPE_CHECKING
 
+from office.kit.tables.blocks import Block
 from office.kit.tables.cells import abbreviate_value, as_date, format_value
 from office.kit.tables.findings import literal_choice
+from office.kit.tables.rows import Row
 from office.kit.tables.times import LUNAR_DAY, ExtractedTimes, extract_times
 from office.kit.tables.words import canonical_words, parse_numeral, search_words, split_marker
 from office.session.reading.hours import on_twelve_hours, read_hours
 from office.session.reading.outline import DAY_NUMBER, tells_time
 from office.session.reading.titles import dates_paper, days_in
-
-if TYPE_CHECKING:
-    from office.kit.tables.blocks import Block
-    from office.kit.tables.rows import Row
 
 PARTS = ("sáng", "chiều", "tối")
 _BEFORE_DAY = re.compile(r"^.*, (?=sáng|chiều)|^chương trình( làm việc)?\W*", re.I)

@@ -1,17 +1,14 @@
 """What the title lines above a table say of the session: council, number, term and days."""
 
 import re
+from collections.abc import Sequence
 from datetime import date
 from itertools import takewhile
-from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from office.kit.tables.times import HOUR, LUNAR_DATE, ExtractedTimes, extract_times, in_figures
 from office.kit.tables.words import is_dateline, parse_numeral, search_words
 from office.official.texts import session_ordinal
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
 
 TitleFacts = dict[str, str | int | date]
 

@@ -6,14 +6,11 @@ one that states a sum, and empty for an ordinary record.
 
 import re
 from collections import Counter
-from typing import TYPE_CHECKING
 
+from office.kit.tables.blocks import Block
 from office.kit.tables.findings import choices
+from office.kit.tables.rows import Row
 from office.kit.tables.words import search_words
-
-if TYPE_CHECKING:
-    from office.kit.tables.blocks import Block
-    from office.kit.tables.rows import Row
 
 
 def check_totals(blocks: list[Block]) -> None:

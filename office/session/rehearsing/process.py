@@ -7,22 +7,19 @@ the server process.
 import fcntl
 import os
 import re
+import subprocess
 import sys
 from contextlib import suppress
+from pathlib import Path
 from threading import Lock
-from typing import IO, TYPE_CHECKING
+from typing import IO
 
 import msgspec
 from msgspec import Struct
 
 from hub.errors import UserError
+from hub.settings import Settings
 from office.kit.processes import start_background
-
-if TYPE_CHECKING:
-    import subprocess
-    from pathlib import Path
-
-    from hub.settings import Settings
 
 LOG_FILE, ANSWER, REPORT = "told.txt", "answer.json", "report.pdf"
 _LINK = re.compile(r"https?://\S+/in/\S+")

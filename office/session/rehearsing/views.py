@@ -3,8 +3,6 @@
 A rehearsal is a simulated sitting that tests the hall's machine, network and tablets.
 """
 
-from typing import TYPE_CHECKING
-
 from starlette.responses import JSONResponse, Response
 
 from db.engine import write
@@ -14,13 +12,11 @@ from hub.errors import NotFound, UserError
 from hub.meeting.kinds import Stage
 from hub.web.links import qr_data_uri
 from hub.web.rehearsal import MAX_TABLETS
+from hub.web.requests import PageRequest
 from office.kit.download import download
 from office.kit.navigation import has_own_machine
 from office.kit.rendering import render
 from office.session.rehearsing.process import REPORT, Rehearsals, folder_of
-
-if TYPE_CHECKING:
-    from hub.web.requests import PageRequest
 
 PATH = "/office/rehearsal"
 PORT, PORTS = 8100, (1024, 65_535)

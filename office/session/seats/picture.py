@@ -1,18 +1,13 @@
 """The hall's plan as a picture: every seat, who sits there, and what is still free."""
 
+from collections.abc import Iterable, Sequence
 from math import hypot
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
 from hub.meeting.people import Person
 from hub.meeting.sitting.names import given
-from hub.meeting.state.meeting import Seat
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from hub.meeting.state.meeting import SeatPlan
+from hub.meeting.state.meeting import Seat, SeatPlan
 
 PITCH = 31.0  # nearest seats are drawn this far apart; a seat is 26 wide
 MARGIN = 24.0

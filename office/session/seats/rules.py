@@ -1,24 +1,17 @@
 """Who sits where: seats given, exchanged, and a plan made for everybody."""
 
-from typing import TYPE_CHECKING
-
 import msgspec
 from msgspec.structs import replace
 
 from hub.errors import UserError
 from hub.meeting.base import HALL
-from hub.meeting.people import Role
+from hub.meeting.people import Person, Role
 from hub.meeting.sitting.membership import ChangePerson
 from hub.meeting.sitting.rooms import refuse_wrong_seats
-from hub.meeting.state.meeting import SeatPlan
+from hub.meeting.state.meeting import Meeting, SeatPlan
 from office.kit.tables.formats.charsets import unicode_text
 from office.session.reading.plan import DelegateRole, PlannedDelegate, RemoteRoom
-from office.session.reading.seat_plan import assign_seats, generate_plan
-
-if TYPE_CHECKING:
-    from hub.meeting.people import Person
-    from hub.meeting.state.meeting import Meeting
-    from office.session.reading.seat_plan import HallPlan
+from office.session.reading.seat_plan import HallPlan, assign_seats, generate_plan
 
 LONGEST = 40
 

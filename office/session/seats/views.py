@@ -1,23 +1,19 @@
 """The pages of the hall's plan: the picture, one seat at a time, and another plan from a file."""
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.meeting.sitting import names
 from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.sitting.rooms import ChangeSeats
 from hub.meeting.state.meeting import SeatPlan
+from hub.web.requests import PageRequest
 from office.kit.fingerprints import fingerprint_of
 from office.kit.parsed_uploads import ParsedUploads
 from office.kit.rendering import paper_mark, render
 from office.session.access import SessionContext, get_session, require_unchanged, run_commands
 from office.session.seats import rules
 from office.session.seats.picture import picture_of
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 
 class SeatPages:

@@ -1,17 +1,13 @@
 """The settings as the office reads them: in groups, each with its bounds, default and law."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
 from msgspec import Struct
 
 from hub.errors import UserError
 from hub.meeting.rules.setting_table import BY_KEY, Setting, Value, refuse_wrong_setting
+from hub.meeting.rules.settings import Settings
 from office.kit.formats import format_duration, parse_days_off
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from hub.meeting.rules.settings import Settings
 
 GROUPS: dict[str, tuple[str, ...]] = {
     "common": (

@@ -1,6 +1,6 @@
 """The rules by which votes pass, as the office reads and writes them."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
 from msgspec import Struct
 
@@ -16,14 +16,10 @@ from hub.meeting.rules.thresholds import (
     needed,
     rules_of,
 )
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Rule
 from hub.web.typed_text import within
 from office.kit.formats import parse_id, to_iso_date
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from hub.meeting.state.meeting import Meeting
 
 NAME, CITATION = 200, 500
 MOST = 1000

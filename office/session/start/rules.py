@@ -4,28 +4,24 @@ Each step is one line of the session's checklist. The desk is the console from w
 the sitting, and the displays are the hall's screens.
 """
 
+from collections.abc import Collection, Iterable, Mapping
 from datetime import date, datetime, time
-from typing import TYPE_CHECKING
 from urllib.parse import quote
 
 from msgspec import Struct
 
+from hub.auth.accounts import Account
 from hub.auth.rights import ATTENDING
 from hub.meeting.base import HALL
 from hub.meeting.kinds import ItemKind, Stage
 from hub.meeting.people import Role
 from hub.meeting.sitting.attendance import suspended_delegates
 from hub.meeting.sitting.discussion import group_rooms, groups_places
+from hub.meeting.sitting.outline import Outline
+from hub.meeting.state.meeting import Meeting
 from office.kit.hooks import ChecklistItem, Phase
 from office.session.agenda import agenda_items
 from office.session.details.rules import sittings_outside
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping
-
-    from hub.auth.accounts import Account
-    from hub.meeting.sitting.outline import Outline
-    from hub.meeting.state.meeting import Meeting
 
 
 class Step(Struct, frozen=True):

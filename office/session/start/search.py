@@ -1,25 +1,21 @@
 """Offers sessions, meetings and agenda items to search, without loading any past session."""
 
+from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING
 from urllib.parse import quote
 
 from hub.catalogue import text
 from hub.meeting.kinds import ItemStage
 from hub.meeting.people import Role
 from hub.meeting.sitting.terms import distinct_names
+from hub.meeting.state.meeting import Item
+from hub.web.requests import PageRequest
 from office.kit.rendering import format_iso_date
 from office.kit.roles import OFFICE
 from office.kit.search.sources import Hit, joined
 from office.session.access import get_next_session, roles_by_session
 from office.session.details.views import item_keepers
 from office.session.start.rules import day_and_hour
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.meeting.state.meeting import Item
-    from hub.web.requests import PageRequest
 
 
 def sessions(request: PageRequest) -> Iterator[Hit]:

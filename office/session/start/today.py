@@ -4,13 +4,14 @@ A step is one line of the checklist for preparing the session.
 """
 
 from collections import Counter
+from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.meeting.agenda.next_items import items_as_shown
 from hub.meeting.kinds import Stage
+from hub.web.requests import PageRequest
 from office.kit.formats import format_weekday
 from office.kit.roles import OFFICE, ORGANIZERS
 from office.kit.text import capfirst
@@ -18,11 +19,6 @@ from office.kit.today import Panel, Todo
 from office.session.access import SessionContext, get_next_session
 from office.session.start.checklist import item_of, steps_of
 from office.session.start.rules import Step, day_and_hour, is_preparing, needed_by
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.web.requests import PageRequest
 
 
 def today(request: PageRequest) -> Iterator[Todo | Panel]:

@@ -1,7 +1,8 @@
 """Every session, how it stands, and what to do next."""
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
+from hub.web.requests import PageRequest
 from office.kit.hooks import Slot
 from office.kit.registry import load_sections
 from office.kit.rendering import render
@@ -14,11 +15,6 @@ from office.session.access import (
 from office.session.details.views import may_correct_items
 from office.session.start.checklist import load_checklist
 from office.session.start.rules import by_year
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 LATEST = 12  # sessions that are shown unfolded; the others are folded by year
 

@@ -5,7 +5,7 @@ the number of which shares are taken, such as all delegates or the returned ball
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
 from msgspec import Struct
 
@@ -20,6 +20,7 @@ from hub.meeting.rules.outcomes import (
     Impossible,
     PercentBase,
     PersonOutcome,
+    Shares,
     VoteFigures,
     confidence_vote_outcome,
     rating_outcome,
@@ -27,13 +28,8 @@ from hub.meeting.rules.outcomes import (
     vote_outcome,
 )
 from hub.meeting.rules.thresholds import needed, rules_of
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Rule
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from hub.meeting.rules.outcomes import Shares
-    from hub.meeting.state.meeting import Meeting
 
 VOTE, RATING, CONFIDENCE_VOTE = "vote", "confidence_rating", "confidence_vote"
 # What is counted of each kind: the figures by the names of their fields on the form.

@@ -3,11 +3,11 @@
 import re
 from datetime import UTC, datetime, timedelta
 from functools import cached_property
-from typing import TYPE_CHECKING
 
 from cryptography import x509
 from cryptography.exceptions import UnsupportedAlgorithm
 from cryptography.hazmat.primitives.asymmetric import ec, padding, rsa
+from cryptography.hazmat.primitives.asymmetric.types import PrivateKeyTypes
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, pkcs12
 from cryptography.x509.oid import NameOID
@@ -15,9 +15,6 @@ from msgspec import Struct
 
 from hub.errors import UserError
 from office.signing.stamps import TEST_MARK
-
-if TYPE_CHECKING:
-    from cryptography.hazmat.primitives.asymmetric.types import PrivateKeyTypes
 
 NAME_BYTES = 64  # X.509 has no room for more
 PKCS12_START = re.compile(rb"\x30.{1,5}\x02\x01\x03", re.DOTALL)  # a sequence, then version 3

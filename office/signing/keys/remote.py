@@ -7,19 +7,18 @@ certificate must sign.
 
 import asyncio
 from base64 import b64encode
+from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct, structs
 
 from hub.errors import UserError
+from office.signing.stamps import Holder
 
 if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable
-
     from aiohttp import ClientSession
 
-    from office.signing.stamps import Holder
 
 SECONDS = 20
 CONFIRM_SECONDS = 45  # the service may ask on the signer's phone

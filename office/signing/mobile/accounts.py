@@ -4,20 +4,15 @@ An account's user id is a citizen number, so it is stored encrypted.
 """
 
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Engine, select
 
+from hub.auth.keys import Key
 from hub.errors import UserError
+from hub.settings import Settings
 from office.kit.files.encryption import key_for
 from office.signing.mobile.tables import accounts
-
-if TYPE_CHECKING:
-    from sqlalchemy import Engine
-
-    from hub.auth.keys import Key
-    from hub.settings import Settings
 
 
 class Account(Struct, frozen=True):

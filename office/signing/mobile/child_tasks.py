@@ -5,13 +5,10 @@ trusted and meant for signing. The holder is the person or body whose certificat
 """
 
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from hub.errors import UserError
-
-if TYPE_CHECKING:
-    from office.signing.child_tasks import Occasion
-    from office.signing.mobile.services import Credential
+from office.signing.child_tasks import Occasion
+from office.signing.mobile.services import Credential
 
 
 def choose_credential(listed: list[Credential], occasion: Occasion) -> tuple[Credential, bool]:

@@ -1,18 +1,14 @@
 """Opens VNPT SmartCA or Viettel MySign, and declares both for the administrator's page."""
 
 from functools import partial
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Engine
 
 from hub.errors import UserError
+from hub.settings import Settings
 from office.kit.connections import ServiceConnection
 from office.signing.mobile.accounts import read_accounts
-from office.signing.mobile.services import NAMES, clean_user_id, is_set_up
-
-if TYPE_CHECKING:
-    from sqlalchemy import Engine
-
-    from hub.settings import Settings
-    from office.signing.mobile.services import Service
+from office.signing.mobile.services import NAMES, Service, clean_user_id, is_set_up
 
 
 def open_service(name: str, settings: Settings, user_id: str) -> Service:

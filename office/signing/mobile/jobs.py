@@ -8,13 +8,13 @@ allotment is the number and date that a paper gets when it is issued.
 """
 
 import secrets
+from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import cached_property
 from hashlib import sha256
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, convert, msgpack, structs
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.engine import write
 from hub.auth.audit import ActingUser
@@ -22,7 +22,7 @@ from hub.clock import machine_time
 from hub.errors import UserError
 from hub.meeting.base import SECOND
 from office.kit.connections import ServiceError, recording
-from office.kit.jobs import JobKind
+from office.kit.jobs import Job, JobKind, Outcome
 from office.kit.jobs.queue import queue_time, run_again
 from office.kit.notices import notify
 from office.kit.processes import apart
@@ -41,18 +41,11 @@ from office.signing.connections import recording_use
 from office.signing.mobile import store
 from office.signing.mobile.accounts import decrypt
 from office.signing.mobile.connections import open_service
+from office.signing.mobile.services import Service
 from office.signing.mobile.store import CLEARED, PATH, BatchKey, dump_error, label_of
 from office.signing.mobile.tables import BatchItem, ItemState, Phase, PhoneBatch, batches, items
 from office.signing.operations import TRIES, Signing, SigningStep
 from office.signing.stamps import Holder, issuing_stamps
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from office.kit.jobs import Job, Outcome
-    from office.signing.mobile.services import Service
 
 POLL_INTERVAL = 3 * SECOND
 RETRY_INTERVAL = 10 * SECOND

@@ -5,21 +5,18 @@ names one document in a request.
 """
 
 from base64 import b64encode
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from time import monotonic
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import Annotated, Any
 
 from msgspec import Meta, Struct
 
 from hub.errors import UserError
+from hub.settings import Settings
 from office.kit.connections import ServiceError, http
 from office.signing.mobile import services
 from office.signing.mobile.services import UNLIMITED, Credential, decode_base64
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from hub.settings import Settings
 
 SHA256 = "2.16.840.1.101.3.4.2.1"
 RSA = "1.2.840.113549.1.1.1"

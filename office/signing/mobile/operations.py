@@ -7,14 +7,14 @@ that the signer saw.
 """
 
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from msgspec import msgpack, to_builtins
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.engine import write
 from hub.auth.service import DAY
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.connections import ServiceError, current_settings, record_error, record_success
 from office.kit.formats import parse_id
 from office.kit.jobs import enqueue
@@ -30,15 +30,9 @@ from office.signing.mobile.jobs import SIGN, SignArgs, expected_confirmations
 from office.signing.mobile.services import Credential, clean_user_id, offered
 from office.signing.mobile.store import PATH, BatchKey, dump_error
 from office.signing.mobile.tables import ItemState, Phase, accounts, batches, items
-from office.signing.papers import edition_of, holder_of
+from office.signing.papers import SignablePaper, edition_of, holder_of
 from office.signing.recorded import authorized_certificate
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.signing.papers import SignablePaper
-    from office.signing.stamps import Holder
+from office.signing.stamps import Holder
 
 RETENTION = 30 * DAY
 

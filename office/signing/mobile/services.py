@@ -2,16 +2,13 @@
 
 import re
 from base64 import b64decode
-from typing import TYPE_CHECKING, Protocol
+from collections.abc import Mapping, Sequence
+from typing import Protocol
 
 from msgspec import Struct
 
 from hub.errors import UserError
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from hub.settings import Settings
+from hub.settings import Settings
 
 NAMES = {"smartca": "VNPT SmartCA", "mysign": "Viettel MySign"}
 TIMEOUT = 20.0

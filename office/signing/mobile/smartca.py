@@ -4,21 +4,18 @@ It implements `services.Service`. A credential is one of the signer's keys at th
 names one document in a request.
 """
 
+from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import quote
 from uuid import uuid4
 
 from msgspec import Struct
 
+from hub.settings import Settings
 from office.kit.connections import http
 from office.signing.mobile import services
 from office.signing.mobile.services import Credential, decode_base64
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from hub.settings import Settings
 
 REASONS = {401: "mobile.unknown_account", 403: "mobile.certificate_unusable"}
 

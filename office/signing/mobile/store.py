@@ -3,10 +3,10 @@
 A batch is the papers that one signer signs through a phone in one go; an item is one of them.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.errors import UserError
 from office.kit.database.records import fetch_all, fetch_first
@@ -15,9 +15,6 @@ from office.signing.mobile.tables import BatchItem, ItemState, Phase, PhoneBatch
 from office.signing.papers import PATH as SIGNING
 from office.signing.stamps import SigningCertificate
 from office.signing.tables import certificates
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
 
 PATH = f"{SIGNING}/phone"
 CLEARED = {"progress": None, "digest": None, "signature": None}

@@ -4,15 +4,17 @@ The accounts are at a service for signing by phone. A batch is the papers that o
 through a phone in one go; an item is one of them.
 """
 
+from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from db.engine import write
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.meeting.kinds import Mark
+from hub.web.requests import PageRequest
 from hub.web.users import known_outlines
 from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
@@ -30,14 +32,6 @@ from office.signing.mobile.store import PATH
 from office.signing.mobile.tables import Phase, PhoneBatch, accounts, batches
 from office.signing.papers import ISSUERS, papers
 from office.signing.stamps import Holder
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 RECENT = 10
 

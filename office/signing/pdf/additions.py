@@ -6,31 +6,25 @@ fields that are reserved for the signers, the number, the date and the seal. Pro
 authorities' answers that a certificate is not revoked.
 """
 
+from collections.abc import Collection, Sequence
 from io import BytesIO
 from itertools import groupby
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from pyhanko.pdf_utils.reader import PdfFileReader
 from pyhanko.sign.fields import MDPPerm, enumerate_sig_fields
 
 from hub.errors import UserError
-from office.official.document import DATE_FIELD, NUMBER_FIELD, SEAL_FIELD
-from office.signing.child_tasks import AddedSignatures, OutsideSignatures
+from hub.settings import Settings
+from office.official.document import DATE_FIELD, NUMBER_FIELD, SEAL_FIELD, Signer
+from office.signing.child_tasks import AddedSignatures, Occasion, OutsideSignatures
 from office.signing.pdf.certificates import MAX_CHAIN, name_in, presented, require_fit
 from office.signing.pdf.inspection import examine
 from office.signing.pdf.pades import with_proofs
 from office.signing.pdf.revisions import Revisions
 from office.signing.pdf.structure import annotations_of, area_of, overlaps, pages_in, widgets_of
 from office.signing.report import DAMAGE
-from office.signing.stamps import Holder, Look
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
-
-    from hub.settings import Settings
-    from office.official.document import Signer
-    from office.signing.child_tasks import Occasion
-    from office.signing.stamps import Stamp
+from office.signing.stamps import Holder, Look, Stamp
 
 MAX_ADDED_BYTES = 8 * 2**20
 

@@ -1,6 +1,8 @@
 """Accepts two older forms of cryptography that genuine government papers use."""
 
 import hashlib
+from collections.abc import Iterable
+from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
 from cryptography.exceptions import InvalidSignature
@@ -17,9 +19,6 @@ from pyhanko_certvalidator.sig_validate import (
 )
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-    from datetime import datetime
-
     from asn1crypto import x509
 
 SHA256_WITHOUT_NULL = bytes.fromhex("302f300b06096086480165030402010420")

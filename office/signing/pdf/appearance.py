@@ -3,10 +3,12 @@
 PDF/A-1 has no transparency, so a picture is a stencil: ink where it is dark, nothing elsewhere.
 """
 
+from collections.abc import Sequence
 from datetime import date, datetime
 from io import BytesIO
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
+from asn1crypto.x509 import Certificate
 from fpdf.enums import DocumentCompliance
 from PIL import Image
 from pyhanko.pdf_utils import generic
@@ -17,11 +19,6 @@ from office.kit.pdf import A4PdfWriter
 from office.official.texts import dated
 from office.signing.pdf.certificates import is_test, name_in
 from office.signing.stamps import TEST_MARK, Look, Stamp
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from asn1crypto.x509 import Certificate
 
 Box = tuple[float, float, float, float]  # left, top, width, height, in millimetres
 Line = tuple[str, bool]  # and whether it is bold

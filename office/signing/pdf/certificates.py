@@ -6,9 +6,11 @@ The trusted authorities are those whose certificates the operator has put into t
 
 import asyncio
 import re
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from datetime import UTC, datetime, timedelta
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 from asn1crypto import pem, x509
 from pyhanko_certvalidator import CertificateValidator, ValidationContext
@@ -17,15 +19,9 @@ from pyhanko_certvalidator.errors import PathError, RevokedError, ValidationErro
 from hub.errors import UserError
 from hub.meeting.rules.day_count import HALL_ZONE
 from hub.meeting.sitting.names import fold
+from hub.settings import Settings
 from office.signing.pdf.algorithms import CertificatePolicy, SignatureValidator
-from office.signing.stamps import TEST_MARK, SigningCertificate
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-    from pathlib import Path
-
-    from hub.settings import Settings
-    from office.signing.stamps import Holder
+from office.signing.stamps import TEST_MARK, Holder, SigningCertificate
 
 SIGNING_USES = {"digital_signature", "non_repudiation"}
 CLOCKS_DIFFER = timedelta(minutes=2)

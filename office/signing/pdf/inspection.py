@@ -5,8 +5,9 @@ since a signature.
 """
 
 import asyncio
+from datetime import datetime
 from io import BytesIO
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from pyhanko.pdf_utils.reader import PdfFileReader
 from pyhanko.sign.ades.report import AdESFailure, AdESIndeterminate
@@ -22,6 +23,7 @@ from pyhanko_certvalidator import ValidationContext
 from pyhanko_certvalidator.policy_decl import DEFAULT_WEAK_HASH_ALGOS
 
 from hub.meeting.rules.day_count import HALL_ZONE
+from hub.settings import Settings
 from office.signing.pdf.certificates import SIGNING_USES, is_test, missing_issuer, name_in, trust_of
 from office.signing.pdf.revisions import Revisions
 from office.signing.pdf.structure import (
@@ -31,11 +33,6 @@ from office.signing.pdf.structure import (
     page_count,
 )
 from office.signing.report import HARMLESS, Report, Signature, Since, Trust, Verdict, verdict_on
-
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from hub.settings import Settings
 
 MOST_SIGNATURES = 50
 USES = KeyUsageConstraints(key_usage=SIGNING_USES)

@@ -7,11 +7,13 @@ Proofs are the authorities' answers that a certificate is not revoked.
 
 import asyncio
 import hashlib
+from collections.abc import Callable, Sequence
 from io import BytesIO
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from aiohttp import ClientError, ClientSession
 from asn1crypto import cms
+from asn1crypto.x509 import Certificate
 from pyhanko.pdf_utils.incremental_writer import IncrementalPdfFileWriter
 from pyhanko.pdf_utils.misc import PdfError
 from pyhanko.sign.fields import SigSeedSubFilter
@@ -29,18 +31,12 @@ from pyhanko_certvalidator.registry import SimpleCertificateStore
 
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.settings import Settings
 from office.signing.child_tasks import PreparedSignature
 from office.signing.keys.file import trial_key
 from office.signing.pdf.appearance import draw_into
 from office.signing.pdf.certificates import is_test, load_chain, name_in, path_of, trust_of
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
-    from asn1crypto.x509 import Certificate
-
-    from hub.settings import Settings
-    from office.signing.stamps import Stamp
+from office.signing.stamps import Stamp
 
 DIGEST = "sha256"
 SECONDS = 10  # for each answer of a time or revocation server

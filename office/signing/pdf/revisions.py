@@ -5,7 +5,8 @@ field on a page. The result is a `Since`, which says whether only further signat
 the content may have changed.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterable
+from typing import Any
 
 from pyhanko.pdf_utils.generic import ArrayObject, IndirectObject
 from pyhanko.sign.diff_analysis import (
@@ -39,9 +40,6 @@ from office.signing.pdf.structure import (
     widgets_of,
 )
 from office.signing.report import HARMLESS, Since
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
 
 MAX_LATER_REVISIONS = 200
 MAX_PAGE_SHARE = 0.25  # a leader's signature or a seal takes about 0.05

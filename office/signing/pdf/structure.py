@@ -4,12 +4,10 @@ A widget is the annotation that draws a form field on a page.
 """
 
 import re
+from collections.abc import Iterator
 from contextlib import suppress
 from itertools import islice
-from typing import TYPE_CHECKING, Any
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
+from typing import Any
 
 MAX_OBJECTS = 50_000
 _HEX_STRING = re.compile(rb"<[^<>]*>")

@@ -7,20 +7,17 @@ import json
 import logging
 import re
 from base64 import b64decode, b64encode
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from datetime import datetime
 from io import BytesIO
+from ssl import SSLContext
 from threading import Thread
 from typing import TYPE_CHECKING, Any
 
-from websockets.sync.server import serve
+from websockets.sync.server import ServerConnection, serve
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-    from ssl import SSLContext
-
-    from websockets.sync.server import ServerConnection
-
     from office.signing.keys.file import FileKey
 
 LOCAL = r"https?://(127\.0\.0\.1|localhost)(:\d+)?"

@@ -7,6 +7,7 @@ grant for several signatures, which the page names in its later requests.
 import secrets
 import time
 from base64 import b64encode
+from collections.abc import Callable
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from threading import Lock
 from typing import TYPE_CHECKING, Annotated
@@ -18,8 +19,6 @@ from hub.errors import UserError
 from office.signing.pdf.certificates import name_in
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-
     from office.signing.token.device import Device
 
 HOST = "127.0.0.1"

@@ -1,7 +1,8 @@
 """A PKCS#11 token in this PC, through its maker's library."""
 
+from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pkcs11
 from asn1crypto import algos, x509
@@ -9,9 +10,6 @@ from pkcs11 import Attribute, KeyType, Mechanism, ObjectClass
 from pkcs11.util.ec import encode_ecdsa_signature
 
 from hub.errors import UserError
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 
 class Device:

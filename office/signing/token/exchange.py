@@ -8,10 +8,11 @@ that the signer saw.
 
 from base64 import b64encode
 from hashlib import sha256
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, structs
+from starlette.responses import Response
 
+from hub.web.requests import PageRequest
 from office.kit.connections import record_success
 from office.kit.parsed_uploads import ParsedUploads
 from office.kit.processes import apart
@@ -28,11 +29,6 @@ from office.signing.papers import PATH, edition_of, holder_of
 from office.signing.plugin.connection import PLUGIN
 from office.signing.recorded import authorized_certificate
 from office.signing.stamps import SigningCertificate
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 
 class SigningQueue(Struct, frozen=True):

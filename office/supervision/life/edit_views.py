@@ -6,16 +6,23 @@ dated step such as "issued", and a mark is its day and paper. A relation says th
 replaces, annuls, suspends or is based on another. An entered relation is stored as a link.
 """
 
+from collections.abc import Callable
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from sqlalchemy import Connection, Table
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.documents.access import reader_of
 from office.documents.pipeline.erasure import discard
 from office.kit.acts import run_idempotent, submission_key, undo_action
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.formats import parse_id
+from office.kit.forms import Form
 from office.kit.forms.views import render_form
 from office.kit.jobs import Retry
 from office.kit.shortcuts import or_404
@@ -32,16 +39,6 @@ from office.supervision.life.forms import EnteredForm, LinkForm, StageForm
 from office.supervision.life.stages import course_of
 from office.supervision.life.views import TABLES, file_of, load_life, open_stages
 from office.supervision.tables import Supervision, supervisions
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection, Table
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.forms import Form
 
 
 def resolution(request: PageRequest) -> Response:

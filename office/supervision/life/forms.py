@@ -6,8 +6,8 @@ a part of this one starts or ends on a day of its own.
 """
 
 import re
+from collections.abc import Mapping
 from datetime import date
-from typing import TYPE_CHECKING
 
 from hub.catalogue import text
 from hub.errors import UserError
@@ -28,12 +28,7 @@ from office.record.life.rules import (
     clash,
     objection,
 )
-from office.record.resolutions.effect import KINDS, name_in
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from office.record.resolutions.effect import Name
+from office.record.resolutions.effect import KINDS, Name, name_in
 
 _YEAR = re.compile("(19|20)[0-9]{2}")
 _AREA_OPENING = re.compile(r"^(?:chỉ )?(?:(?:trên|tại|ở) )?(?:địa bàn )?", re.IGNORECASE)

@@ -4,10 +4,11 @@ A `Life` is here a draft or proposal. Which acts amend or repeal which is loaded
 filter asks for a status.
 """
 
+from collections.abc import Mapping
+from datetime import date
 from functools import lru_cache
-from typing import TYPE_CHECKING
 
-from sqlalchemy import Text, cast, literal, select, true
+from sqlalchemy import Connection, Text, cast, literal, select, true
 
 from hub.catalogue import LANGUAGES, text
 from office.kit.act_numbers import ActNumber, find_numbers, read_number, spell_numbers
@@ -23,12 +24,6 @@ from office.record.resolutions.effect import Effects, load_history
 from office.record.resolutions.register import NUMBERED, IssuedResolution, load_issued
 from office.record.resolutions.store import KEPT
 from office.record.resolutions.tables import resolutions
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from datetime import date
-
-    from sqlalchemy import Connection
 
 COMING = "coming"  # the state of a draft or proposal
 APPLYING = "applying"  # a filter for what is in force, wholly or partly, or may be

@@ -5,23 +5,18 @@ is a paragraph or table, and a `Place` is an article, clause or point. A `Relati
 concerns such places, and `Force` says whether one is in force.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Sequence
 
 from msgspec import Struct
 
 from office.documents.compare.clauses import Place
-from office.library.acts import grounds_key
+from office.library.acts import Act, grounds_key
 from office.library.sections import Section, section_anchor
 from office.record.life.force import Force
 from office.record.life.relation import contains
 from office.record.life.rules import ENDED
 from office.record.resolutions.effect import Relation
 from office.record.resolutions.text.pieces import Piece, parse_blocks, units_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from office.library.acts import Act
 
 
 class MarkedPiece(Struct, frozen=True):

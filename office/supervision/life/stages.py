@@ -5,21 +5,23 @@ One with a `subject` was adopted in a recorded session. A stage is a dated step 
 "proposed" or "issued", and a `Mark` is its day and paper.
 """
 
+from collections.abc import Iterator, Mapping
 from datetime import date, timedelta
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Connection, func, select
 
 from hub.clock import localtime
-from office.documents.access import not_withheld, select_versions
+from office.documents.access import Reader, not_withheld, select_versions
 from office.documents.dossiers.paths import READ
 from office.documents.rules import Kind, State
 from office.documents.tables import documents, versions
 from office.kit.database.records import Record, fetch_all
+from office.library.acts import Act
 from office.outgoing.tables import deliveries, signers
 from office.record.life.draft_items import DRAFT_ITEM, DRAFTS_WITH_ITEMS
 from office.record.life.publication import adopted_on
+from office.record.life.queries import Life
 from office.record.life.rules import DRAFTS, DraftState, Stage
 from office.record.life.tables import drafts, stages
 from office.record.resolutions.register import UNDATED
@@ -28,16 +30,7 @@ from office.record.resolutions.tables import resolutions
 from office.tasks.store import COUNTED
 from office.tasks.tables import tasks
 
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from office.documents.access import Reader
-    from office.library.acts import Act
-    from office.record.life.queries import Life
-
-    Marks = Iterator[tuple[Stage, "Mark"]]
+type Marks = Iterator[tuple[Stage, Mark]]
 
 OF_KIND = {
     Kind.DRAFT_RESOLUTION: Stage.DRAFTED,

@@ -4,21 +4,17 @@ A relation says that one act amends, replaces, annuls, suspends or is based on a
 that act by its number.
 """
 
+from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.rights.groups import OFFICE
 from office.kit.today import Todo
 from office.outgoing.operations import State
 from office.record.life.renumbering import former_names, renumbered
 from office.record.life.rules import LIBRARY
 from office.record.resolutions.effect import Effects
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.web.requests import PageRequest
 
 
 def today(request: PageRequest) -> Iterator[Todo]:

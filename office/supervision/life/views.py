@@ -7,17 +7,20 @@ name a resolution or its article; only resolutions of recorded sessions have one
 """
 
 from collections import defaultdict
+from collections.abc import Mapping
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlencode
 
 from msgspec import convert
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Connection, func, select
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines
 from office.documents.access import reader_of
-from office.kit.acts import get_action_summary
+from office.kit.acts import ActionSummary, get_action_summary
 from office.kit.council.profile import module_on
 from office.kit.database.records import Record, fetch_all, fetch_first
 from office.kit.files.content import send_file
@@ -67,15 +70,6 @@ from office.tasks.links import list_link
 from office.tasks.rules import Source, Status
 from office.tasks.store import COUNTED, overdue
 from office.tasks.tables import Task, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import ColumnElement, Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.acts import ActionSummary
 
 TABLES = {entered: "resolution", stages: "stage", links: "relation"}
 SHOWN = 30  # tasks of one article; its figure opens all

@@ -4,21 +4,17 @@ On a field visit people take notes on their phones, often offline. Each device r
 notes are still `waiting` to be sent.
 """
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from collections.abc import Sequence
+from datetime import date
+from typing import Any, NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.clock import localtime
 from office.kit.database.records import fetch_all
 from office.supervision.visits.rules import DeviceState, device_state
 from office.supervision.visits.store import Visit, people_on
 from office.supervision.visits.tables import VisitDevice, devices
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import date
-
-    from sqlalchemy import Connection
 
 DEVICES = 20  # of one person on one visit; those heard of longest ago are forgotten
 

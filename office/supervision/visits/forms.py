@@ -1,10 +1,12 @@
 """The forms for the plan of a supervision's field visit, and for the text of its minutes."""
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from hub.web.requests import PageRequest
 from office.kit.forms import (
     CheckboxesField,
     Field,
@@ -17,15 +19,8 @@ from office.kit.forms import (
 from office.places.place_and_time import DayField, HourField, PlaceForm
 from office.supervision.permissions import delegation_of
 from office.supervision.visits.rules import State
+from office.supervision.visits.store import Visit
 from office.supervision.visits.tables import visits
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.supervision.visits.store import Visit
 
 
 def _key(member: Mapping[str, str]) -> str:

@@ -6,13 +6,15 @@ record is the visit's minutes; `closed_at` is the id of the last entry that they
 """
 
 import io
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from msgspec import Struct
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.web.users import Site
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.files.content import save_file
 from office.kit.files.quota import require_quota
@@ -21,14 +23,6 @@ from office.kit.jobs import Retry
 from office.kit.processes import apart
 from office.supervision.visits.rules import is_credible
 from office.supervision.visits.tables import FieldVisit, VisitEntry, entries
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.web.users import Site
-    from office.kit.changes import Change
 
 NOTE, PHOTO = "note", "photo"
 LONGEST = 4000

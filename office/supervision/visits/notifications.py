@@ -5,10 +5,11 @@ officials of the place visited. `visit.told` stores for each who was last notifi
 fingerprint of what they were told.
 """
 
-from typing import TYPE_CHECKING
+from sqlalchemy import Connection
 
 from hub.clock import localtime
 from hub.errors import UserError
+from office.kit.changes import Change
 from office.kit.fingerprints import fingerprint_of
 from office.kit.notices import notify
 from office.kit.rights.actors import people_in_units
@@ -18,11 +19,6 @@ from office.petitions.directory import Directory
 from office.supervision.visits.rules import State, sites_in
 from office.supervision.visits.store import OWN, Visit, people_on
 from office.supervision.visits.tables import visits
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 GOING, HOST = "going", "host"
 

@@ -4,12 +4,13 @@ A holder is a person whose device may hold unsent notes. An audience is either t
 visit or its host. The record is the visit's minutes.
 """
 
+from collections.abc import Sequence
 from datetime import date, timedelta
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines, entered_before_upgrade
 from office.kit.database.records import fetch_all
 from office.kit.formats import format_weekday
@@ -19,13 +20,6 @@ from office.supervision.visits.notes import NOTE, PHOTO
 from office.supervision.visits.rules import DeviceState, sites_in, status_of
 from office.supervision.visits.store import Visit
 from office.supervision.visits.tables import entries, visits
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
 
 
 class VisitView(Struct, frozen=True, kw_only=True):

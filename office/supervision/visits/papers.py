@@ -5,11 +5,16 @@ photo taken on a field visit. An entry's `site` is the spot where it was taken; 
 the running web application.
 """
 
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import NotFound
+from hub.web.requests import PageRequest
+from hub.web.users import Site
 from office.kit.download import download, make_file
 from office.kit.files.content import read_stored_file
 from office.kit.search.sources import joined
@@ -23,18 +28,10 @@ from office.supervision.issuers import OWN_SERIES, paper_issuer
 from office.supervision.rules import Kind
 from office.supervision.visits import notes
 from office.supervision.visits.rules import State, sites_in
+from office.supervision.visits.store import Visit
+from office.supervision.visits.tables import VisitEntry
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Iterator, Sequence
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from hub.web.users import Site
-    from office.supervision.visits.store import Visit
-    from office.supervision.visits.tables import VisitEntry
-
-    Say = Callable[..., str]
+type Say = Callable[..., str]
 
 PROGRAMME, RECORD = "chuong-trinh", "bien-ban"
 PHOTO_MM = 120  # two on a page

@@ -6,7 +6,7 @@ submits it.
 
 import re
 from functools import wraps
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec.structs import replace
 from starlette.responses import Response
@@ -14,6 +14,7 @@ from starlette.responses import Response
 from db.engine import write
 from hub.auth import accounts
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from hub.web.typed_text import within
 from hub.web.users import csrf_token
 from office.kit.acts import submission_key
@@ -26,6 +27,7 @@ from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.responses import json_errors, json_response
 from office.kit.rights import Policy
+from office.kit.slice import Handler
 from office.kit.tables.cells import tidy
 from office.supervision.permissions import READ
 from office.supervision.visits import notes, papers, store
@@ -34,10 +36,6 @@ from office.supervision.visits.notes import NOTE, PHOTO, SentEntry
 from office.supervision.visits.overview import build_visit_views
 from office.supervision.visits.store import OWN, Visit
 from office.supervision.visits.tables import visits
-
-if TYPE_CHECKING:
-    from hub.web.requests import PageRequest
-    from office.kit.slice import Handler
 
 _KEY, _NUMBER = re.compile(r"[0-9a-f]{1,40}"), re.compile(r"[0-9]{1,15}")
 MILLISECOND = 1000

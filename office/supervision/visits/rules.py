@@ -4,14 +4,11 @@ Members take notes on a field visit on their phones, often offline, and each dev
 it has not yet sent. The record is the visit's minutes.
 """
 
+from datetime import date
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING
 
 from hub.errors import UserError
 from office.kit.formats import parse_list
-
-if TYPE_CHECKING:
-    from datetime import date
 
 EARLIEST_DAYS = 30  # a device that dates a note earlier before the visit has a wrong clock
 

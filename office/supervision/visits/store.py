@@ -4,14 +4,18 @@ A supervision's delegation is the team that carries it out. A visit's record is 
 entry is a note or photo taken on it.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable, Sequence
+from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, Select, func, select
 
+from hub.auth.posts import Post
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
 from hub.meeting.people import Role
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
 from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.kit.rights import actor_of
@@ -20,15 +24,6 @@ from office.supervision import permissions
 from office.supervision.tables import supervisions
 from office.supervision.visits.rules import State, require_step
 from office.supervision.visits.tables import FieldVisit, devices, entries, visits
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
-    from sqlalchemy import Connection, Select
-
-    from hub.auth.posts import Post
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 PATH, OWN = f"{permissions.PATH}/visits", "/my/visits"
 # Most of a delegation are delegates without a post, who have no page in the office.

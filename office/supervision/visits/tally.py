@@ -1,18 +1,13 @@
 """Counts how many of a supervision's field visits were made, for the display of its progress."""
 
-from typing import TYPE_CHECKING
+from datetime import date
 
-from sqlalchemy import Select, func, select
+from sqlalchemy import Connection, Select, func, select
 
 from office.kit.council.cached_sql import cached_sql
 from office.supervision.rules import Tally
 from office.supervision.visits.rules import State
 from office.supervision.visits.tables import visits
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
 
 
 @cached_sql

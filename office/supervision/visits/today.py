@@ -3,10 +3,14 @@
 A visit's record is its minutes. A holder is a person whose device may hold unsent notes.
 """
 
+from collections.abc import Iterator
 from datetime import date, timedelta
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from sqlalchemy import Select
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.database.records import fetch_all
@@ -14,18 +18,10 @@ from office.kit.today import Todo
 from office.supervision.tables import supervisions
 from office.supervision.visits import store
 from office.supervision.visits.notifications import GOING, HOST
-from office.supervision.visits.overview import build_visit_views
+from office.supervision.visits.overview import VisitView, build_visit_views
 from office.supervision.visits.rules import DeviceState, State
 from office.supervision.visits.store import Visit
 from office.supervision.visits.tables import visits
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Select
-
-    from hub.web.requests import PageRequest
-    from office.supervision.visits.overview import VisitView
 
 AHEAD, BACK = timedelta(days=14), timedelta(days=90)
 

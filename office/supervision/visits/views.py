@@ -4,14 +4,16 @@ A visit is a field trip of a supervision's team, and its record is its minutes. 
 or photo taken on a field visit.
 """
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from msgspec.structs import replace
-from sqlalchemy import true
+from sqlalchemy import ColumnElement, Connection, true
+from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undo_action
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.files.attachments import Attachments
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form
@@ -25,13 +27,6 @@ from office.supervision.visits.overview import build_visit_views
 from office.supervision.visits.rules import State
 from office.supervision.visits.store import PATH, Visit
 from office.supervision.visits.tables import entries, visits
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 class _Topic(NamedTuple):

@@ -4,13 +4,16 @@ Its monthly and yearly reports list that work. A group is a group of delegates. 
 committee's verification report on a draft.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+from datetime import date
+from typing import Any
 
-from sqlalchemy import select, true
+from sqlalchemy import ColumnElement, Connection, Select, select, true
 
 from hub.clock import localtime
 from hub.meeting.kinds import ItemKind
 from hub.meeting.state.host_state import MeetingPurpose
+from hub.web.users import Site
 from office.documents.access import select_versions
 from office.documents.rules import Kind as FileKind
 from office.documents.rules import State as FileState
@@ -26,17 +29,8 @@ from office.record.life.draft_items import DRAFTS_WITH_ITEMS
 from office.supervision.rules import DELEGATE, STANDING_COMMITTEE, Kind
 from office.supervision.tables import members, papers, supervisions
 from office.supervision.year.dates import opening_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import date
-    from typing import Any
-
-    from sqlalchemy import ColumnElement, Connection, Select
-
-    from hub.web.users import Site
-    from office.supervision.year.rules import Period
-    from office.supervision.year.store import ProgrammeBody
+from office.supervision.year.rules import Period
+from office.supervision.year.store import ProgrammeBody
 
 
 def under_way(period: Period) -> ColumnElement[bool]:

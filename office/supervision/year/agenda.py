@@ -6,12 +6,15 @@ later round changes it. To file a draft is to put its PDF among the session's do
 is the key that links an agenda item to a round.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Collection
+from typing import NamedTuple
 
 from sqlalchemy import select
 
 from hub.errors import UserError
 from hub.meeting.kinds import ItemKind, Mark, Stage
+from hub.web.requests import PageRequest
+from hub.web.users import Site
 from office.agenda.links import is_coming, linked_subjects, placements
 from office.agenda.operations import Agenda, Matter
 from office.documents.filing import file_version, typeset_draft
@@ -19,7 +22,7 @@ from office.documents.operations import Facts, refuse_paper_item
 from office.documents.pipeline.queue import start_rendition
 from office.documents.rules import Kind
 from office.documents.tables import documents
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.fingerprints import fingerprint_of
 from office.paperwork.drafts import say
 from office.paperwork.secrecy import withhold_paper
@@ -27,14 +30,7 @@ from office.session.access import get_session_by_number
 from office.supervision.rules import COUNCIL
 from office.supervision.year import operations, store
 from office.supervision.year.papers import draft_resolution
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from hub.web.requests import PageRequest
-    from hub.web.users import Site
-    from office.kit.changes import Change
-    from office.supervision.year.store import Programme
+from office.supervision.year.store import Programme
 
 MINUTES = 10
 

@@ -3,24 +3,19 @@
 A programme is one body's plan of supervision for a year.
 """
 
+from collections.abc import Mapping
 from datetime import date
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Connection
 
 from hub.meeting.kinds import Mark
-from hub.meeting.sitting.schedule import first_day
+from hub.meeting.sitting.outline import Outline
+from hub.meeting.sitting.schedule import Schedule, first_day
 from office.convening.session_deadlines import is_regular_session
 from office.deadlines.calculator import Deadlines
 from office.supervision.rules import COUNCIL, STANDING_COMMITTEE
 from office.supervision.year import rules
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection
-
-    from hub.meeting.sitting.outline import Outline
-    from hub.meeting.sitting.schedule import Schedule
-    from office.supervision.year.store import Programme
+from office.supervision.year.store import Programme
 
 
 def opening_of(outline: Outline) -> date | None:

@@ -4,7 +4,11 @@ A programme is one body's plan of supervision for a year, and a proposal asks to
 it.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
+
+from sqlalchemy import Connection
 
 from office.kit.forms import ChoiceField, DateField, Field, Form, Invalid, LongTextField, TextField
 from office.petitions.directory import Directory
@@ -16,12 +20,6 @@ from office.supervision.forms import (
     names_in,
 )
 from office.supervision.year.rules import ACTIVITIES, THEMATIC, Action
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from datetime import date
-
-    from sqlalchemy import Connection
 
 
 class PeriodForm(Form):

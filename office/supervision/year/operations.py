@@ -6,13 +6,16 @@ later round changes it. Only a thematic line gets a supervision of its own.
 """
 
 import re
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Row, select
 
 from hub.clock import localtime
 from hub.errors import UserError
 from office.agenda.links import forget_links, item_column
+from office.kit.changes import Change
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.database.records import fetch_all
 from office.kit.derived_columns import empty_text_values
@@ -33,21 +36,13 @@ from office.supervision.rules import COUNCIL, DELEGATE
 from office.supervision.tables import Supervision, supervisions
 from office.supervision.year import store
 from office.supervision.year.rules import THEMATIC, Action, Line, State
+from office.supervision.year.store import Programme
 from office.supervision.year.tables import (
     ProgrammeDecision,
     ProgrammeProposal,
     decisions,
     proposals,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from datetime import date
-
-    from sqlalchemy import Connection, Row
-
-    from office.kit.changes import Change
-    from office.supervision.year.store import Programme
 
 MOST_UNDECIDED = 50  # of one person, in one programme
 

@@ -5,34 +5,28 @@ programme.
 """
 
 from collections import defaultdict
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator
+from datetime import date
+from typing import NamedTuple
 
-from sqlalchemy import select, true
+from sqlalchemy import Connection, select, true
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.council.workspace import DELEGATION_WORK
 from office.kit.database.records import fetch_all
 from office.kit.tables.cells import format_value
 from office.kit.tables.words import normalize_text
 from office.kit.workspaces import serves_delegation
+from office.record.life.queries import Life
 from office.supervision.dossier import overseer_of
 from office.supervision.forms import names_in
 from office.supervision.permissions import PATH
 from office.supervision.tables import SupervisedBody, Supervision, bodies, supervisions
 from office.supervision.year import rules
 from office.supervision.year.rules import THEMATIC, Action, Period, State
-from office.supervision.year.store import PROGRAMMES
+from office.supervision.year.store import PROGRAMMES, Programme
 from office.supervision.year.tables import ProgrammeProposal, proposals
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.record.life.queries import Life
-    from office.supervision.year.store import Programme
 
 
 class Plan(NamedTuple):

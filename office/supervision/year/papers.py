@@ -6,8 +6,9 @@ later round changes it. A paper's `key` is `<year>-<body>-<round>`; each `…_pa
 None if there is no such paper.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Iterator
 
+from hub.web.requests import PageRequest
 from office.kit.rights import actor_of
 from office.kit.tables.cells import format_value
 from office.official.document import Official
@@ -20,13 +21,8 @@ from office.supervision.rules import COUNCIL, DELEGATE, STANDING_COMMITTEE
 from office.supervision.year import store
 from office.supervision.year.dates import regular_openings
 from office.supervision.year.rules import Action, Line, State, adopting_session
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from hub.web.requests import PageRequest
-    from office.supervision.year.store import Programme
-    from office.supervision.year.tables import ProgrammeProposal
+from office.supervision.year.store import Programme
+from office.supervision.year.tables import ProgrammeProposal
 
 
 def inline(words: object) -> str:

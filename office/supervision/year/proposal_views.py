@@ -4,14 +4,18 @@ A programme is one body's plan of supervision for a year, and a line is one acti
 proposal asks to add, move or drop a line. The programme's keeper is whoever may decide on it.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.database.records import fetch_all, fetch_first, get_or_404
 from office.kit.formats import parse_id
@@ -28,17 +32,8 @@ from office.supervision.year import operations, store
 from office.supervision.year.dates import LegalDays
 from office.supervision.year.forms import ChangeForm, ProposalForm
 from office.supervision.year.rules import Action, Line, State
+from office.supervision.year.store import Programme
 from office.supervision.year.tables import ProgrammeProposal, proposals
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.supervision.year.store import Programme
 
 WHOLE = (COUNCIL, STANDING_COMMITTEE)  # anybody inside proposes for these
 

@@ -6,10 +6,12 @@ the year, and each of its `lines` is one planned activity. A paper's `key` is
 """
 
 from collections import Counter, defaultdict
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
+from hub.web.requests import PageRequest
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.database.records import fetch_all
 from office.kit.rights import actor_of
@@ -30,18 +32,10 @@ from office.supervision.visits.tables import visits
 from office.supervision.year import activity, store
 from office.supervision.year.papers import describe_change, parent_of, span, table
 from office.supervision.year.rules import Line, Period, month_of, year_of
+from office.supervision.year.store import Programme
 from office.tasks.rules import Status
 from office.tasks.store import COUNTED
 from office.tasks.tables import Task, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.supervision.year.store import Programme
 
 MOST_NAMED = 3  # people in a cell of a table
 

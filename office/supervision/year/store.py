@@ -6,18 +6,20 @@ later round changes it. To keep a programme is to decide on it and write its pap
 the key of a paper or an agenda item, such as `programme:2027-council-0`.
 """
 
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.formats import parse_id
 from office.kit.forms.fields import YEARS
-from office.kit.rights import may
+from office.kit.rights import Actor, may
 from office.kit.rights.tables import Unit, unit
 from office.kit.shortcuts import or_404
 from office.kit.tables.cells import format_value
@@ -31,14 +33,6 @@ from office.supervision.year.tables import (
     decisions,
     proposals,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.rights import Actor
 
 PROGRAMMES = f"{PATH}/programmes"
 OWN = "/my/supervision"

@@ -4,13 +4,14 @@ A programme is one body's plan of supervision for a year; round 0 adopts it, and
 it. A return is a body's monthly report.
 """
 
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+from datetime import date, timedelta
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.auth.posts import PostRole
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.rights.groups import OFFICE
 from office.kit.today import Todo
 from office.outgoing.operations import STANDING
@@ -20,16 +21,8 @@ from office.supervision.rules import COUNCIL, DELEGATE, STANDING_COMMITTEE
 from office.supervision.tables import supervisions
 from office.supervision.year import activity, agenda, rules, store
 from office.supervision.year.dates import LegalDays, opening_of, regular_openings
+from office.supervision.year.store import Programme
 from office.supervision.year.tables import decisions, proposals
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.supervision.year.store import Programme
 
 HEADS = (PostRole.COMMITTEE_HEAD, PostRole.GROUP_HEAD)
 RETURN_AHEAD, REPORT_AHEAD, PLAN_LATE = (timedelta(days=days) for days in (5, 40, 30))

@@ -5,10 +5,15 @@ is a set of accepted proposals that one paper adopts: round 0 is the programme i
 later round changes it. To keep a programme is to be allowed to decide on it.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.confirm import read_reason
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form, save_form
@@ -24,14 +29,7 @@ from office.supervision.year.forms import AdoptionForm
 from office.supervision.year.overlaps import Plans
 from office.supervision.year.proposal_views import get_proposal, may_correct, may_propose
 from office.supervision.year.rules import RETURN_DAY, State, year_of
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.supervision.year.store import Programme
+from office.supervision.year.store import Programme
 
 
 def overview(connection: Connection, request: PageRequest, year: int) -> dict[str, Any]:

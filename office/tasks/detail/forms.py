@@ -5,7 +5,7 @@ who assigned it. The page sets the plain attributes of a form, such as `present`
 validated.
 """
 
-from typing import TYPE_CHECKING
+from datetime import date
 
 from office.kit.forms import (
     ChoiceField,
@@ -19,12 +19,8 @@ from office.kit.forms import (
     TextField,
 )
 from office.kit.tables.cells import format_value
+from office.petitions.directory import Directory
 from office.tasks.giving.forms import check_body_exists
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from office.petitions.directory import Directory
 
 COUNTS = "counts"
 IN_ERROR = "in_error"

@@ -3,25 +3,18 @@
 A revision is the change log's record of one row `before` and `after` a change.
 """
 
+from collections.abc import Iterator, Mapping
 from itertools import groupby
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
-from office.kit.changes import history
+from office.kit.changes import Revision, history
 from office.kit.lists import ListColumn
 from office.kit.register.history import HistoryEntry, differences
 from office.kit.text import format_timestamp
 from office.tasks.detail.tables import helper_changes
 from office.tasks.rules import ExtensionState, ReportState, Source, SourceChange, Status
 from office.tasks.tables import extensions, reports, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Revision
 
 COLUMNS = (
     ListColumn("status", "detail.status", {status: f"tasks.status_{status}" for status in Status}),

@@ -4,26 +4,20 @@ A task's source is here a promise made in questioning, or a resolution. An `Acco
 of a session as it is read from the session's journal.
 """
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.subjects import PartKey, Subject
-from office.record.account import to_local_time
+from office.record.account import Account, to_local_time
 from office.record.loader import account_for
 from office.record.transcripts.player import player_of
 from office.record.transcripts.search import path_of
 from office.record.transcripts.speeches import speeches_of
-from office.session.access import get_session_by_number
+from office.session.access import SessionContext, get_session_by_number
 from office.tasks.detail.steps import get_requested_task
 from office.tasks.rules import Source
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.record.account import Account
-    from office.session.access import SessionContext
-    from office.tasks.tables import Task
+from office.tasks.tables import Task
 
 LEAD_IN = 20  # seconds: a promise is noted after it was said
 

@@ -4,13 +4,14 @@ A step is one decision about a task, such as accepting a report or granting more
 them by the name that is used in the page's address.
 """
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
 from office.kit.acts.tables import action_batches
+from office.kit.changes import Change
 from office.kit.notices.tables import notice
 from office.kit.rendering import render
 from office.kit.rights import actor_of
@@ -21,13 +22,6 @@ from office.tasks.permissions import decides
 from office.tasks.review.queries import review_of
 from office.tasks.rules import Status
 from office.tasks.store import PATH, WORK
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 def form_page(request: PageRequest, error: UserError | None = None) -> Response:

@@ -6,14 +6,17 @@ from, such as an article of a resolution. `STEPS`, at the end, pairs each form w
 """
 
 import re
-from typing import TYPE_CHECKING, Any, NamedTuple
+from collections.abc import Callable
+from typing import Any, NamedTuple
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Table, select
 
 from hub.auth import accounts
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
 from office.kit.database.records import get_or_404
 from office.kit.formats import format_number, parse_id
 from office.kit.forms import Form
@@ -52,14 +55,6 @@ from office.tasks.review.forms import UpdateForm
 from office.tasks.review.sources import Sources, SourceState
 from office.tasks.rules import ExtensionState, Status, check_open
 from office.tasks.tables import Task, TaskExtension, TaskReport, extensions, reports
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from sqlalchemy import Connection, Table
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 FormData = dict[str, Any]
 MOST_HELPERS = 40

@@ -1,12 +1,15 @@
 """The page of a task."""
 
-from typing import TYPE_CHECKING, Any
+from datetime import date
+from typing import Any
 
-from sqlalchemy import literal, select
+from sqlalchemy import Connection, literal, select
+from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.catalogue import text
 from hub.meeting.base import HUB_ACTOR
+from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_all
 from office.kit.files.evidence import IMAGE_TYPES
 from office.kit.hooks import Slot
@@ -31,14 +34,6 @@ from office.tasks.reminders.record import reminders_of
 from office.tasks.review.queries import review_of
 from office.tasks.rules import OPEN, UNDECIDED, ReportState
 from office.tasks.tables import Task, TaskExtension, TaskReport, extensions, reports, tasks
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 
 def one(request: PageRequest) -> Response:

@@ -7,11 +7,12 @@ co-operate.
 """
 
 from functools import partial
-from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
 from msgspec import Struct
 from msgspec.structs import replace
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.auth.audit import ActingUser
 from hub.errors import NotFound, UserError
@@ -27,12 +28,7 @@ from office.tasks.doing.personal_links import body_served
 from office.tasks.doing.roles import TaskRole, find_role
 from office.tasks.doing.tables import TaskLink
 from office.tasks.store import OWN, PATH, WORK
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from office.tasks.tables import Task
+from office.tasks.tables import Task
 
 ENTER = Policy(all=OFFICE, meeting_column="session")  # what came on paper; and the links
 

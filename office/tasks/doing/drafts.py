@@ -6,33 +6,27 @@ gone to another body. A task's lead is the body (an agency or committee) that an
 helpers are bodies that co-operate.
 """
 
+from collections.abc import Mapping
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import LANGUAGES, text
 from hub.errors import UserError
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
 from office.kit.database.records import fetch_all
+from office.kit.files.evidence import StoredFiles
 from office.kit.tables.cells import tidy
 from office.tasks import reports as task_reports
-from office.tasks.doing.access import get_visitor
+from office.tasks.doing.access import TaskVisitor, get_visitor
 from office.tasks.doing.evidence import EVIDENCE, LETTERS
 from office.tasks.doing.forms import LONGEST, ReportForm
 from office.tasks.doing.roles import just_ended
 from office.tasks.rules import ReportState, Status
 from office.tasks.store import helpers_of
 from office.tasks.tables import TaskExtension, TaskReport, extensions, reports
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.files.evidence import StoredFiles
-    from office.tasks.doing.access import TaskVisitor
 
 CONTENT_FIELDS = ("text", "claim", "amount_done", "notation")
 UNDATED = date.min  # of a paper's draft until the clerk has typed its day

@@ -4,24 +4,19 @@ A task's lead is the body (an agency or committee) that answers for it. The visi
 user, link holder or clerk who acts for it.
 """
 
-from typing import TYPE_CHECKING
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import UserError
-from office.kit.changes import change
+from hub.web.requests import PageRequest
+from office.kit.changes import Change, change
+from office.kit.files.evidence import StoredFiles
 from office.tasks import extensions as task_extensions
 from office.tasks.doing.access import TaskVisitor, get_visitor
 from office.tasks.doing.drafts import get_reports
 from office.tasks.doing.evidence import LETTERS
 from office.tasks.doing.forms import ExtensionForm, check_paper_day
 from office.tasks.tables import extensions
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.files.evidence import StoredFiles
 
 
 def page(request: PageRequest) -> Response:

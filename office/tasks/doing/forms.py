@@ -1,6 +1,6 @@
 """A report and a request for more time as they are typed. A draft may lack anything."""
 
-from typing import TYPE_CHECKING
+from datetime import date
 
 from hub.catalogue import text
 from hub.errors import UserError
@@ -8,11 +8,7 @@ from office.kit.forms import ChoiceField, DateField, Form, LongTextField, Number
 from office.kit.tables.cells import format_value
 from office.petitions.answering.forms import PromisedDay
 from office.tasks.rules import CLAIMS, amount_in_doubt, check_report
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from office.tasks.tables import Task
+from office.tasks.tables import Task
 
 LONGEST = 10_000
 

@@ -4,14 +4,18 @@ A link is a secret web address that opens the work without signing in. The lead 
 answers for the task.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Sequence
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.assignments.contacts import people_of_lead
 from office.assignments.kinds import Helping
 from office.assignments.link_panel import LinkPanel, LinkTarget
+from office.kit.changes import Change
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.rights import actor_of, require
@@ -23,15 +27,6 @@ from office.tasks.doing.mail import OUTBOX
 from office.tasks.doing.reach import locked_out
 from office.tasks.rules import OPEN
 from office.tasks.tables import Task, helpers, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 def describe_reach(connection: Connection, request: PageRequest, task: Task) -> dict[str, Any]:

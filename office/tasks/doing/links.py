@@ -4,8 +4,6 @@ A link is a secret web address that opens the work without signing in. A link be
 to one person; a personal one works only while its address is that person's mailbox.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import structs
 from sqlalchemy import exists
 
@@ -13,12 +11,9 @@ from office.assignments.links import Links
 from office.kit.link_keys import LinkKeys
 from office.kit.notices.mail import RECEIVES_MAIL
 from office.kit.notices.tables import mailbox
+from office.kit.rights.bodies import Body
 from office.tasks.doing.tables import keys, links
-
-if TYPE_CHECKING:
-    from office.kit.rights.bodies import Body
-    from office.tasks.tables import Task
-
+from office.tasks.tables import Task
 
 _IS_BODYS = links.c.person == ""
 _IS_AT_OWN_ADDRESS = exists().where(

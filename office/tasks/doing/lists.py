@@ -4,18 +4,20 @@ A task's lead is the body (an agency or committee) that answers for it; helpers 
 co-operate.
 """
 
+from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import exists, select
+from sqlalchemy import ColumnElement, Connection, exists, select
 
 from hub.catalogue import text
 from hub.web.rendering import may_see
+from hub.web.requests import PageRequest
 from office.assignments.kinds import Worklist
 from office.kit.database.records import Record, fetch_all
-from office.kit.rights import actor_of, may
+from office.kit.rights import Actor, actor_of, may
 from office.kit.search.index import MAX_HITS
-from office.kit.search.rules import terms_of
+from office.kit.search.rules import Query, terms_of
 from office.kit.search.sources import Hit, joined
 from office.kit.tables.words import normalize_text
 from office.kit.text import gist
@@ -26,15 +28,6 @@ from office.tasks.permissions import LEAD, READ, assigned_to, led_by
 from office.tasks.rules import ENDING, ReportState
 from office.tasks.store import IS_OPEN, OWN, SUSPENDED, TO_EXTEND, WORK
 from office.tasks.tables import Task, helpers, reports, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.rights import Actor
-    from office.kit.search.rules import Query
 
 T, R = tasks.c, reports.c
 NAMED = 5  # among the to-dos

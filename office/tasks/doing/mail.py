@@ -4,15 +4,17 @@ A link is a secret web address that opens the task without signing in. A task's 
 agency or committee) that answers for it; helpers are bodies that co-operate.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from typing import Any
 
-from sqlalchemy import exists, select
+from sqlalchemy import Connection, Row, exists, select
 
 from hub.catalogue import text
 from hub.errors import UserError
 from office.assignments.mail import QueuedMail, send_to_link
 from office.kit.council.workspace import COUNCIL_WORK, call_in_workspace
 from office.kit.database.records import fetch_one
+from office.kit.jobs import Job
 from office.kit.notices.formatting import format_notice
 from office.kit.notices.outbox import LANGUAGE, Outbox, fresh_key
 from office.kit.tables.cells import format_value
@@ -22,14 +24,6 @@ from office.tasks.doing.tables import TaskLink, keys, links, mails
 from office.tasks.rules import ENDING, OPEN, ReportState
 from office.tasks.store import COUNTED, find_task, is_correctable
 from office.tasks.tables import Task, helpers, reports, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection, Row
-
-    from office.kit.jobs import Job
-
 
 GIVEN, TAKEN, WITHDRAWN = "tasks.notice_given", "tasks.notice_taken", "tasks.notice_withdrawn"
 # These ask for work, and are not mailed once it is done.

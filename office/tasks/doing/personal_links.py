@@ -4,7 +4,7 @@ The link is a secret web address that opens the task without signing in. "My wor
 pages that delegates open with a card and PIN.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from sqlalchemy import Connection, Row
 
@@ -21,9 +21,7 @@ from office.tasks.doing.links import LINKS
 from office.tasks.doing.mail import OUTBOX
 from office.tasks.doing.tables import links
 from office.tasks.store import COUNTED, WORK, find_task, helpers_of
-
-if TYPE_CHECKING:
-    from office.tasks.tables import Task, TaskHelper
+from office.tasks.tables import Task, TaskHelper
 
 
 def mail_with_link(connection: Connection, row: Row[Any], has_pin: bool, now: int) -> bool:

@@ -6,10 +6,9 @@ and `helps` about a helping body.
 """
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.auth.service import DAY
 from office.kit.changes import history
@@ -19,9 +18,6 @@ from office.kit.rights.bodies import Body
 from office.tasks.rules import OPEN
 from office.tasks.store import helpers_of, is_correctable
 from office.tasks.tables import Task, TaskHelper, helpers, tasks
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
 
 GRACE = 3 * DAY  # a form that was left open over a weekend is still taken
 LeadTest = Callable[[Task], bool]

@@ -5,15 +5,15 @@ The visitor (`who`) is a signed-in user, the holder of a mailed link, or a clerk
 more time.
 """
 
-from typing import TYPE_CHECKING
-
 from sqlalchemy import select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
-from office.kit.changes import change, revisions
+from hub.web.requests import PageRequest
+from office.kit.changes import Change, Revision, change, revisions
 from office.kit.files.content import send_file
-from office.kit.files.evidence import IMAGE_TYPES, send_attachment
+from office.kit.files.evidence import IMAGE_TYPES, StoredFiles, send_attachment
 from office.kit.formats import format_number, parse_id
 from office.kit.hooks import Slot
 from office.kit.registry import load_sections
@@ -29,19 +29,12 @@ from office.tasks.doing import drafts
 from office.tasks.doing.access import TaskVisitor, get_visitor
 from office.tasks.doing.drafts import TaskReports, get_reports
 from office.tasks.doing.evidence import EVIDENCE, LETTERS
+from office.tasks.doing.forms import ReportForm
 from office.tasks.doing.roles import just_ended
 from office.tasks.escalation.steps import load_for_lead
 from office.tasks.permissions import get_readable
 from office.tasks.rules import ReportState, Status
 from office.tasks.tables import extensions, reports
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change, Revision
-    from office.kit.files.evidence import StoredFiles
-    from office.tasks.doing.forms import ReportForm
 
 
 def asking_paper(request: PageRequest) -> Response:

@@ -6,10 +6,11 @@ seven kinds it is. A paper's subject is the key under which it is stored:
 annulled.
 """
 
+from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.rights import actor_of, may
 from office.kit.subjects import PartKey
 from office.kit.tables.cells import format_value
@@ -19,8 +20,8 @@ from office.paperwork.figures import require_filled
 from office.tasks.escalation import operations
 from office.tasks.escalation.lists import LIST
 from office.tasks.escalation.next_steps import arrangement_pages
-from office.tasks.escalation.rules import RUNGS
-from office.tasks.escalation.steps import load_escalation
+from office.tasks.escalation.rules import RUNGS, Rung
+from office.tasks.escalation.steps import Escalation, StepWithPaper, load_escalation
 from office.tasks.escalation.texts import (
     SERIES,
     WORDING,
@@ -32,13 +33,6 @@ from office.tasks.escalation.texts import (
 )
 from office.tasks.permissions import GIVE, readable
 from office.tasks.store import find_task
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.web.requests import PageRequest
-    from office.tasks.escalation.rules import Rung
-    from office.tasks.escalation.steps import Escalation, StepWithPaper
 
 
 def load_draft(request: PageRequest, key: str) -> PaperDraft | None:

@@ -5,21 +5,17 @@ that is still unanswered, and `given` the answer that awaits its verdict. A task
 (an agency or committee) that answers for it.
 """
 
-from typing import TYPE_CHECKING
+from datetime import date
 
 from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
+from office.kit.changes import Change
 from office.kit.derived_columns import empty_text_values
 from office.kit.tables.cells import format_value
 from office.tasks import notifications
 from office.tasks.escalation.rules import ExplanationStatus
+from office.tasks.escalation.steps import Escalation
 from office.tasks.escalation.tables import DelayExplanation, explanations
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from office.kit.changes import Change
-    from office.tasks.escalation.steps import Escalation
 
 
 def ask(tx: Change, escalation: Escalation, question: str, limit: str, day: date) -> int:

@@ -4,27 +4,23 @@ A task's lead is the body (an agency or committee) that answers for it. It is si
 a mailed link. A step is one measure against the delay, such as an urging letter.
 """
 
-from typing import TYPE_CHECKING
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.kit.changes import change
 from office.kit.files.content import send_file
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.paperwork.drafts import say
 from office.paperwork.store import get_edition
+from office.tasks.doing.access import TaskVisitor
 from office.tasks.doing.drafts import get_reports
 from office.tasks.escalation import explanations
 from office.tasks.escalation.forms import ExplainForm
 from office.tasks.escalation.papers import get_step
 from office.tasks.escalation.steps import Escalation, load_for_lead
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.tasks.doing.access import TaskVisitor
 
 
 def _get_lead(request: PageRequest, connection: Connection) -> tuple[TaskVisitor, Escalation]:

@@ -4,11 +4,15 @@ A step is one measure against a late task, such as an urging letter; an explanat
 responsible body's account of its delay. "Việc hôm nay" is the user's page of to-dos.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from datetime import date
+from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Connection, Select, func, select
+from starlette.responses import Response
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.database.records import fetch_all
@@ -25,15 +29,6 @@ from office.tasks.permissions import GIVE, decidable, led_by, readable
 from office.tasks.rules import Status
 from office.tasks.store import BACKLOG, PATH, SUSPENDED, WORK, overdue
 from office.tasks.tables import Task, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection, Select
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 LIST = f"{PATH}/escalation"
 PAGE = 30

@@ -3,17 +3,14 @@
 These are three of the steps (`Rung`) that the council can take against a late task.
 """
 
-from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
 from hub.web.rendering import may_see
+from hub.web.requests import PageRequest
 from office.kit.slice import SESSION
 from office.paperwork.drafts import say
 from office.tasks.escalation.rules import Rung
-
-if TYPE_CHECKING:
-    from hub.web.requests import PageRequest
-    from office.tasks.escalation.steps import Escalation
+from office.tasks.escalation.steps import Escalation
 
 
 def arrangement_pages(request: PageRequest, escalation: Escalation) -> dict[str, str]:

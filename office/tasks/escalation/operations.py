@@ -5,13 +5,15 @@ seven kinds it is. It is taken when its paper is issued here, or when it is ente
 that was written elsewhere. A task's lead is the body (an agency or committee) that answers for it.
 """
 
-from typing import TYPE_CHECKING, Any
+from datetime import date
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Row, select
 
 from hub.clock import localtime
 from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
+from office.kit.changes import Change
 from office.kit.database.records import fetch_first
 from office.outgoing.series import check_typed_number, own_series
 from office.outgoing.tables import OutgoingPaper
@@ -21,13 +23,6 @@ from office.tasks.escalation.rules import ANSWER_LIMIT, Rung
 from office.tasks.escalation.steps import Escalation, load_escalation
 from office.tasks.escalation.tables import EscalationStep, steps
 from office.tasks.escalation.texts import SERIES
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Row
-
-    from office.kit.changes import Change
 
 
 def load_escalation_in(tx: Change, task: int) -> Escalation:

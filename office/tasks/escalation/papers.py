@@ -5,11 +5,11 @@ seven kinds it is. Papers are written on the office's common pages, where a subj
 `escalation:7:urge:1`) identifies each. `moved(action, subject)` returns the handler of such a page.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
+from starlette.responses import Response
 
 from hub.errors import NotFound
+from hub.web.requests import PageRequest
 from office.kit.changes import change
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
@@ -22,14 +22,9 @@ from office.paperwork.signers import signers_of
 from office.paperwork.store import store_text
 from office.tasks.escalation.forms import LetterForm
 from office.tasks.escalation.lists import LIST
+from office.tasks.escalation.steps import Escalation, StepWithPaper
 from office.tasks.escalation.texts import WORDING, WordingForm, recipients_of, usual_signers
 from office.tasks.escalation.views import get_escalation, get_rung
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.tasks.escalation.steps import Escalation, StepWithPaper
 
 
 def _get_escalation(request: PageRequest) -> Escalation:

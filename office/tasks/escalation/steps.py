@@ -9,11 +9,10 @@ stored.
 from collections import defaultdict
 from collections.abc import Sequence
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct, convert
 from msgspec.structs import replace
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from office.kit.database.records import fetch_all
 from office.outgoing.operations import STANDING, UNISSUED, State
@@ -30,10 +29,6 @@ from office.tasks.escalation.tables import DelayExplanation, explanations, steps
 from office.tasks.rules import OPEN, SUSPENDING
 from office.tasks.store import PATH
 from office.tasks.tables import Task
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
 
 _SUBJECT = func.coalesce(outgoing.c.subject, "").label("subject")
 WITH_PAPERS = select(steps, *outgoing.c["state", "reason"], _SUBJECT).outerjoin(outgoing)

@@ -5,28 +5,24 @@ seven kinds it is. `words` are the office's stored templates and settings for th
 A slot is a placeholder in a template.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
 
+from sqlalchemy import Connection
+
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines
 from office.kit.council.workspace import for_delegation
 from office.kit.forms import Form, LongTextField, TextField
 from office.kit.tables.cells import format_value
+from office.official.document import Signer
 from office.outgoing.letter_templates import TemplateField, Wording
 from office.outgoing.series import LETTER, NOTICE
 from office.paperwork.drafts import say
 from office.paperwork.leaders import preferred_signers
 from office.tasks.escalation.rules import ANSWER_LIMIT, RUNGS, Rung
+from office.tasks.escalation.steps import Escalation
 from office.tasks.escalation.tables import wordings
 from office.tasks.rules import status_on
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.official.document import Signer
-    from office.tasks.escalation.steps import Escalation
 
 SLOTS = ("body", "to", "council", "task", "source", "due", "status", "earlier", "limit")
 WORDING = Wording("escalation", wordings, SLOTS, (*RUNGS, "above", "capacity", "recipients"))

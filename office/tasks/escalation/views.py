@@ -5,12 +5,18 @@ lead, the body that answers for it. A step is one measure against a late task, s
 urges it; its rung is which of the seven kinds it is.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines, describe_deadline
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undo_action
+from office.kit.changes import Change
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form, save_form
 from office.kit.rendering import render
@@ -24,16 +30,7 @@ from office.tasks.escalation.steps import Escalation, load_escalation, path_of
 from office.tasks.escalation.tables import explanations, steps
 from office.tasks.permissions import GIVE, LEAD, decides, get_readable
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-
-    Save = Callable[[Change, Escalation, Mapping[str, Any]], int]
+type Save = Callable[[Change, Escalation, Mapping[str, Any]], int]
 
 
 def get_escalation(connection: Connection, request: PageRequest) -> Escalation:

@@ -4,18 +4,16 @@ The first is the lead. The names of bodies are masked with `BODY` before the pat
 """
 
 import re
-from typing import TYPE_CHECKING, NamedTuple
+from datetime import date
+from typing import NamedTuple
+
+from sqlalchemy import Connection
 
 from office.kit.council.profile import current_profile
 from office.kit.tables.words import normalize_text
 from office.petitions.triage.phrases import PhraseMatch, TokenizedText
 from office.petitions.triage.suggestions import Guesser, own_level
 from office.tasks.giving.splitter import DIRECTIVE
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
 
 # Every province has these, whether or not the office keeps them as units.
 _USUAL = (

@@ -6,20 +6,16 @@ in lower case without diacritics ("marks"), at the same offsets.
 
 import re
 from calendar import monthrange
+from collections.abc import Callable, Iterator
 from datetime import date
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from hub.meeting.sitting.names import fold
-from office.deadlines.rules import DAY, last_day, last_day_before
+from office.deadlines.rules import DAY, Works, last_day, last_day_before
 from office.kit.tables.times import LUNAR_DATE, extract_times
 from office.kit.tables.words import parse_numeral, search_words
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
-
-    from office.deadlines.rules import Works
-
-    Span = tuple[date, date]
+type Span = tuple[date, date]
 
 JUST_PASSED = 60 * DAY  # so recent a day is more likely a slip than meant for next year
 

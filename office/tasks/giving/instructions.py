@@ -5,12 +5,13 @@ A subject is the key of the source that a task comes from, such as `petition:12`
 nay" is the user's page of to-dos.
 """
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.database.records import get_or_404
 from office.kit.formats import parse_id
 from office.kit.rendering import render
@@ -22,13 +23,6 @@ from office.tasks.giving.sources import passages_of
 from office.tasks.giving.tables import Instruction, drafts, instructions
 from office.tasks.store import COUNTED
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 def page(request: PageRequest) -> Response:

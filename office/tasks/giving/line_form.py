@@ -4,27 +4,21 @@ A sheet is the screen that shows a source's text, cut into pieces, beside the ta
 it; a line is one such task. The lead is the body that will answer for the task.
 """
 
-from typing import TYPE_CHECKING
-
 from msgspec import structs
+from sqlalchemy import Connection
 
 from hub.auth import accounts
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import submission_key
+from office.kit.changes import Change
 from office.kit.rights.actors import people_in_units
 from office.kit.rights.tables import unit
 from office.kit.text import gist
 from office.tasks.giving.forms import LineForm
 from office.tasks.giving.operations import save_line
-from office.tasks.giving.sheet import SheetRow, State
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.tasks.giving.sheet import Sheet
+from office.tasks.giving.sheet import Sheet, SheetRow, State
 
 NEW = "new"
 

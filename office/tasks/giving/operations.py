@@ -4,7 +4,7 @@ A sheet is the screen that shows a source's text, cut into pieces, beside the ta
 it; a line is one such task.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable
 
 from msgspec import structs
 
@@ -12,23 +12,18 @@ from hub.clock import localtime
 from office.incoming import book
 from office.incoming import tables as arrivals
 from office.incoming.tables import IncomingPaper
+from office.kit.changes import Change
 from office.kit.database.records import get_or_404
 from office.kit.notices.inbox import delete_notices
 from office.kit.rights.bodies import Body
 from office.kit.subjects import Subject
-from office.tasks.giving.sheet import State
+from office.petitions.directory import Directory
+from office.tasks.giving.sheet import Sheet, SheetRow, State
 from office.tasks.giving.tables import drafts
 from office.tasks.operations import NewTask, give
 from office.tasks.rules import Source
 from office.tasks.store import PATH, WORK
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from office.kit.changes import Change
-    from office.petitions.directory import Directory
-    from office.tasks.giving.sheet import Sheet, SheetRow
 
 
 def save_line(tx: Change, line: SheetRow, state: State, task: int | None = None) -> None:

@@ -4,12 +4,15 @@ A subject is the key of the source that a task comes from, such as `petition:12`
 proposed task; it is held back if it was saved but not yet given.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator
+from datetime import date
+from typing import NamedTuple
 from urllib.parse import quote
 
-from sqlalchemy import Select, func, select
+from sqlalchemy import ColumnElement, Connection, Select, func, select
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import fetch_all
 from office.kit.rights import actor_of
@@ -20,14 +23,6 @@ from office.tasks.giving.tables import drafts
 from office.tasks.permissions import GIVE, READ
 from office.tasks.store import COUNTED, PATH
 from office.tasks.tables import Task, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from hub.web.requests import PageRequest
 
 MOST_TODOS = 5
 NEW = f"{PATH}/new"

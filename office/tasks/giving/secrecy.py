@@ -3,11 +3,12 @@
 A subject is the key of the source that a task comes from, such as `petition:12`.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Table, select
 
 from office.documents.pipeline.traces import NO_NAME
+from office.kit.changes import Change
 from office.kit.redaction import redact_rows
 from office.outgoing.tables import outgoing
 from office.paperwork.secrecy import withhold_paper
@@ -20,13 +21,6 @@ from office.tasks.giving.tables import drafts
 from office.tasks.operations import set_status
 from office.tasks.rules import Status
 from office.tasks.tables import extensions, reports, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Connection, Table
-
-    from office.kit.changes import Change
 
 _WORDS = {"quote": "", "product": "", "amount_of": "", "due_basis": ""}
 

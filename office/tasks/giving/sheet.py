@@ -10,7 +10,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable
 from datetime import date
 from enum import StrEnum, auto
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec import Struct, structs
 from sqlalchemy import Connection, Select, select
@@ -18,13 +18,11 @@ from sqlalchemy import Connection, Select, select
 from office.kit.database.records import fetch_all
 from office.kit.fingerprints import fingerprint_of
 from office.kit.hooks import Passage
+from office.tasks.giving.splitter import Paragraph
 from office.tasks.giving.suggestions import Proposer, TaskDraft
 from office.tasks.giving.tables import SavedLine, drafts
 from office.tasks.store import COUNTED
 from office.tasks.tables import Task, tasks
-
-if TYPE_CHECKING:
-    from office.tasks.giving.splitter import Paragraph
 
 AT_ONCE = 100  # tasks that one press gives
 

@@ -6,9 +6,9 @@ prefix, and returns nothing for what does not exist or may not become a task. Th
 where no user is asking. A `single` passage is not cut into several tasks.
 """
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
 from office.incoming import tables as arrivals
@@ -17,8 +17,9 @@ from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.kit.hooks import Origin, Passage
 from office.kit.registry import slices
-from office.kit.rights import may
+from office.kit.rights import Actor, may
 from office.kit.rights.tables import post, unit
+from office.kit.slice import TaskSource
 from office.kit.subjects import Subject
 from office.kit.tables.cells import format_value
 from office.outgoing.operations import UNISSUED
@@ -29,13 +30,6 @@ from office.record.resolutions.store import ISSUED, path_of
 from office.registers.books import IN
 from office.tasks.giving.tables import Instruction, instructions
 from office.tasks.rules import Source
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-
-    from office.kit.rights import Actor
-    from office.kit.slice import TaskSource
-
 
 UNCOUNTED = (State.MERGED, State.SPLIT, State.MOVED)
 UNFINISHED = (arrivals.State.NEW, arrivals.State.ASSIGNED)

@@ -5,12 +5,15 @@ petition, makes just one task. A piece is a sentence or clause of it. The lead i
 answer for a task.
 """
 
+from collections.abc import Iterator
 from datetime import date
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec import Struct
+from sqlalchemy import Connection
 
 from office.deadlines.calculator import Deadlines
+from office.kit.hooks import Passage
 from office.kit.tables.cells import format_value
 from office.paperwork.drafts import say
 from office.tasks.giving.bodies import Bodies
@@ -18,13 +21,6 @@ from office.tasks.giving.dates import Deadline, deadline_in
 from office.tasks.giving.splitter import Paragraph, asks_for_work, cut, only_states
 from office.tasks.giving.texts import amount_in, product_of, title_of
 from office.tasks.rules import Source
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-
-    from office.kit.hooks import Passage
 
 
 class TaskDraft(Struct, frozen=True, kw_only=True):

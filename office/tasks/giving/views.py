@@ -5,14 +5,15 @@ line. A subject is the key of the source that a task comes from, such as `petiti
 the body that will answer for a task.
 """
 
-from typing import TYPE_CHECKING
-
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.assignments.contacts import NamedLead, is_reachable, people_of_lead
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undoable_changes
+from office.kit.changes import Change
 from office.kit.rendering import render
 from office.kit.rights import actor_of
 from office.tasks.doing.reach import locked_out
@@ -23,13 +24,6 @@ from office.tasks.giving.sources import passages_of
 from office.tasks.giving.tables import drafts
 from office.tasks.reminders.absence import absence_warning
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:

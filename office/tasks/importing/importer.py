@@ -1,14 +1,17 @@
 """Imports tasks from a file. Whoever imports a task follows it up, as if they had given it."""
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from typing import Any
 
 import msgspec
 from sqlalchemy import select
 
 from hub.clock import localtime
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.imports.importer import Importer
-from office.kit.rights import actor_of
+from office.kit.rights import Actor, actor_of
 from office.petitions.directory import Directory
 from office.petitions.importing.spellings import Spellings
 from office.tasks.giving.bodies import Bodies
@@ -19,13 +22,6 @@ from office.tasks.permissions import GIVE, READ, readable
 from office.tasks.rules import Source
 from office.tasks.store import COUNTED, PATH
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.kit.rights import Actor
 
 
 class TaskImporter(Importer):

@@ -5,7 +5,8 @@ import recognises it. The lead is the body that answers for a task.
 """
 
 import re
-from typing import TYPE_CHECKING, Any
+from datetime import date
+from typing import Any
 
 import msgspec
 
@@ -15,8 +16,10 @@ from office.kit.forms.fields import EMPTY_INPUTS
 from office.kit.imports.draft import DUPLICATE, ImportRecord
 from office.kit.imports.readers import FormReader, leave_out_finished, reject_future
 from office.kit.imports.surroundings import join_merged_rows
+from office.kit.tables.blocks import Block
 from office.kit.tables.cells import abbreviate_value, format_value
 from office.kit.tables.review import KEEP, SKIP, UNDECIDED
+from office.kit.tables.rows import Row
 from office.kit.tables.times import extract_times
 from office.kit.tables.words import search_words
 from office.petitions.directory import body_key
@@ -25,12 +28,6 @@ from office.petitions.importing.spellings import Spellings
 from office.tasks.importing.forms import STATUSES, names_in
 from office.tasks.importing.records import OldTask, title_of
 from office.tasks.rules import OPEN, Source, Status
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from office.kit.tables.blocks import Block
-    from office.kit.tables.rows import Row
 
 _ROLE = re.compile(r"[(,:]? *\b(?:chủ trì|phối hợp(?: với)?)\b *[):]?", re.I)
 _HELPERS_BEGIN = re.compile(r"[,;]? *(?:và )?(?=phối hợp(?: với|:))", re.I)

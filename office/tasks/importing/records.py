@@ -1,22 +1,19 @@
 """Stores a task of an earlier register. Its bodies have long known of it, so nobody is told."""
 
 from datetime import date
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
+from office.kit.changes import Change
 from office.kit.hooks import Origin
 from office.kit.rights.bodies import Body
+from office.tasks.giving.bodies import Bodies
 from office.tasks.giving.texts import LONGEST_TITLE, USUAL_PRODUCT
 from office.tasks.operations import NewTask, enter
 from office.tasks.rules import Source
 from office.tasks.tables import helpers
-
-if TYPE_CHECKING:
-    from office.kit.changes import Change
-    from office.tasks.giving.bodies import Bodies
 
 
 class OldTask(Struct, frozen=True, kw_only=True):

@@ -5,10 +5,12 @@ of work count tasks or petitions by body; the others count sessions or papers. A
 a measure's table.
 """
 
+from collections.abc import Callable, Iterable
+from datetime import date
 from functools import lru_cache, partial
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
-from sqlalchemy import extract, func, literal, select
+from sqlalchemy import Column, ColumnElement, Connection, extract, func, literal, select
 
 from hub.catalogue import text
 from office.kit.council.workspace_sql import in_workspace
@@ -24,12 +26,6 @@ from office.tasks.kpi.rules import MEASURES, OF_PAPERS, OF_WORK, QUARTERS, USUAL
 from office.tasks.kpi.tables import sessions, targets
 from office.tasks.rules import OFFICIAL, Source, Status
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-    from datetime import date
-
-    from sqlalchemy import Column, ColumnElement, Connection
 
 Filters = dict[str, Any]
 

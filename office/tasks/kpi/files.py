@@ -4,14 +4,17 @@ The KPI sheet shows each measure beside its target. A measure is one performance
 as a `part` that met it out of a `whole`. `Sheets` maps a table's title to its headings and rows.
 """
 
+from collections.abc import Iterator
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from msgspec.structs import replace
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.errors import NotFound
 from hub.meeting.rules.thresholds import percent as hundredths
+from hub.web.requests import PageRequest
 from office.kit.download import download, make_file
 from office.kit.formats import format_number
 from office.kit.rendering import paper_mark
@@ -21,19 +24,10 @@ from office.petitions.report.paper import share
 from office.petitions.report.workbook import Sheets, as_workbook
 from office.record.annexes.contents import Chart
 from office.record.annexes.files import render_drawing
-from office.tasks.kpi.figures import targets_of
-from office.tasks.kpi.rules import EXTENSIBLE, MEASURES, line_of, verdict
+from office.tasks.kpi.figures import Figures, IndicatorRow, targets_of
+from office.tasks.kpi.rules import EXTENSIBLE, MEASURES, Target, line_of, verdict
 from office.tasks.kpi.views import figures_of, format_period, note_of
 from office.tasks.views.conditions import visible
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.tasks.kpi.figures import Figures, IndicatorRow
-    from office.tasks.kpi.rules import Target
 
 SUMMARY_WIDTHS = (50, 18, 18, 22, 22, 28)
 

@@ -4,11 +4,12 @@ A measure is one performance indicator, counted as a `part` that met it out of a
 one row of its table, such as one resolution.
 """
 
+from collections.abc import Iterator, Sequence
 from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import exists, func, select
+from sqlalchemy import Connection, exists, func, select
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -25,11 +26,6 @@ from office.record.life.tables import stages
 from office.record.resolutions.effect import Effects
 from office.tasks.kpi.rules import Period, in_time
 from office.tasks.kpi.tables import KpiEntry, entries
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from sqlalchemy import Connection
 
 _SECRET = exists().where(
     paper_items.c.session == documents.c.session, paper_items.c.item == documents.c.item

@@ -8,9 +8,9 @@ here without state secrets.
 import re
 from collections import Counter
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, Engine, select
 
 from db import journal
 from db.engine import write
@@ -19,23 +19,18 @@ from hub.errors import UserError
 from hub.meeting.kinds import Form, ItemKind, RequestKind, Stage, VoteStage
 from hub.meeting.sitting.terms import name_with_term
 from hub.meeting.state.question_state import QuestionStage
+from hub.record.shapes import Export
 from hub.record.sketch import council_journals
+from hub.settings import Settings
 from office.documents.access import secret_items_marker
 from office.kit.database.live import read_live
 from office.kit.database.records import fetch_all
 from office.kit.jobs import Job, JobKind
 from office.kit.tables.words import normalize_text
-from office.record.account import to_local_time
+from office.record.account import Account, to_local_time
 from office.record.loader import strictly_open_account
 from office.record.resolutions.decided import draft_decisions
 from office.tasks.kpi.tables import CountedSession, sessions
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection, Engine
-
-    from hub.record.shapes import Export
-    from hub.settings import Settings
-    from office.record.account import Account
 
 Share = tuple[int, int]
 DEBATES = (ItemKind.GROUP_DISCUSSION, ItemKind.PLENARY_DISCUSSION, ItemKind.QUESTIONING)

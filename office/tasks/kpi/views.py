@@ -3,15 +3,18 @@
 A measure is one performance indicator, counted as a `part` that met it out of a `whole`.
 """
 
+from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
+from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import NotFound
+from hub.web.requests import PageRequest
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undo_action
+from office.kit.changes import Change
 from office.kit.formats import parse_id
 from office.kit.forms import DateField, Field, Form, Invalid, NumberField, TextField
 from office.kit.rendering import render
@@ -21,15 +24,6 @@ from office.tasks.kpi.figures import Figures, targets_of
 from office.tasks.kpi.papers import load_entries
 from office.tasks.kpi.rules import ENTERED, MEASURES, QUARTERS, Period, period_in
 from office.tasks.kpi.tables import entries, targets
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 PATH = "/office/kpi"
 MOST_LINES = 100  # on a page; the files have all

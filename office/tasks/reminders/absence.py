@@ -1,9 +1,9 @@
 """Who is away on a day, and the warning when a deadline falls on it."""
 
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import and_, literal, select
+from sqlalchemy import ColumnElement, Connection, Select, and_, literal, select
 
 from hub.catalogue import text
 from office.kit.database.records import Record, fetch_all
@@ -15,9 +15,6 @@ from office.kit.tables.cells import format_value
 from office.tasks.store import IS_OPEN
 from office.tasks.tables import tasks
 from office.units.mergers import merger_of
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, Select
 
 A, T = absences.c, tasks.c
 

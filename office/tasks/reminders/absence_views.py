@@ -3,15 +3,19 @@
 A clash is a task's deadline that falls into an absence.
 """
 
+from collections.abc import Iterator
 from datetime import date, timedelta
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import Select, func, select
+from sqlalchemy import Connection, Select, func, select
+from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import get_action_summary, run_idempotent, submission_key, undoable_changes
+from office.kit.changes import Change
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import fetch_all, fetch_first, get_or_404
 from office.kit.formats import parse_id
@@ -31,15 +35,6 @@ from office.units import appointments
 from office.units.forms import DatedForm, OfferedField
 from office.units.permissions import in_own_right
 from office.units.queries import colleagues
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 PATH = f"{TASKS}/absences"
 OWN = Policy(mine=EVERYBODY, owner_column="person", unit_column=None)

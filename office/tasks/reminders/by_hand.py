@@ -5,12 +5,13 @@ user account or an e-mail address to notify.
 """
 
 from collections import defaultdict
-from typing import TYPE_CHECKING
 
 from sqlalchemy import select
+from starlette.responses import Response
 
 from db.engine import write
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.assignments.kinds import load_owed
 from office.assignments.reminders import send_reminder
 from office.kit.database.records import fetch_all
@@ -20,11 +21,6 @@ from office.tasks.reminders.reminders import REMINDERS, R, T
 from office.tasks.reminders.tables import reminded
 from office.tasks.store import PATH as TASKS
 from office.tasks.store import TaskSummary
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 PATH = f"{TASKS}/remind"
 MOST = 200

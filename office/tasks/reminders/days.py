@@ -3,12 +3,13 @@
 These say how many days before and after a task's deadline its body is reminded.
 """
 
-from typing import TYPE_CHECKING
+from sqlalchemy import Connection, func, select
+from starlette.responses import Response
 
-from sqlalchemy import func, select
-
+from hub.web.requests import PageRequest
 from office.deadlines.reminder_days import DaysField
 from office.kit.acts import run_idempotent
+from office.kit.changes import Change
 from office.kit.database.records import Record, fetch_first
 from office.kit.formats import parse_id
 from office.kit.forms import Form
@@ -19,13 +20,6 @@ from office.tasks.reminders.permissions import SET_DAYS
 from office.tasks.reminders.reminders import Schedules
 from office.tasks.reminders.tables import schedules
 from office.tasks.store import PATH as TASKS
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
 
 PATH = f"{TASKS}/reminders"
 

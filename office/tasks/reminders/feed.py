@@ -1,12 +1,13 @@
 """A person's deadlines as a calendar that a telephone subscribes to, at a secret address."""
 
 from datetime import timedelta
-from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from sqlalchemy import func, select
+from starlette.responses import Response
 
 from hub.catalogue import LANGUAGES, text
+from hub.web.requests import PageRequest
 from hub.web.users import roles_held
 from office.kit.database.records import fetch_all
 from office.kit.download import download
@@ -21,11 +22,6 @@ from office.tasks.reminders.tables import feeds
 from office.tasks.store import IS_OPEN, TaskSummary
 from office.tasks.store import PATH as TASKS
 from office.tasks.tables import extensions, tasks
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 PATH = f"{TASKS}/feed"
 SECRET_PATH = "/calendar/{key}/tasks.ics"

@@ -1,20 +1,15 @@
 """Enters and removes an absence, together with the deputy's rights."""
 
-from typing import TYPE_CHECKING, Any
+from datetime import date
+from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
+from office.kit.changes import Change
 from office.kit.database.records import fetch_first, get_or_404
 from office.kit.rights.tables import Unit, absences, deputy, post
 from office.tasks.reminders.absence import Absence
 from office.units import appointments
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.kit.changes import Change
 
 
 def overlapping(connection: Connection, person: str, first: date, last: date) -> Absence | None:

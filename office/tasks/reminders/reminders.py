@@ -5,10 +5,10 @@ before and after the deadline, for the council or for one unit. A step is one su
 negative before the deadline.
 """
 
+from collections.abc import Mapping
 from datetime import date
-from typing import TYPE_CHECKING
 
-from sqlalchemy import case, func, select
+from sqlalchemy import Connection, RowMapping, case, func, select
 
 from office.assignments.kinds import Reminders
 from office.deadlines.reminder_days import steps_of
@@ -18,11 +18,6 @@ from office.tasks.reminders.tables import mails, reminded, schedules
 from office.tasks.rules import ENDING, ExtensionState, ReportState
 from office.tasks.store import BACKLOG, IS_OPEN, PATH, SUSPENDED, WORK, TaskSummary
 from office.tasks.tables import extensions, reports, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection, RowMapping
 
 USUAL = {"before": "15, 7, 3", "after": "1, 7, 15"}
 T, R = tasks.c, reminded.c

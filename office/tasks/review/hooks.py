@@ -5,15 +5,15 @@ A mark is the task's `source_change`: it says what changed, until somebody keeps
 withdraws the task.
 """
 
+from collections.abc import Iterator
 from datetime import timedelta
 from functools import partial
-from typing import TYPE_CHECKING
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 
 from db.engine import chunked
 from hub.clock import localtime
-from office.kit.changes import change
+from office.kit.changes import Change, change
 from office.kit.hooks import Choice, ConfirmationNeeded
 from office.kit.jobs import Job, JobKind
 from office.kit.pieces import pieces
@@ -26,13 +26,6 @@ from office.tasks.review import operations
 from office.tasks.review.marks import Updates, outdated
 from office.tasks.review.sources import whole_of
 from office.tasks.tables import tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from sqlalchemy import ColumnElement
-
-    from office.kit.changes import Change
 
 # The sources that are one logged row each, with their tables.
 ROWS = {"document": "incoming_paper", "petition": "petition", "instruction": "task_instruction"}

@@ -6,13 +6,15 @@ the source's fingerprint when somebody chose to keep the task regardless. These 
 task's marks.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Container
+from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, Connection, select
 
 from hub.catalogue import text
 from office.kit.database.records import fetch_all
 from office.kit.fingerprints import fingerprint_of
+from office.kit.hooks import Passage
 from office.kit.subjects import Subject
 from office.record.resolutions.store import ISSUED
 from office.tasks.giving.sources import task_sources
@@ -21,14 +23,6 @@ from office.tasks.review.sources import Sources, SourceState
 from office.tasks.rules import OPEN, Source, SourceChange
 from office.tasks.store import IS_OPEN, TO_REVIEW
 from office.tasks.tables import Task, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Container
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection
-
-    from office.kit.hooks import Passage
 
 UNKNOWN = "?"  # in a snapshot: a part that has changed from a value that was not recorded
 Updates = dict[int, dict[str, str]]

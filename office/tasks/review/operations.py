@@ -5,12 +5,15 @@ its `source_change` awaits a decision. Its terms are its quoted words, title, de
 lead, the body that answers for it.
 """
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterable, Mapping
+from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
 from hub.clock import localtime
+from hub.web.requests import PageRequest
+from office.kit.changes import Change
 from office.kit.hooks import Choice
 from office.kit.rights import actor_of
 from office.kit.rights.bodies import Body
@@ -23,15 +26,7 @@ from office.tasks.review.marks import changes_of, citation_of
 from office.tasks.review.rules import closest
 from office.tasks.review.sources import Sources, SourceState
 from office.tasks.rules import Source, SourceChange
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.changes import Change
-    from office.tasks.tables import Task
+from office.tasks.tables import Task
 
 
 def apply_choice(tx: Change, request: PageRequest, marked: Iterable[Task]) -> None:

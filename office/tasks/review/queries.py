@@ -5,11 +5,13 @@ marked while a change of its source awaits a decision. Its terms are its words, 
 responsible body.
 """
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from collections.abc import Collection, Iterator
+from typing import Any, NamedTuple
 
-from sqlalchemy import false, or_, select
+from sqlalchemy import Connection, false, or_, select
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_all
 from office.kit.hooks import Dependent
 from office.kit.rights import actor_of, permitted
@@ -29,13 +31,6 @@ from office.tasks.review.operations import propose
 from office.tasks.review.sources import Sources, SourceState
 from office.tasks.store import IS_OPEN, PATH, TaskSummary
 from office.tasks.tables import Task, tasks
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
 
 
 class Review(NamedTuple):

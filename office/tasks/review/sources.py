@@ -5,28 +5,23 @@ source's text. A `Relation` says that a later act amends or repeals a resolution
 """
 
 from dataclasses import dataclass
+from datetime import date
 from functools import cached_property
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Connection
 
 from office.documents.compare.clauses import Place
 from office.kit.fingerprints import fingerprint_of
+from office.kit.hooks import Passage
 from office.kit.registry import delivery_channel
 from office.record.life.force import effect_of, force_of
 from office.record.life.rules import ENDED
 from office.record.resolutions.articles import OPEN
-from office.record.resolutions.effect import Effects
+from office.record.resolutions.effect import Effects, Relation
 from office.tasks.giving.sources import passages_of
 from office.tasks.giving.splitter import cut
 from office.tasks.review.rules import Snapshot, snapshot_of
 from office.tasks.rules import Source, SourceChange
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import Connection
-
-    from office.kit.hooks import Passage
-    from office.record.resolutions.effect import Relation
 
 
 @dataclass

@@ -4,11 +4,15 @@ The gold button is the page's one main action. A request is a request for more t
 measure against a late task, and a task's lead is the body that answers for it.
 """
 
-from typing import TYPE_CHECKING, Any, NamedTuple
+from collections.abc import Sequence
+from datetime import date
+from typing import Any, NamedTuple
 
-from sqlalchemy import Select, select
+from sqlalchemy import ColumnElement, Connection, Select, select
+from starlette.responses import Response
 
 from hub.web.rendering import may_see
+from hub.web.requests import PageRequest
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.formats import format_weekday
@@ -27,15 +31,6 @@ from office.tasks.views.conditions import WAITING
 from office.tasks.views.lists import has_status
 from office.tasks.views.scope import Scope
 from office.tasks.views.unreported import lately_reminded
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 CARDS = 20
 ESCALATIONS_READ = 5  # of the longest overdue, read for the gold key

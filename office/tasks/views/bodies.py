@@ -1,9 +1,12 @@
 """How each body has done with the tasks it leads, and the record of one."""
 
-from typing import TYPE_CHECKING, Any
+from datetime import date
+from typing import Any
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Connection, Select, func, select
+from starlette.responses import Response
 
+from hub.web.requests import PageRequest
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import Record, fetch_all
 from office.kit.paging import Paginator
@@ -14,14 +17,6 @@ from office.tasks.rules import OFFICIAL, Status
 from office.tasks.store import COUNTED, IS_OPEN, overdue, status_on
 from office.tasks.tables import Task, helpers, tasks
 from office.tasks.views.conditions import visible
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import ColumnElement, Connection, Select
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 OPEN_ROWS, ENDED_ROWS = 20, 10
 _LINKS = {"list_link": list_link, "body_link": body_link}

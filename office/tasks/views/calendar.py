@@ -3,10 +3,12 @@
 from collections import defaultdict
 from datetime import date, timedelta
 from functools import partial
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
-from sqlalchemy import ColumnElement, Select, func, select
+from sqlalchemy import ColumnElement, Connection, Select, func, select
+from starlette.responses import Response
 
+from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import fetch_all
@@ -19,12 +21,6 @@ from office.tasks.tables import Task, tasks
 from office.tasks.views.conditions import calendar_day
 from office.tasks.views.scope import Scope
 from office.tasks.views.unreported import first_unreported_day
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 WEEK = timedelta(days=7)
 DAYS, IN_A_DAY = 35, 3

@@ -4,24 +4,17 @@ A task may wait for a verdict on a report, a decision on more time (by its giver
 the council's leaders), or a review because its source has changed.
 """
 
-from typing import TYPE_CHECKING
+from datetime import date
 
-from sqlalchemy import case, select
+from sqlalchemy import ColumnElement, case, select
 
+from hub.web.requests import PageRequest
 from office.kit.council.cached_sql import cached_sql
-from office.kit.rights import Policy, actor_of
+from office.kit.rights import Actor, Policy, actor_of
 from office.tasks.permissions import READ, assigned_to, readable, with_inherited
 from office.tasks.rules import ExtensionState
 from office.tasks.store import TO_JUDGE, TO_REVIEW, overdue
 from office.tasks.tables import extensions, tasks
-
-if TYPE_CHECKING:
-    from datetime import date
-
-    from sqlalchemy import ColumnElement
-
-    from hub.web.requests import PageRequest
-    from office.kit.rights import Actor
 
 _FOLLOW = Policy(mine=READ.all, unit_column="owner_unit")
 

@@ -3,13 +3,15 @@
 A subject is the key of the source that a task comes from, such as `petition:12`.
 """
 
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from sqlalchemy import case, func, or_, select
+from sqlalchemy import ColumnElement, Connection, Select, case, func, or_, select
 
 from hub.auth import accounts
+from hub.web.requests import PageRequest
 from office.kit.council.cached_sql import cached_sql
 from office.kit.lists import Exporter, ListColumn, Listing
 from office.kit.lists.listing import (
@@ -31,13 +33,6 @@ from office.tasks.rules import Source, SourceChange, Status
 from office.tasks.store import BACKLOG, COUNTED, IS_OPEN, PATH, overdue, status_on
 from office.tasks.tables import helpers, tasks
 from office.tasks.views.conditions import WAITING, calendar_day, whose
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import ColumnElement, Connection, Select
-
-    from hub.web.requests import PageRequest
 
 SHAPES = dict(zip(Status, ("late", "todo", "part", "back", "done", "stop", "stop"), strict=True))
 _STATUS = ListColumn(

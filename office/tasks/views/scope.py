@@ -1,20 +1,15 @@
 """Which tasks a board or a calendar shows: whose they are, and the table's other filters."""
 
+from collections.abc import Mapping
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
-from office.kit.lists.listing import all_of
+from sqlalchemy import Connection
+
+from hub.web.requests import PageRequest
+from office.kit.lists.listing import Selection, all_of
 from office.tasks.store import PATH
 from office.tasks.views.conditions import visible
 from office.tasks.views.lists import listing_for
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from sqlalchemy import Connection
-
-    from hub.web.requests import PageRequest
-    from office.kit.lists.listing import Selection
 
 EVERYBODY = "all"
 

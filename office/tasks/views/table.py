@@ -1,9 +1,11 @@
 """The table of tasks, its saved views and its export."""
 
 from dataclasses import replace
-from typing import TYPE_CHECKING
+
+from starlette.responses import Response
 
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.acts import get_action_summary
 from office.kit.jobs.display import recent_jobs
 from office.kit.lists import ListPage, update_saved_views
@@ -12,11 +14,6 @@ from office.tasks.importing.importer import IMPORTER
 from office.tasks.tables import tasks
 from office.tasks.views.conditions import visible
 from office.tasks.views.lists import EXPORTER, LISTING, listing_for, on_day
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
 
 
 def every(request: PageRequest) -> Response:

@@ -1,12 +1,15 @@
 """What waits for whoever has assigned tasks: reports, requests for time, and what is overdue."""
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from datetime import date
+from typing import Any
 from urllib.parse import quote
 
-from sqlalchemy import CompoundSelect, Select, func, literal, select, union_all
+from sqlalchemy import ColumnElement, CompoundSelect, Select, func, literal, select, union_all
 
 from hub.auth import accounts, identities
 from hub.catalogue import text
+from hub.web.requests import PageRequest
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.formats import format_number
@@ -20,14 +23,6 @@ from office.tasks.permissions import DECIDE, DECIDE_REFERRED, READ, decidable, g
 from office.tasks.store import BACKLOG, COUNTED, PATH, overdue
 from office.tasks.tables import tasks
 from office.tasks.views.conditions import WAITING, followed_by
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import date
-
-    from sqlalchemy import ColumnElement
-
-    from hub.web.requests import PageRequest
 
 _LISTS = {
     "report": list_link(whose="followed", waiting="report"),

@@ -4,10 +4,11 @@ A task's lead is the body (an agency or committee) that answers for it.
 """
 
 from datetime import date, timedelta
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import func, select
+from sqlalchemy import ColumnElement, Connection, Select, func, select
 
+from hub.web.requests import PageRequest
 from office.kit.council.cached_sql import cached_sql
 from office.kit.lists.listing import all_of
 from office.kit.rights import Actor, actor_of
@@ -19,13 +20,8 @@ from office.tasks.permissions import decidable
 from office.tasks.reminders.tables import reminded
 from office.tasks.store import IS_OPEN, PATH
 from office.tasks.tables import tasks
+from office.tasks.views.scope import Scope
 from office.units.tables import contacts
-
-if TYPE_CHECKING:
-    from sqlalchemy import ColumnElement, Connection, Select
-
-    from hub.web.requests import PageRequest
-    from office.tasks.views.scope import Scope
 
 CALENDAR = f"{PATH}/calendar"
 REST = timedelta(days=7)  # before the same task is offered again

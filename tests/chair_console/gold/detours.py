@@ -1,7 +1,5 @@
 """What happens in a sitting beside the gold key."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.agenda.agenda_versions import ProposeAgendaChange
 from hub.meeting.agenda.insertion import InsertItem
@@ -17,10 +15,7 @@ from hub.meeting.votes.amendments import ProposeAmendment
 from hub.meeting.votes.series import Part, PrepareSeries, TakeOut
 from hub.meeting.votes.vote_results import AnnulVote
 from hub.meeting.votes.vote_start import PrepareVote
-from tests.chair_console.gold.walk import OFFICE
-
-if TYPE_CHECKING:
-    from tests.chair_console.gold.walk import Walk
+from tests.chair_console.gold.walk import OFFICE, Walk
 
 ASIDE = "Kéo dài phiên họp đến 12 giờ"
 

@@ -1,11 +1,13 @@
 """What is typed into the forms that the gold key opens, and what counters enter."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
+from random import Random
 
 import msgspec
 from msgspec.structs import replace
 
 from hub.meeting.agenda.progress import THE_BOARD
+from hub.meeting.base import Command
 from hub.meeting.kinds import Form
 from hub.meeting.personnel.election_ballots import PrepareElection
 from hub.meeting.personnel.elections import Nominate, PlanElection
@@ -20,17 +22,11 @@ from hub.meeting.sitting.summaries import SendSummary
 from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.state.election_state import Post
 from hub.meeting.state.host_state import NoteKind
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.vote_start import PrepareVote
 from hub.meeting.votes.votes import frozen_of, sheet_of
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from random import Random
-
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
-    from tests.chair_console.gold.key import Json
+from tests.chair_console.gold.key import Json
 
 RELIEF = "Miễn nhiệm chức vụ Ủy viên UBND tỉnh đối với ông Hồ Văn Sáu"
 

@@ -3,20 +3,17 @@
 import json
 import select
 import subprocess
+from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from hub.meeting import views
 from hub.meeting.memo import identical
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.viewers import ViewerKind
 from tests.hub.client.test_merge_agrees import NODE
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.meeting.state.meeting import Meeting
 
 Json = dict[str, Any]
 

@@ -1,18 +1,14 @@
 """Random programmes in the words of offices; beside each line stands which vote it takes."""
 
-from typing import TYPE_CHECKING
+from random import Random
 
 from msgspec.structs import replace
 
 from hub.meeting.kinds import ItemKind
+from hub.meeting.sitting.session import Plan
 from hub.meeting.state.meeting import Item, Room
 from hub.meeting.state.question_state import IssueGroup, OfficeHolder
 from tests.hub.meeting.sentences import plan
-
-if TYPE_CHECKING:
-    from random import Random
-
-    from hub.meeting.sitting.session import Plan
 
 # Kind | title | how often it is decided as a whole. `#` stands for what tells blocks apart.
 OPENINGS = (

@@ -2,7 +2,6 @@
 
 import re
 from random import Random
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -14,16 +13,14 @@ from hub.meeting.viewers import ViewerKind
 from office.publishing.sessions.annulments import overturned
 from office.publishing.sessions.removals import without_overturned
 from office.publishing.sessions.serializers import SessionSerializer
+from office.record.account import Account
 from office.record.archive.akoma import debate_xml
 from office.record.drafting.minutes import draft
 from office.record.resolutions.decided import draft_decisions
 from portal.sessions.teaser import count_verdicts
+from tests.chair_console.gold.key import GoldKey, Json
 from tests.chair_console.gold.troubled import DRAFTS, PROGRAMME, TroubledSession, trouble
 from tests.office.record.accounts import account_of_rows
-
-if TYPE_CHECKING:
-    from office.record.account import Account
-    from tests.chair_console.gold.key import GoldKey, Json
 
 SEEDS = [
     *range(2),

@@ -2,7 +2,6 @@
 
 from collections import Counter
 from random import Random
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -11,19 +10,17 @@ from hub.meeting.agenda.confirmations import confirmations
 from hub.meeting.agenda.progress import THE_BOARD, THE_PROGRAMME, decided_ahead
 from hub.meeting.base import HALL
 from hub.meeting.kinds import ItemStage, SubjectKind, VoteStage
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.drafts import drafts
 from nghitruong.demo.story import demonstration_plan
 from office.session.reading import read_session
 from office.session.reading.commands import plan_of
 from tests.chair_console.gold.detours import ASIDE, detour
+from tests.chair_console.gold.key import GoldKey
 from tests.chair_console.gold.programmes import random_plan
 from tests.chair_console.gold.walk import Walk
 from tests.office.session.reading.office_files import real
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
-    from tests.chair_console.gold.key import GoldKey
 
 pytestmark = pytest.mark.slow
 

@@ -1,11 +1,11 @@
 """A small council's session in which much goes wrong, with its journal and its right decisions."""
 
-from typing import TYPE_CHECKING
+from random import Random
 
 from hub.batch import EMPTY_CHECKPOINT, Batch, PendingCommand
 from hub.errors import UserError
 from hub.meeting.agenda.agenda import ReopenItem
-from hub.meeting.base import HALL, HUB_ACTOR, CommandContext
+from hub.meeting.base import HALL, HUB_ACTOR, Command, CommandContext, Event
 from hub.meeting.kinds import (
     AttendanceKind,
     Choice,
@@ -15,24 +15,18 @@ from hub.meeting.kinds import (
     SubjectKind,
     VoteStage,
 )
+from hub.meeting.sitting.session import Plan
 from hub.meeting.state.meeting import Item
-from hub.meeting.state.vote_state import VoteText
+from hub.meeting.state.vote_state import Vote, VoteText
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.texts import RecordVoteTexts, text_items
 from hub.meeting.votes.vote_end import VoteContinued
 from hub.meeting.votes.vote_results import AnnulVote, ResultDeclared, VoteAnnulled
 from hub.meeting.votes.vote_start import PrepareVote, RepeatVote, VoteOpened
 from tests.chair_console.gold import detours
+from tests.chair_console.gold.key import GoldKey
 from tests.chair_console.gold.walk import Walk
 from tests.hub.meeting.sentences import DELEGATES, people, plan
-
-if TYPE_CHECKING:
-    from random import Random
-
-    from hub.meeting.base import Command, Event
-    from hub.meeting.sitting.session import Plan
-    from hub.meeting.state.vote_state import Vote
-    from tests.chair_console.gold.key import GoldKey
 
 COUNCIL, NEEDED = DELEGATES[:6], 4
 PROGRAMME = "programme"

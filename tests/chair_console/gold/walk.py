@@ -1,35 +1,30 @@
 """A session in which whoever presides presses only the gold key; any refusal of it fails."""
 
+from collections.abc import Callable
 from contextlib import suppress
-from typing import TYPE_CHECKING
+from random import Random
 
 import msgspec
 from msgspec.structs import replace
 
 from hub.errors import UserError
-from hub.meeting.base import HALL
+from hub.meeting.base import HALL, Command
 from hub.meeting.kinds import AttendanceKind, Choice, Form, Stage, VoteStage
 from hub.meeting.people import Person, Role
 from hub.meeting.questioning.question_groups import AdoptGroups
 from hub.meeting.registry import COMMANDS
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.rooms import AppointPresiding
+from hub.meeting.sitting.session import Plan
 from hub.meeting.speaking.floor import FloorGiven
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.desk_counts import waits_for_figures
 from hub.meeting.votes.hands import ConfirmCount, EnterPaper
 from hub.meeting.votes.votes import frozen_of
 from tests.chair_console.gold.forms import counted, filled_in
+from tests.chair_console.gold.key import GoldKey, Json
 from tests.hub.meeting.sentences import Sitting85
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from random import Random
-
-    from hub.meeting.base import Command
-    from hub.meeting.sitting.session import Plan
-    from hub.meeting.state.vote_state import Vote
-    from tests.chair_console.gold.key import GoldKey, Json
 
 BY_NAME = {command.__name__: command for command in COMMANDS}
 STAFF = OFFICE, SECOND_PERSON = "office-1", "office-2"

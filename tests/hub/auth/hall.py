@@ -1,6 +1,7 @@
 """The vocabulary of the doors' tests: a hall with two delegates, a clerk and an administrator."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
+from pathlib import Path
 
 import msgspec
 import pyotp
@@ -13,6 +14,7 @@ from hub.auth.accounts import NewAccount
 from hub.auth.audit import ActingUser
 from hub.auth.links import Purpose
 from hub.auth.service import AuthService, ClientInfo, Door
+from hub.auth.sessions import NewSession
 from hub.auth.totp import Enrolment
 from hub.errors import UserError
 from hub.meeting.base import HUB_ACTOR, SECOND
@@ -21,12 +23,6 @@ from hub.settings import Settings
 from office.kit.database.engine import open_office
 from tests.compiled import sharing_statements
 from tests.migrated import lay_out
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from hub.auth.sessions import NewSession
 
 START = 1_796_000_000 * SECOND
 PASSWORD = "mat khau du dai"

@@ -1,7 +1,5 @@
 """A clock that was wrong locks nobody out, and lets nobody stay, once it is put right."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 
 from hub.auth import links, sessions
@@ -10,10 +8,7 @@ from hub.auth.clock_changes import restore_sessions, shift_expiries
 from hub.auth.limits import RateLimit
 from hub.auth.service import DAY, HOUR
 from hub.meeting.base import SECOND
-from tests.hub.auth.hall import CLERK, HA, PASSWORD, SON, START, refused
-
-if TYPE_CHECKING:
-    from tests.hub.auth.hall import Hall
+from tests.hub.auth.hall import CLERK, HA, PASSWORD, SON, START, Hall, refused
 
 YEAR = 365 * DAY
 

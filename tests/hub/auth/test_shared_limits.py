@@ -1,17 +1,14 @@
 """Tries are counted over all hubs while Redis is there, and by each hub when it is away."""
 
 import time
-from typing import TYPE_CHECKING
 
 import pytest
 
+from hub.auth.limits import RateLimit
 from hub.auth.service import HOUR, MINUTE
 from hub.auth.shared_limits import RedisLimitStore
-
-if TYPE_CHECKING:
-    from hub.auth.limits import RateLimit
-    from tests.pace import Pace
-    from tests.servers import RedisServer
+from tests.pace import Pace
+from tests.servers import RedisServer
 
 NOW = 1_796_000_000_000_000
 MOST = 5

@@ -1,9 +1,8 @@
 """Looking into a page: what it holds now, and waiting until it holds something."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-if TYPE_CHECKING:
-    from playwright.sync_api import Page
+from playwright.sync_api import Page
 
 
 def until(page: Page, expression: str) -> None:

@@ -7,7 +7,8 @@ import threading
 import time
 from contextlib import suppress
 from http import HTTPStatus
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 from websockets.datastructures import Headers
 from websockets.exceptions import ConnectionClosed
@@ -15,9 +16,6 @@ from websockets.http11 import Request, Response
 from websockets.sync.server import Server, ServerConnection, serve
 
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 Json = dict[str, Any]
 BEAT_SECONDS = 2.0

@@ -1,17 +1,12 @@
 """The shared parts, seen and used in a real browser: shapes, words, keys and focus."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
+from playwright.sync_api import Page
 
 from tests.browsing import ROOT, faults, looks, pictured_now
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from playwright.sync_api import Page
-
-    from tests.hub.client.conftest import Wall
+from tests.hub.client.conftest import Wall
 
 pytestmark = pytest.mark.slow
 

@@ -1,21 +1,17 @@
 """A screen in a real browser keeps to what the hub says, finds it again, and never pretends."""
 
 import time
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+from pathlib import Path
 
 import ifaddr
 import pytest
+from playwright.sync_api import Browser, Page
 
 from tests.hub.client.looking import until, value
 from tests.hub.client.scripted_hub import ScriptedHub, Talk
 from tests.machine import needs
 from tests.pace import PATIENCE_MS, Pace
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from playwright.sync_api import Browser, Page
 
 pytestmark = pytest.mark.slow
 

@@ -1,9 +1,11 @@
 """A real browser, a real hub, and a hub killed while a delegate votes."""
 
+from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
+from playwright.sync_api import Browser, Page
 
 from hub.auth.service import Door
 from hub.meeting.sitting.attendance import CheckIn
@@ -13,12 +15,6 @@ from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, DELEGATES
 from tests.hub.served import Hub, a_hub
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from playwright.sync_api import Browser, Page
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 

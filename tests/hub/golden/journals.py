@@ -5,11 +5,13 @@ Written files stay as they are: they are what a hub of that time left in its fol
 """
 
 import json
+import random
 import sys
+from collections.abc import Iterable, Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from db.journal import GENESIS, Chain, Entry
+from db.journal import GENESIS, Chain, Entry, Row
 from hub.meeting import views
 from hub.meeting.base import HALL, HUB_ACTOR, CommandContext, Event, Stamp
 from hub.meeting.kinds import AttendanceKind, Mark
@@ -21,12 +23,6 @@ from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import apply_event, decide
 from hub.meeting.viewers import ViewerKind
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, START, plan
-
-if TYPE_CHECKING:
-    import random
-    from collections.abc import Iterable, Iterator
-
-    from db.journal import Row
 
 FOLDER = Path(__file__).parent
 SEEN = (ViewerKind.CLERK, ViewerKind.HALL, ViewerKind.PUBLIC)

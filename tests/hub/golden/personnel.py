@@ -4,10 +4,9 @@ Chance seldom comes through a whole election: this sitting is played by a script
 """
 
 import random
-from typing import TYPE_CHECKING
 
 from db.journal import GENESIS, Chain, Head
-from hub.meeting.base import HUB_ACTOR, SECOND, CommandContext
+from hub.meeting.base import HUB_ACTOR, SECOND, Command, CommandContext
 from hub.meeting.kinds import Form
 from hub.meeting.personnel.election_ballots import PrepareElection
 from hub.meeting.personnel.election_results import RecordApproval
@@ -33,9 +32,6 @@ from hub.meeting.votes.votes import sheet_of
 from tests.hub.golden.journals import _opening, _recorded, keep
 from tests.hub.meeting.personnel.ratings import office_holders
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, SECRETARY, START
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Command
 
 NAME = "v3-personnel"
 MARKS = ("hcl", "hhh", "llc", "h-l")

@@ -1,8 +1,7 @@
 """A golden journal of questioning, written once: `python -m tests.hub.golden.questioning`."""
 
-from typing import TYPE_CHECKING
-
 from db.journal import GENESIS, Chain, Entry, Head
+from hub.meeting.base import Command, Event
 from hub.meeting.questioning.office_holders import ListOfficeHolder, UnlistOfficeHolder
 from hub.meeting.questioning.oral_answers import CallRespondent
 from hub.meeting.questioning.promises import CapturePromise, RewordPromise, WithdrawPromise
@@ -12,6 +11,7 @@ from hub.meeting.questioning.question_rounds import ChangeRound, FinishRound
 from hub.meeting.questioning.questions import AskInWriting, SortQuestion, WithdrawQuestion
 from hub.meeting.questioning.written_answers import DeferAnswer, ReceiveAnswer
 from hub.meeting.registry import encode_event
+from hub.meeting.sitting.session import Plan
 from tests.hub.golden.journals import keep
 from tests.hub.meeting.askings import (
     FARMING,
@@ -31,10 +31,6 @@ from tests.hub.meeting.askings import (
     the_round,
 )
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY, Sitting85
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Command, Event
-    from hub.meeting.sitting.session import Plan
 
 NAME = "v3-questioning"
 ASKING = ("A5", "A6", "A7", "A8")

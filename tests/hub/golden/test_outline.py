@@ -1,7 +1,7 @@
 """Lists of sessions are told from a few events, and say what the whole journal says."""
 
 import re
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -14,9 +14,6 @@ from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import apply_event
 from tests.hub.golden.journals import lines_of, steps
 from tests.hub.golden.test_golden import JOURNALS
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = pytest.mark.slow
 

@@ -1,21 +1,17 @@
 """Whom an event leaves out sees nothing of their own change by it: their screens are not told."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 from hub.meeting.own_views import own_part
+from hub.meeting.shape import Shape
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.viewer_roles import viewer_for
+from hub.meeting.viewers import ViewerKind
 from tests.hub.golden.journals import lines_of, steps
 from tests.hub.golden.test_golden import JOURNALS
 from tests.tracing import without_coverage
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from hub.meeting.shape import Shape
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.viewers import ViewerKind
 
 pytestmark = pytest.mark.slow
 

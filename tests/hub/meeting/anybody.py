@@ -1,7 +1,9 @@
 """Random people who ask random things of a meeting, most of them such as make sense just then."""
 
+import random
 from collections import Counter
-from typing import TYPE_CHECKING, Any, get_origin
+from collections.abc import Callable, Iterable
+from typing import Any, get_origin
 
 from msgspec.structs import fields, replace
 
@@ -17,19 +19,13 @@ from hub.meeting.sitting import notes, roll_updates
 from hub.meeting.sitting.session import PlanSession, ReplanMeeting
 from hub.meeting.sitting.session_changes import DeleteSession, SetConvener
 from hub.meeting.speaking.floor_shapes import undo_shape
-from hub.meeting.state.meeting import Seat, SeatPlan
+from hub.meeting.state.meeting import Meeting, Seat, SeatPlan
 from hub.meeting.state.vote_state import Rule, VoteText
 from hub.meeting.step import decide
 from hub.meeting.verifiable import decryption, encrypted_ballots, key_ceremony
 from hub.meeting.votes import losses
 from tests.hub.meeting import anybody_questions, eagerness, personnel_crowd, procedure_wishes
 from tests.hub.meeting.field_types import inner, is_choice, optional
-
-if TYPE_CHECKING:
-    import random
-    from collections.abc import Callable, Iterable
-
-    from hub.meeting.state.meeting import Meeting
 
 WISHES = 10  # how many things somebody would like to do
 LOOKS = 4  # how often somebody thinks again before wishing for something else

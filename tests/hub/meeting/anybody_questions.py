@@ -1,9 +1,10 @@
 """What random people choose among when they wish for something of questioning."""
 
+from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, Any
 
 from hub.meeting.agenda.agenda import StartItem
-from hub.meeting.base import HALL
+from hub.meeting.base import HALL, Command
 from hub.meeting.kinds import RequestKind
 from hub.meeting.questioning.office_holders import ListOfficeHolder
 from hub.meeting.questioning.question_groups import AdoptGroups, ProposeGroup
@@ -12,15 +13,12 @@ from hub.meeting.questioning.question_stages import called_in
 from hub.meeting.questioning.questions import WithdrawQuestion
 from hub.meeting.rules.day_count import day_of
 from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.question_state import GroupStage
 from tests.hub.meeting.askings import FARMING, FINANCE, QUESTIONING
 from tests.hub.meeting.sentences import CHAIR, CLERK
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
-
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
     from tests.hub.meeting.anybody import Crowd
 
 PREPARED: tuple[tuple[str, Command], ...] = (

@@ -1,10 +1,9 @@
 """The vocabulary of the tests of questioning: a sitting that questions on two groups of issues."""
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 
 from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.base import Command
 from hub.meeting.kinds import ItemKind
 from hub.meeting.questioning.office_holders import ListOfficeHolder
 from hub.meeting.questioning.oral_answers import GiveAnswer
@@ -12,19 +11,14 @@ from hub.meeting.questioning.question_groups import AdoptGroups, ProposeGroup
 from hub.meeting.questioning.question_requests import RegisterQuestion
 from hub.meeting.questioning.question_rounds import CallRound
 from hub.meeting.questioning.question_stages import stage_of
-from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.rules.settings import Settings
+from hub.meeting.sitting.session import OpenSitting, Plan
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
-from hub.meeting.state.meeting import Item
+from hub.meeting.state.meeting import Item, Request
+from hub.meeting.state.question_state import Question, QuestionStage, Round
 from tests.hub.meeting.discussions import room
 from tests.hub.meeting.sentences import CHAIR, CLERK, Sitting85, items, plan
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Command
-    from hub.meeting.rules.settings import Settings
-    from hub.meeting.sitting.session import Plan
-    from hub.meeting.state.meeting import Request
-    from hub.meeting.state.question_state import Question, QuestionStage, Round
 
 FARMING, FINANCE = "I1", "A9"  # a head of department, and one who is a delegate as well
 QUESTIONING = "q"

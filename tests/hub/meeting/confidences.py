@@ -4,22 +4,18 @@ It knows no part and no field of a view, so it holds for those that are added la
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
 
 import msgspec
 
+from hub.meeting.base import Event
 from hub.meeting.kinds import SubjectKind
+from hub.meeting.state.meeting import Meeting, Room
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes.vote_start import VotePrepared
 from tests.hub.meeting.anybody import WORDS
 from tests.hub.meeting.secrecy import is_shut_out
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.meeting.base import Event
-    from hub.meeting.state.meeting import Meeting, Room
-    from hub.meeting.state.vote_state import Vote
 
 SAID = re.compile(rf"(?:{'|'.join(WORDS)}) \d+")
 IDS = re.compile(r'(?<!"was":)(?<!"now":)(?<!"number":)"(\d\d+)"')

@@ -1,19 +1,14 @@
 """The vocabulary of the floor's tests: a sitting in the middle of a discussion."""
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 
-from hub.meeting.base import HALL, SECOND, Event
+from hub.meeting.base import HALL, SECOND, Command, Event, Stamp
 from hub.meeting.kinds import ItemStage, RequestKind, Stage
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.registration import OpenDebate, OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak, floor_for_item
+from hub.meeting.state.meeting import Meeting, Request, Room, Speech
 from tests.hub.meeting.sentences import CHAIR, Sitting85, plan
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Command, Stamp
-    from hub.meeting.state.meeting import Meeting, Request, Room, Speech
 
 MINUTE = 60 * SECOND
 DISCUSSION, DEBATE = RequestKind.DISCUSSION, RequestKind.DEBATE

@@ -3,11 +3,8 @@
 Each crowd is bent on something besides: what takes many steps would else seldom come to its end.
 """
 
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    import random
-    from collections import Counter
+import random
+from collections import Counter
 
 OFTEN: dict[str, float] = {"CastBallot": 200, "CheckIn": 3, "RecordCount": 20, "EnterPaper": 300}
 OFTEN |= {

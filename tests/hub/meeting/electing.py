@@ -1,6 +1,6 @@
 """The vocabulary of elections: posts, and a sitting with eighty present that fills them."""
 
-from typing import TYPE_CHECKING, Self
+from typing import Self
 
 from msgspec.structs import replace
 
@@ -8,13 +8,10 @@ from hub.meeting.kinds import Form
 from hub.meeting.personnel.election_ballots import PrepareElection
 from hub.meeting.personnel.elections import CloseCandidates, Nominate, PlanElection
 from hub.meeting.personnel.sheets import SheetStyle
-from hub.meeting.state.election_state import Post
+from hub.meeting.state.election_state import Election, Post
 from tests.hub.meeting.personnel.ratings import Personnel
 from tests.hub.meeting.sentences import CLERK
 from tests.hub.meeting.voting import PRESENT_80
-
-if TYPE_CHECKING:
-    from hub.meeting.state.election_state import Election
 
 CHIEF = Post(id="ct", name="Chủ tịch UBND", proposer="Chủ tịch HĐND", approved_by="Thủ tướng")
 DEPUTY = Post(id="pct", name="Phó Chủ tịch UBND", seats=2)

@@ -1,10 +1,12 @@
 """What anybody might put on a personnel ballot, and mark on the one before them."""
 
 from collections import Counter
+from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import asdict
 
+from hub.meeting.base import Command
 from hub.meeting.kinds import AttendanceKind, Form, VoteStage
 from hub.meeting.personnel.election_ballots import PrepareElection
 from hub.meeting.personnel.election_results import RecordApproval
@@ -21,6 +23,7 @@ from hub.meeting.personnel.sheets import (
     LETTERS,
     MARKS,
     Excluded,
+    Sheet,
     SheetKind,
     SheetLine,
     counted,
@@ -28,6 +31,7 @@ from hub.meeting.personnel.sheets import (
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.speaking.room_requests import AskInRoom, WithdrawInRoom
 from hub.meeting.state.election_state import Candidate, Election, Nomination, Post
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.committee import ChooseCommittee
 from hub.meeting.votes.count_figures import entries_of, names_of
 from hub.meeting.votes.desk_counts import EnterFigures, waits_for_figures
@@ -36,11 +40,6 @@ from hub.meeting.votes.room_hands import ReportHands
 from tests.hub.meeting import room_wishes
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.meeting.base import Command
-    from hub.meeting.personnel.sheets import Sheet
-    from hub.meeting.state.meeting import Meeting
     from tests.hub.meeting.anybody import Crowd
 
 

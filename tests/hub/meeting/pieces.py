@@ -1,17 +1,12 @@
 """Pieces of a meeting that a test needs and that are another subject's business."""
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 
 from hub.meeting.kinds import Form, ItemKind, VoteStage
-from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.sitting.session import OpenSitting, Plan
 from hub.meeting.state.meeting import Item, Room, Sitting
 from hub.meeting.state.vote_state import Rule, Vote
 from tests.hub.meeting.sentences import CHAIR, Sitting85, plan
-
-if TYPE_CHECKING:
-    from hub.meeting.sitting.session import Plan
 
 HALL_ROOM = Room(id="hall", name="Hội trường")
 REMOTE_ROOM = Room(id="remote1", name="Điểm cầu Con Cuông", kind="remote", joins="hall")

@@ -1,10 +1,13 @@
 """What random people can think of where votes belong together: series, amendments, subjects."""
 
-from typing import TYPE_CHECKING, Any, Protocol
+import random
+from collections.abc import Callable, Iterable
+from typing import Any, Protocol
 
+from hub.meeting.agenda.agenda_changes import Change
 from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.agenda.programme import ChangeItem, DropItem
-from hub.meeting.base import HALL
+from hub.meeting.base import HALL, Command
 from hub.meeting.kinds import ItemKind, ItemStage, SubjectKind
 from hub.meeting.people import Role
 from hub.meeting.sitting.discussion import group_rooms, groups_places
@@ -18,19 +21,12 @@ from hub.meeting.sitting.group_rooms import (
 from hub.meeting.sitting.rooms import AddRoom
 from hub.meeting.sitting.summaries import SendSummary
 from hub.meeting.speaking.floor_return import PostponeSpeech, YieldFloor
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.votes.amendments import ProposeAmendment, WithdrawAmendment
 from hub.meeting.votes.series import Part, PutBack
 from tests.hub.meeting import remote_wishes
 from tests.hub.meeting.sentences import CLERK
-
-if TYPE_CHECKING:
-    import random
-    from collections.abc import Callable, Iterable
-
-    from hub.meeting.agenda.agenda_changes import Change
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
 
 
 class Inventive(Protocol):

@@ -1,19 +1,16 @@
 """Whom anybody at the door might let in, or send back before it."""
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable
+from typing import Any
 
+from hub.meeting.base import Command
 from hub.meeting.media.admission import Admit, SendOut, is_afar
 from hub.meeting.media.remote_floor import AutoPauseClock, ReleaseFloor
 from hub.meeting.people import Party
 from hub.meeting.sitting.attendance import REMOTE
 from hub.meeting.sitting.roll import party_of
 from hub.meeting.speaking.floor_return import PostponeSpeech
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.meeting import Meeting
 
 
 def from_afar(crowd: Any, meeting: Meeting, _chosen: dict[str, Any]) -> dict[str, Any]:

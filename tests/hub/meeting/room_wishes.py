@@ -2,8 +2,9 @@
 
 from typing import TYPE_CHECKING, Any
 
+from hub.meeting.state.meeting import Meeting
+
 if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
     from tests.hub.meeting.anybody import Crowd
 
 

@@ -1,15 +1,12 @@
 """What nobody may see, said once more and another way: an oracle for whatever a screen holds."""
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from typing import Any
 
 from hub.meeting.kinds import Form, Stage, Visibility, VoteStage
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import Vote
 from hub.meeting.viewers import ViewerKind
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.vote_state import Vote
 
 Parts = dict[str, Any]
 DESKS = (ViewerKind.DESK, ViewerKind.CLERK)

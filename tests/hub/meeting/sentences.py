@@ -1,6 +1,7 @@
 """The vocabulary of the rules' tests: given this, when somebody asks that, then this happens."""
 
-from typing import TYPE_CHECKING, Self
+from collections.abc import Callable, Iterable
+from typing import Self
 
 import pytest
 
@@ -12,9 +13,6 @@ from hub.meeting.registry import decode_event, encode_event
 from hub.meeting.sitting.session import Plan, PlanSession
 from hub.meeting.state.meeting import Item, Meeting, Room, Session, Sitting
 from hub.meeting.step import apply_event, decide
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
 
 START = 1_796_000_000 * SECOND
 CHAIR, SECRETARY, CLERK, TECHNICIAN, ADMIN = "A1", "S1", "C1", "T1", "admin"

@@ -1,7 +1,5 @@
 """The vocabulary of votes that belong together: a hall of 80, three drafts more, and a series."""
 
-from typing import TYPE_CHECKING
-
 from msgspec.structs import replace
 
 from hub.meeting import views
@@ -9,6 +7,7 @@ from hub.meeting.base import HALL
 from hub.meeting.kinds import ItemKind, Outcome, SeriesKind, SubjectKind
 from hub.meeting.state.meeting import Item
 from hub.meeting.state.vote_state import Subject
+from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes.series import (
     Part,
     PrepareSeries,
@@ -17,9 +16,6 @@ from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from hub.meeting.votes.vote_subjects import outcome
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY
 from tests.hub.meeting.voting import AGAINST, FOR, PRESENT_80, Voting
-
-if TYPE_CHECKING:
-    from hub.meeting.viewers import ViewerKind
 
 ISSUES = PrepareSeries(
     kind=SeriesKind.ISSUES,

@@ -1,6 +1,6 @@
 """What those who were shut out see once the doors are open again: case by case."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pytest
 
@@ -27,13 +27,10 @@ from tests.hub.meeting import askings
 from tests.hub.meeting.agenda.test_agenda_versions import Agenda
 from tests.hub.meeting.discussions import ask
 from tests.hub.meeting.electing import DEPUTY, Electing
-from tests.hub.meeting.sentences import CHAIR, CLERK
+from tests.hub.meeting.sentences import CHAIR, CLERK, Sitting85
 from tests.hub.meeting.serial import ISSUES, LIST, Series
 from tests.hub.meeting.sitting.test_discussion import SUMMARY, Groups, finished
 from tests.hub.meeting.voting import PRESENT_80, TITLE, Voting
-
-if TYPE_CHECKING:
-    from tests.hub.meeting.sentences import Sitting85
 
 OUTSIDE = (
     ViewerKind.HALL,

@@ -1,6 +1,7 @@
 """The vocabulary of votes: a hall in which people are present, and a vote somewhere on its way."""
 
-from typing import TYPE_CHECKING, Self
+from collections.abc import Iterable
+from typing import Self
 
 import pytest
 from msgspec.structs import replace
@@ -12,6 +13,7 @@ from hub.meeting.people import Person, Role
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.state.meeting import Attendance
+from hub.meeting.state.vote_state import Rule, Vote
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.hands import EnterHands
 from hub.meeting.votes.secret_ballots import DropSecretBallot, RecordCount
@@ -19,11 +21,6 @@ from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, Sitting85, people, plan
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from hub.meeting.state.vote_state import Rule, Vote
 
 FOR, AGAINST, ABSTAIN = Choice.FOR, Choice.AGAINST, Choice.ABSTAIN
 PRESENT_80 = DELEGATES[:80]

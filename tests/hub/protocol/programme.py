@@ -2,8 +2,10 @@
 
 import re
 import ssl
+from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any, Self
+from pathlib import Path
+from typing import Any, Self
 
 import httpx
 from websockets.asyncio.client import connect
@@ -11,18 +13,11 @@ from websockets.asyncio.client import connect
 from hub.auth import accounts
 from hub.auth.audit import ActingUser
 from hub.auth.service import Door
-from hub.meeting.base import HUB_ACTOR
+from hub.meeting.base import HUB_ACTOR, Command
 from nghitruong.demo.screen import SocketScreen
 from tests.hub.forked import ForkedHub
-from tests.hub.served import a_hub
+from tests.hub.served import Hub, a_hub
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from hub.meeting.base import Command
-    from tests.hub.served import Hub
 
 HIDDEN = re.compile(r'type="hidden" name="(\w+)" value="([^"]*)"')
 THE_HUB = ActingUser(HUB_ACTOR, "")

@@ -4,7 +4,7 @@ import asyncio
 import os
 import re
 import sys
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -16,14 +16,10 @@ from hub.meeting.sitting.sittings import CloseSitting
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
+from nghitruong.demo.screen import SocketScreen
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES
 from tests.hub.protocol.programme import a_hall, at_desk, pin_of
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from nghitruong.demo.screen import SocketScreen
 
 pytestmark = pytest.mark.slow
 

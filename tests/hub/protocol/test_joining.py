@@ -3,12 +3,14 @@
 import asyncio
 import json
 import re
+from collections.abc import Iterator
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pyotp
 import pytest
 from msgspec.structs import replace
+from websockets.asyncio.client import ClientConnection
 from websockets.exceptions import ConnectionClosed, InvalidStatus
 
 from hub import protocol
@@ -21,14 +23,8 @@ from hub.protocol import terms
 from hub.settings import Settings
 from tests.hub.meeting.sentences import CLERK, people
 from tests.hub.protocol.programme import THE_HUB, Programme, a_hall, at_desk, pin_of
+from tests.hub.served import Hub
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from websockets.asyncio.client import ClientConnection
-
-    from tests.hub.served import Hub
 
 PASSWORD, WHO = "mat khau rat dai", "A7"
 SPANS = {"hours": 3600, "days": 86_400}

@@ -1,27 +1,23 @@
 """What the guide says of ids, of the sitting named and of a sitting in private is so."""
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
 
 import pytest
+from msgspec import Struct
 
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.notices import CallSecretary
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.sitting.sittings import CloseSitting
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.vote_start import PrepareVote
 from nghitruong.demo.screen import Refusal
 from tests.hub.golden.journals import lines_of, steps
 from tests.hub.golden.test_golden import JOURNALS
 from tests.hub.meeting.sentences import CHAIR
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from msgspec import Struct
-
-    from hub.meeting.state.meeting import Meeting
-    from tests.hub.served import Hub
+from tests.hub.served import Hub
 
 COMMON = {"session", "own"}
 

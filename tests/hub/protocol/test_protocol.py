@@ -4,8 +4,9 @@ import json
 import re
 import subprocess
 import sys
+from collections.abc import Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import jsonschema
 import msgspec
@@ -19,9 +20,6 @@ from hub.meeting.shape import Shape
 from hub.protocol import __main__ as command
 from hub.protocol import as_guide, as_typescript, terms
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 ROOT = Path(__file__).resolve().parents[3]
 HYBRID = {"capture", "playback", "remind", "saw"}

@@ -1,16 +1,12 @@
 """What an export of a record is, for tests: read back through its own types."""
 
-from typing import TYPE_CHECKING
-
 import msgspec
 
 from hub.record.chronicle import Chronicle
 from hub.record.export import as_bytes, export
 from hub.record.proof import verify_journal
 from hub.record.shapes import Export
-
-if TYPE_CHECKING:
-    from tests.hub.record.records import Recorded
+from tests.hub.record.records import Recorded
 
 
 def file_of(record: Recorded, *, public: bool = False) -> bytes:

@@ -1,7 +1,7 @@
 """A record in which everything has happened once: the journal's rows and the opened boxes."""
 
 import hashlib
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Sequence
 
 import msgspec
 from msgspec.structs import replace
@@ -10,11 +10,12 @@ from db import journal
 from hub.batch import EMPTY_CHECKPOINT, Batch, PendingCommand
 from hub.errors import UserError
 from hub.meeting.agenda.agenda import FinishItem, StartItem
-from hub.meeting.base import HUB_ACTOR, SECOND, CommandContext
+from hub.meeting.base import HUB_ACTOR, SECOND, Command, CommandContext
 from hub.meeting.kinds import AttendanceKind, Choice, Form
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.session import OpenSitting, PlanSession
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.corrections import ConfirmCorrection, EnterCorrection
 from hub.meeting.votes.hands import ConfirmCount, EnterHands, EnterPaper
@@ -24,12 +25,6 @@ from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote, RepeatVote
 from hub.record.boxes import Box
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, SECRETARY, START, plan
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
 
 PRESENT = DELEGATES[:70]
 FOR, AGAINST, ABSTAIN = Choice.FOR, Choice.AGAINST, Choice.ABSTAIN

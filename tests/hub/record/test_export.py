@@ -2,7 +2,6 @@
 
 import json
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import pytest
 from msgspec.structs import asdict
@@ -27,12 +26,10 @@ from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_start import OpenVote
 from hub.record import reference
 from hub.record.moments import moment
+from hub.record.shapes import Export
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, SECRETARY
 from tests.hub.record.exported import exported, file_of
 from tests.hub.record.records import PRESENT, Recorded, everything
-
-if TYPE_CHECKING:
-    from hub.record.shapes import Export
 
 ROOT = Path(__file__).parents[3]
 

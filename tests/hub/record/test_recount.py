@@ -1,9 +1,10 @@
 """Every result is counted again from the ballots themselves, and every box looked into."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 import pytest
 
+from db import journal
 from hub.meeting.kinds import Choice, Form, VoteStage
 from hub.meeting.votes.hands import EnterHands
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
@@ -13,12 +14,7 @@ from hub.record.replay import VerificationError
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.record.records import PRESENT, Recorded, saying, written
 
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from db import journal
-
-    Rows = list[journal.Row]
+type Rows = list[journal.Row]
 
 
 def recorded(kind: str = "named") -> Recorded:

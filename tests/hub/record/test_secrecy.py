@@ -1,7 +1,8 @@
 """What may not be told stands nowhere in the bytes of an export."""
 
 import json
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from typing import Any
 
 import pytest
 
@@ -23,9 +24,6 @@ from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY
 from tests.hub.record.exported import exported, file_of
 from tests.hub.record.records import ABSTAIN, AGAINST, FOR, PRESENT, Recorded
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 BOTH = pytest.mark.parametrize("public", [False, True], ids=["record", "public"])
 

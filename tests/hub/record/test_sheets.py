@@ -2,11 +2,11 @@
 
 import hashlib
 import json
-from typing import TYPE_CHECKING
 
 import pytest
 from msgspec.structs import replace
 
+from db import journal
 from db.box_lines import INVALID, CountedLine, count_lines
 from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import Form
@@ -24,9 +24,6 @@ from tests.hub.meeting.personnel.ratings import office_holders
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.record.exported import exported, file_of
 from tests.hub.record.records import PRESENT, Recorded, saying, written
-
-if TYPE_CHECKING:
-    from db import journal
 
 SHEETS = ("hcl", "hhh", "llc", "---", *["hcc"] * 60)
 

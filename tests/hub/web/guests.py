@@ -6,16 +6,20 @@ import socket
 from functools import cache
 from html import unescape
 from html.parser import HTMLParser
+from pathlib import Path
 from threading import Event, Thread
-from typing import TYPE_CHECKING
 
 import httpx
 import uvicorn
 from starlette.applications import Starlette
-from starlette.responses import PlainTextResponse
+from starlette.requests import Request
+from starlette.responses import PlainTextResponse, Response
 from starlette.routing import Mount, Route
 from starlette.staticfiles import StaticFiles
+from starlette.types import Receive, Scope, Send
 
+from hub.auth.posts import Post
+from hub.auth.service import Door
 from hub.meeting.people import Role
 from hub.web import routes
 from hub.web.guard import build_middleware
@@ -30,16 +34,6 @@ from tests.dead_links import dead_links
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON, Hall
 from tests.pace import PATIENCE
 from tests.tracing import untraced
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from starlette.requests import Request
-    from starlette.responses import Response
-    from starlette.types import Receive, Scope, Send
-
-    from hub.auth.posts import Post
-    from hub.auth.service import Door
 
 SECONDS = PATIENCE
 TABLE = page_table()

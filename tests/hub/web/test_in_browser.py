@@ -1,10 +1,12 @@
 """The doors' pages in a real browser: at three sizes, light and dark, by ear and by finger."""
 
 import re
+from collections.abc import Iterator
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pytest
+from playwright.sync_api import Browser, BrowserContext, Page
 
 from hub.auth import certificates, devices, links, pairing
 from hub.auth.links import Purpose
@@ -12,14 +14,8 @@ from hub.auth.service import Door
 from hub.web.users import device_id
 from tests.browsing import ROOT, faults, looks, pictured_now
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON, THE_HUB, at
+from tests.hub.web.guests import House
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from playwright.sync_api import Browser, BrowserContext, Page
-
-    from tests.hub.web.guests import House
 
 pytestmark = pytest.mark.slow
 

@@ -1,7 +1,6 @@
 """Whichever way somebody signs in, the next page is one that they may see and have use for."""
 
 import re
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -11,10 +10,7 @@ from hub.auth.service import Door
 from hub.meeting.people import Role
 from hub.web.access import HUMANS
 from tests.hub.auth.hall import ADMIN, HA, SON
-from tests.hub.web.guests import where
-
-if TYPE_CHECKING:
-    from tests.hub.web.guests import Guest, House
+from tests.hub.web.guests import Guest, House, where
 
 pytestmark = pytest.mark.no_cover  # slow when traced, and other tests pass the same lines
 

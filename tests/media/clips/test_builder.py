@@ -1,13 +1,13 @@
 """From recorded tones to clips: each holds its speaker's tone for its time, at one loudness."""
 
 import random
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import av
 import msgspec
 import pytest
 
-from hub.meeting.media.clips import Made, Problem, Progress, Step, Subject, Wanted
+from hub.meeting.media.clips import Made, Plan, Problem, Progress, Step, Subject, Wanted
 from media.clips.builder import ClipBuilder
 from media.clips.workspace import Busy, Workspace
 from tests.media.clips.tones import (
@@ -20,11 +20,6 @@ from tests.media.clips.tones import (
     tags,
     tone,
 )
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from hub.meeting.media.clips import Plan
 
 A, B, HALL = 440, 1000, 2200
 TARGET = -23.0

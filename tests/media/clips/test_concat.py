@@ -1,7 +1,7 @@
 """A speech that lies in several recorded films is seen whole, in step with its sound."""
 
 from itertools import groupby
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import av
 import pytest
@@ -15,9 +15,6 @@ from tests.machine import needs
 from tests.media.clips.test_builder import HALL, A, B, make
 from tests.media.clips.tones import Recording, heard, plan, speech, tone
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 DARK = 20
 SPEECH = speech(10, "person/A5", (2, 10), (12, 14))

@@ -1,15 +1,12 @@
 """A recording whose tags are damaged is heard all the same, whichever PyAV reads it."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 from media.clips.decoder import SECOND, length_of
 from media.clips.pcm import AudioWriter
 from tests.media.clips.tones import frames, tone
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 
 def test_a_tag_that_is_no_text_costs_no_sound(tmp_path: Path) -> None:

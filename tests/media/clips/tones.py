@@ -3,19 +3,17 @@
 import array
 import json
 import math
+from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from functools import cache
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
 import av
 from av.audio.frame import AudioFrame
 from av.video.frame import VideoFrame
 
 from hub.meeting.media.clips import Plan, Span, Subject, Wanted
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-    from pathlib import Path
 
 RATE = 48_000
 SECOND = 1_000_000

@@ -6,13 +6,16 @@ import signal
 import stat
 import subprocess
 import sys
-from typing import TYPE_CHECKING
+from collections.abc import AsyncIterator, Iterator
+from pathlib import Path
 
 import pytest
+from aiortc import MediaStreamTrack
 
 from hub.meeting.media.gates import Gate, Track
 from hub.meeting.people import Party
 from media.control import messages, sharding
+from media.control.client import Notification
 from media.control.messages import InForce
 from media.control.pool import ProcessPool
 from media.engines.interface import (
@@ -26,14 +29,6 @@ from media.forwarding.policy import Policy
 from tests.media.control.test_process import ROOT
 from tests.media.devices import HALL, Device, Grey, Tone, until
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Iterator
-    from pathlib import Path
-
-    from aiortc import MediaStreamTrack
-
-    from media.control.client import Notification
 
 # a busy machine takes its time to connect devices
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]

@@ -6,16 +6,17 @@ import re
 import signal
 import stat
 import sys
+from asyncio.subprocess import Process
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import pytest
 
 from hub.meeting.media.gates import Gate, Track
 from hub.meeting.people import Party
 from media.control import messages
-from media.control.client import ControlClient
+from media.control.client import ControlClient, Notification
 from media.control.messages import InForce, Levels
 from media.engines.interface import (
     Connected,
@@ -30,12 +31,6 @@ from media.forwarding.policy import Policy
 from tests.media.devices import HALL, MEETING, Device, Tone, until
 from tests.pace import PATIENCE, Pace
 from tests.ports import free_port
-
-if TYPE_CHECKING:
-    from asyncio.subprocess import Process
-    from collections.abc import AsyncIterator
-
-    from media.control.client import Notification
 
 # a busy machine takes its time to connect devices
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]

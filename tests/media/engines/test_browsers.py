@@ -2,29 +2,23 @@
 
 import wave
 from array import array
+from collections.abc import AsyncIterator
 from math import pi, sin
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 import pytest_asyncio
+from playwright.async_api import Browser
 
 from hub.meeting.media.gates import Track
 from media.engines.embedded.engine import EmbeddedEngine
 from media.engines.interface import Disconnected
+from media.forwarding.consumer import Consumer
+from media.transport.udp import Address
 from tests.media.devices import MEETING, RATE, World, a_world, until
 from tests.media.pages import BrowserDevice, a_device, talking_browser
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
-    from playwright.async_api import Browser
-
-    from media.forwarding.consumer import Consumer
-    from media.transport.udp import Address
-    from tests.media.pages import BrowserDevice
-    from tests.media.servers import Server
-    from tests.pace import Pace
+from tests.media.servers import Server
+from tests.pace import Pace
 
 pytestmark = [
     pytest.mark.slow,

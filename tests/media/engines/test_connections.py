@@ -4,7 +4,7 @@ import asyncio
 import time
 from itertools import count
 from struct import pack
-from typing import TYPE_CHECKING, NoReturn
+from typing import NoReturn
 
 import pytest
 from aiortc import MediaStreamTrack
@@ -22,11 +22,8 @@ from media.engines.interface import (
 from media.rtp.extended_reports import RRTR, XR
 from media.transport.udp import UdpPort
 from media.transport.webrtc import DLRR_INTERVAL_SECONDS
-from tests.media.devices import MEETING, Grey, Tone, until
+from tests.media.devices import MEETING, Grey, Tone, World, until
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from tests.media.devices import World
 
 pytestmark = pytest.mark.timeout(60)  # a busy machine takes its time to connect devices
 VOICE, THUMBNAIL = Track.VOICE, Track.THUMBNAIL

@@ -1,21 +1,16 @@
 """Real devices on real sockets: they are heard and seen when the chair lets them, and only then."""
 
 import itertools
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 import pytest
 
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
 from media.engines.interface import Connected, LeaseExpired
+from media.rtp.retransmission import ForwardedPacket
 from media.transport.sdp import RTX_PAYLOAD_TYPE
-from tests.media.devices import MEETING, Grey, Tone, a_world, until
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from media.rtp.retransmission import ForwardedPacket
-    from tests.media.devices import Device, World
+from tests.media.devices import MEETING, Device, Grey, Tone, World, a_world, until
 
 pytestmark = pytest.mark.timeout(60)  # a busy machine takes its time to connect devices
 VOICE, THUMBNAIL = Track.VOICE, Track.THUMBNAIL

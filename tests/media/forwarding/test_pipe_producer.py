@@ -1,6 +1,6 @@
 """What comes by way of another process passes a second gate, packet by packet, with real keys."""
 
-from typing import TYPE_CHECKING
+from collections.abc import AsyncIterator
 
 import pytest
 
@@ -11,13 +11,9 @@ from media.forwarding.pipe_producer import PipeProducer
 from media.forwarding.policy import LEASE_SECONDS, Policy
 from media.rtp.keyframes import INTERVAL
 from media.rtp.retransmission import ForwardedPacket
+from media.transport.srtp import SrtpSession
 from tests.media.keys import Screen, a_pair
 from tests.media.packets import picture
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-
-    from media.transport.srtp import SrtpSession
 
 A82 = Party(person="A82")
 

@@ -1,7 +1,7 @@
 """From the gate to the slots, packet by packet, with real keys and a clock of our own."""
 
 import itertools
-from typing import TYPE_CHECKING
+from collections.abc import AsyncIterator
 
 import pytest
 
@@ -14,13 +14,9 @@ from media.rtp.packet import RtpPacket
 from media.rtp.receive_stream import MAX_MISSING
 from media.rtp.rewriter import StreamPosition
 from media.rtp.sender_reports import SenderReport
+from media.transport.srtp import SrtpSession
 from tests.media.keys import Screen, a_pair
 from tests.media.packets import picture
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-
-    from media.transport.srtp import SrtpSession
 
 HALL, FOREVER = frozenset({"hall"}), float("inf")
 

@@ -1,13 +1,11 @@
 """A council's server behind one NAT router, and homes behind others, in network namespaces."""
 
+from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from tests.machine import require
 from tests.places import Place, at, lines, places, tool
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 PUBLIC, SERVER = "203.0.113.2", "192.168.10.2"
 # `random` gives each destination another source port, as the strictest routers do.

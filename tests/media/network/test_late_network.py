@@ -4,7 +4,7 @@ import asyncio
 import re
 import socket
 from contextlib import AsyncExitStack
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -17,9 +17,6 @@ from tests.media.devices import HALL, MEETING, until
 from tests.media.transport.test_stun import binding_request
 from tests.pace import PATIENCE
 from tests.places import places
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(60)]
 FLAGS = re.MULTILINE

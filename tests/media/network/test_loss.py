@@ -1,23 +1,18 @@
 """A network that loses one packet of twenty: pictures go on, and nobody storms for new ones."""
 
+from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 from hub.meeting.media.gates import Track
 from tests.browsing import WHOLE, started
 from tests.media.devices import a_world
-from tests.media.networks import a_network
+from tests.media.networks import Network, a_network
 from tests.media.pages import FLAGS, a_device
+from tests.media.pages import BrowserDevice as Device
 from tests.media.servers import a_janus
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
-    from tests.media.networks import Network
-    from tests.media.pages import BrowserDevice as Device
 
 pytestmark = [
     pytest.mark.soak,  # chance decides: a request for what was lost may be lost as well

@@ -1,11 +1,13 @@
 """A delegate behind a router at home and a server behind another: heard, or told why not."""
 
+from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
 import httpx
 import pytest
-from playwright.async_api import expect
+from playwright.async_api import Page, expect
 
 from hub.auth.service import Door
 from hub.meeting.media.admission import Admit
@@ -25,12 +27,6 @@ from tests.media.networks import Ear, everywhere
 from tests.media.screens.test_afar import picture
 from tests.media.through_hub import Hall, reached
 from tests.pace import PATIENCE, PATIENCE_MS
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
-    from playwright.async_api import Page
 
 pytestmark = [
     pytest.mark.slow,

@@ -4,11 +4,14 @@ import asyncio
 import os
 import signal
 import time
+from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 import pytest
 import pytest_asyncio
+from playwright.async_api import Browser, Page
 
 from hub.auth.certificates import authority_file
 from hub.auth.service import Door
@@ -26,14 +29,7 @@ from tests.media.from_afar import discussing
 from tests.media.networks import Ear, Network, a_network, everywhere
 from tests.media.pages import FLAGS, touch
 from tests.media.through_hub import Hall, reached
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
-    from playwright.async_api import Browser, Page
-
-    from tests.pace import Pace
+from tests.pace import Pace
 
 pytestmark = [
     pytest.mark.no_cover,

@@ -3,13 +3,15 @@
 import asyncio
 import subprocess
 import time
+from collections.abc import AsyncIterator, Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 import pytest_asyncio
 from aioice.stun import TransactionFailed
 from aioice.turn import create_turn_endpoint
+from playwright.async_api import Browser
 
 from hub.app.relays import TurnCredentials
 from hub.auth.service import Door
@@ -28,13 +30,6 @@ from tests.media.screens.test_afar import LISTEN, MOVING, SIZES, Screens, entere
 from tests.media.servers import reachable
 from tests.media.through_hub import a_hall
 from tests.ports import free_port
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Iterator
-    from pathlib import Path
-
-    from playwright.async_api import Browser
-
 
 SECRET = "a word that the relay and the hub share"
 WHOM, MINUTES = f"person/{REMOTE}", 60

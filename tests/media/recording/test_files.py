@@ -1,7 +1,8 @@
 """Files of a sitting: when one ends and the next begins, and what the index says of them."""
 
 from fractions import Fraction
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 import av
 import pytest
@@ -13,9 +14,6 @@ from media.recording.files import INDEX, Folder
 from media.recording.sitting import SittingFiles
 from media.rtp.retransmission import ForwardedPacket
 from tests.media import recorded
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 A82 = Party(person="A82")
 NOON = 1_796_000_000_000_000

@@ -1,7 +1,8 @@
 """From real devices through the gate and the recorder to clips: each for their turn."""
 
 import time
-from typing import TYPE_CHECKING
+from collections.abc import AsyncIterator
+from pathlib import Path
 
 import pytest
 
@@ -11,10 +12,6 @@ from media.clips.builder import ClipBuilder
 from media.recording.filenames import safe_name
 from tests.media.clips.tones import heard, loudness
 from tests.media.taping import Taped, taped
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
 
 pytestmark = pytest.mark.timeout(60)
 TONES = {"A82": 440, "A83": 1000}

@@ -3,9 +3,9 @@
 import asyncio
 import sys
 import time
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -20,9 +20,6 @@ from tests.media import recorded
 from tests.media.control.test_process import A1, A82, ROOT, Hub, a_process, data
 from tests.media.devices import HALL, MEETING, Device, Grey, Tone, until
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
 
 # a busy machine takes its time to connect devices
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]

@@ -2,26 +2,22 @@
 
 import stat
 import time
-from typing import TYPE_CHECKING
+from collections.abc import AsyncIterator
+from pathlib import Path
 
 import pytest
 
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
 from media.forwarding.policy import LEASE_SECONDS
+from media.forwarding.producer import Producer
 from media.recording import writer
+from media.rtp.packet import RtpPacket
 from tests.failures import expects_error
 from tests.media import recorded
 from tests.media.devices import Grey, Tone, until
 from tests.media.taping import EACH, Pips, Taped, taped
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
-    from media.forwarding.producer import Producer
-    from media.rtp.packet import RtpPacket
-    from tests.pace import Pace
+from tests.pace import Pace
 
 pytestmark = pytest.mark.timeout(60)  # a busy machine takes its time to connect devices
 VOICE, FULL = Track.VOICE, Track.FULL

@@ -1,18 +1,15 @@
 """Second t of a voice's file is the moment t after it began, whatever the network did to it."""
 
 import itertools
+from collections.abc import Iterable
+from pathlib import Path
 from random import Random
-from typing import TYPE_CHECKING
 
 import pytest
 
 from media.rtp import opus
 from media.rtp.opus_muxer import OpusMuxer
 from tests.media.recorded import encoded, packets, sound
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-    from pathlib import Path
 
 FRAME = 960
 RANDOM_START = 4_294_900_000  # the time on the wire begins anywhere, and wraps

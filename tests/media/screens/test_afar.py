@@ -1,12 +1,13 @@
 """Somebody afar in a real browser: tries out, waits, is let in, is heard, is cut, comes back."""
 
 import asyncio
+from collections.abc import AsyncIterator
 from itertools import product
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import pytest
 import pytest_asyncio
+from playwright.async_api import Browser, Page
 
 from hub.auth.service import Door
 from hub.meeting.sitting.closed import DecidePrivacy
@@ -30,11 +31,6 @@ from tests.media.from_afar import discussing
 from tests.media.pages import talking_browser, touch
 from tests.media.through_hub import Hall, HybridScreen, a_hall
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-
-    from playwright.async_api import Browser, Page
 
 pytestmark = [
     pytest.mark.slow,

@@ -1,9 +1,10 @@
 """Home, desk and wall in three ordinary browsers: what the screens claim is what the hall hears."""
 
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 import pytest
+from playwright.async_api import Page
 
 from hub.auth.pairing import make_display
 from hub.auth.service import Door
@@ -24,9 +25,6 @@ from tests.media.signalling.test_hearing import say
 from tests.media.sound_card import MICROPHONE, SoundCard
 from tests.media.through_hub import a_hall
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from playwright.async_api import Page
 
 pytestmark = [
     pytest.mark.slow,

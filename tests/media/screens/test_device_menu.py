@@ -1,7 +1,6 @@
 """Devices are chosen, pulled out, plugged in and refused, in a browser under its ordinary rules."""
 
 import asyncio
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -18,10 +17,8 @@ from tests.media.screens.test_afar import SIZES, picture
 from tests.media.screens.test_home import hall
 from tests.media.screens.test_places import sends_the_hall
 from tests.media.sound_card import LOUDSPEAKER, MICROPHONE
+from tests.media.through_hub import Hall
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from tests.media.through_hub import Hall
 
 __all__ = ["hall"]
 pytestmark = [

@@ -1,10 +1,12 @@
 """A delegate's turn at home, on machines with sound cards and browsers under their usual rules."""
 
 import json
-from typing import TYPE_CHECKING
+from collections.abc import AsyncIterator
+from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
+from playwright.async_api import Page
 
 from hub.auth.service import Door
 from hub.meeting.agenda.agenda import StartItem
@@ -32,12 +34,6 @@ from tests.media.pages import touch
 from tests.media.screens.test_afar import entered
 from tests.media.sound_card import MICROPHONE
 from tests.media.through_hub import Hall, HybridScreen, a_hall
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
-    from playwright.async_api import Page
 
 pytestmark = [
     pytest.mark.slow,

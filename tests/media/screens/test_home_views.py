@@ -2,9 +2,9 @@
 
 import asyncio
 import json
-from typing import TYPE_CHECKING
 
 import pytest
+from playwright.async_api import Page
 
 from hub.auth.service import Door
 from hub.meeting.media.admission import Admit
@@ -32,14 +32,8 @@ from tests.media.machines import Machine, a_machine, glance
 from tests.media.screens.test_home import NEIGHBOURS, at_the_door
 from tests.media.screens.test_home import hall as hall
 from tests.media.screens.test_home import pytestmark as pytestmark
-from tests.media.through_hub import reached
+from tests.media.through_hub import Hall, HybridScreen, reached
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from playwright.async_api import Page
-
-    from tests.media.through_hub import Hall, HybridScreen
-
 
 GREYS = {who: 60 + 25 * place for place, who in enumerate(NEIGHBOURS)}
 # Whether so many faces stand there, each with the grey that its owner sends.

@@ -1,10 +1,11 @@
 """A delegate falls ill: sent home from the desk, signs in there, is heard, raises a hand."""
 
 import asyncio
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
+from playwright.async_api import Page
 
 from hub.auth import accounts
 from hub.auth.audit import ActingUser
@@ -36,11 +37,6 @@ from tests.media.machines import Machine, a_machine, allow_devices
 from tests.media.screens.test_lobby_bell import looks_right, sitting
 from tests.media.through_hub import Hall, HybridScreen, a_hall
 from tests.pace import PATIENCE, PATIENCE_MS
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from playwright.async_api import Page
 
 pytestmark = [
     pytest.mark.slow,

@@ -2,9 +2,9 @@
 
 import asyncio
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import pytest
+from playwright.async_api import Page
 
 from hub.auth.service import Door
 from hub.meeting.kinds import AttendanceKind
@@ -20,9 +20,6 @@ from tests.media.devices import Grey
 from tests.media.machines import a_machine, glance
 from tests.media.signalling.test_lobby_frames import knocks, seen_by, tells
 from tests.media.through_hub import Hall, a_hall, reached
-
-if TYPE_CHECKING:
-    from playwright.async_api import Page
 
 pytestmark = [
     pytest.mark.slow,

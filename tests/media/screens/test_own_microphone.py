@@ -1,7 +1,6 @@
 """What leaves a delegate's home, and when its microphone and camera are let go."""
 
 import asyncio
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -16,11 +15,8 @@ from tests.media.own_devices import HEADSET, LEVEL, choose, in_the_lobby, row
 from tests.media.pages import touch
 from tests.media.screens.test_afar import MOVING, hall
 from tests.media.sound_card import MICROPHONE
-from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from tests.media.through_hub import Hall
-    from tests.pace import Pace
+from tests.media.through_hub import Hall
+from tests.pace import PATIENCE, Pace
 
 __all__ = ["hall"]
 pytestmark = [

@@ -1,9 +1,11 @@
 """The hall and a remote room in real browsers: each sends as a place, and never hears itself."""
 
-from typing import TYPE_CHECKING
+from collections.abc import AsyncIterator
+from pathlib import Path
 
 import pytest
 import pytest_asyncio
+from playwright.async_api import Page
 
 from hub.auth.service import Door
 from hub.meeting.agenda.agenda import StartItem
@@ -38,15 +40,7 @@ from tests.media.at_home import (
 from tests.media.screens.test_afar import MOVING, SIZES, Screens, let_in, picture
 from tests.media.screens.test_afar import screens as screens
 from tests.media.screens.test_afar import talking as talking
-from tests.media.through_hub import Hall, a_hall
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
-    from playwright.async_api import Page
-
-    from tests.media.through_hub import HybridScreen
+from tests.media.through_hub import Hall, HybridScreen, a_hall
 
 pytestmark = [
     pytest.mark.slow,

@@ -1,7 +1,5 @@
 """More people afar than the wall has tiles: all get their turn, each over their own name."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 from msgspec.structs import replace
 
@@ -21,11 +19,8 @@ from tests.media.machines import a_machine
 from tests.media.screens.test_afar import picture
 from tests.media.screens.test_wall_sound import hall as hall
 from tests.media.screens.test_wall_sound import pytestmark as pytestmark
-from tests.media.through_hub import reached
+from tests.media.through_hub import Hall, HybridScreen, reached
 from tests.media.walls import a_wall
-
-if TYPE_CHECKING:
-    from tests.media.through_hub import Hall, HybridScreen
 
 AFAR = DELEGATES[-8:]
 SPEAKER = AFAR[-1]

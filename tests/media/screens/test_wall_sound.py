@@ -1,8 +1,9 @@
 """The hall hears, or is told that it doesn't: ordinary browsers, listened to at the loudspeaker."""
 
 import asyncio
+from collections.abc import AsyncIterator
 from contextlib import suppress
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 import pytest_asyncio
@@ -27,10 +28,6 @@ from tests.media.through_hub import Hall, HybridScreen, a_hall, reached
 from tests.media.walls import Wall, a_wall, browser_with_policy
 from tests.pace import PATIENCE
 from tests.room_display.measuring import cut, lines, overlapping
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
 
 pytestmark = [
     pytest.mark.slow,

@@ -1,6 +1,6 @@
 """A guest's loudspeaker plays the hall: after their own press, and never in a closed sitting."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
@@ -19,9 +19,6 @@ from tests.media.devices import Grey, Tone
 from tests.media.machines import a_machine, allow_devices
 from tests.media.screens.test_lobby_bell import looks_right, sitting
 from tests.media.through_hub import a_hall, reached
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = [
     pytest.mark.slow,

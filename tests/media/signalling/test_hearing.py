@@ -3,7 +3,9 @@
 import asyncio
 import json
 import secrets
-from typing import TYPE_CHECKING, Any
+from collections.abc import AsyncIterator
+from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -19,12 +21,7 @@ from tests.media.devices import Grey, Tone
 from tests.media.signalling.test_through_hub import A82, BEGUN
 from tests.media.through_hub import Hall, HybridScreen, MediaRejected, a_hall, reached
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
-    from tests.servers import Postgres, RedisServer
+from tests.servers import Postgres, RedisServer
 
 pytestmark = [
     pytest.mark.slow,

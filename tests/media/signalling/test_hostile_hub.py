@@ -5,7 +5,8 @@ import json
 import secrets
 import socket
 import time
-from typing import TYPE_CHECKING
+from collections.abc import AsyncIterator
+from pathlib import Path
 
 import pytest
 
@@ -21,7 +22,7 @@ from media.engines.base import MAX_SUBSCRIBERS_PER_PERSON
 from media.engines.interface import Disconnected, PublishRequest, RequestError
 from tests.hub.meeting.media.test_gates import without_operator
 from tests.hub.meeting.sentences import CHAIR
-from tests.media.devices import MEETING, Grey, Tone, until
+from tests.media.devices import MEETING, Device, Grey, Tone, World, until
 from tests.media.through_hub import (
     Hall,
     HybridScreen,
@@ -32,12 +33,6 @@ from tests.media.through_hub import (
 )
 from tests.media.transport.test_stun import binding_request
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
-    from tests.media.devices import Device, World
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(90), pytest.mark.usefixtures("bundled")]
 A82, A83, ROOM = Party(person="A82"), Party(person="A83"), Party(room="hall")

@@ -2,7 +2,7 @@
 
 import asyncio
 import json
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -12,14 +12,9 @@ from hub.meeting.people import Party
 from tests.delegate_ui.sitting import CHAIR, HA, OBSERVER, REMOTE, SECRETARY, TECHNICIAN
 from tests.media.devices import Grey
 from tests.media.from_afar import discussing
-from tests.media.through_hub import HybridScreen, MediaRejected, a_hall, reached
+from tests.media.through_hub import Hall, HybridScreen, MediaRejected, a_hall, reached
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from tests.media.through_hub import Hall
-    from tests.servers import Postgres, RedisServer
+from tests.servers import Postgres, RedisServer
 
 pytestmark = pytest.mark.slow
 

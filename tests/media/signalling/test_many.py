@@ -1,11 +1,13 @@
 """Twenty take part from afar, each with a tone of their own: heard is whoever has the floor."""
 
 import asyncio
-from typing import TYPE_CHECKING
+from collections.abc import AsyncIterator
+from pathlib import Path
 
 import pytest
 import pytest_asyncio
 from msgspec.structs import replace
+from playwright.async_api import Browser
 
 from hub.meeting.media.admission import Admit
 from hub.meeting.media.gates import Track
@@ -19,14 +21,7 @@ from tests.hub.meeting.sentences import CHAIR, people, plan
 from tests.media.devices import Grey, Tone
 from tests.media.pages import FLAGS, BrowserDevice, a_device
 from tests.media.through_hub import Hall, HybridScreen, a_hall, reached
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
-    from playwright.async_api import Browser
-
-    from tests.pace import Pace
+from tests.pace import Pace
 
 pytestmark = [
     pytest.mark.alone,

@@ -4,7 +4,7 @@ import asyncio
 import os
 import signal
 import socket
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import httpx
 import pytest
@@ -17,9 +17,6 @@ from tests.hub.meeting.media.test_gates import without_operator
 from tests.hub.meeting.sentences import ADMIN, CHAIR
 from tests.media.through_hub import a_hall, media_process, reached
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(90)]
 

@@ -1,9 +1,9 @@
 """Whom each place of a screen shows: names stay on a narrow line, pictures go; walls show rooms."""
 
 from types import SimpleNamespace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from hub.app.slots import ForwardingState, SlotCounts, Subscription, assign_slots
+from hub.app.slots import ForwardingState, SlotAssignment, SlotCounts, Subscription, assign_slots
 from hub.meeting.media.admission import Admit
 from hub.meeting.media.gates import Track, gates
 from hub.meeting.people import Party
@@ -12,11 +12,7 @@ from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.viewers import ViewerKind
 from tests.hub.meeting.discussions import discussion
 from tests.hub.meeting.media.test_gates import CLOSE, FEED, REMOTE, apart
-from tests.hub.meeting.sentences import CHAIR, SECRETARY
-
-if TYPE_CHECKING:
-    from hub.app.slots import SlotAssignment
-    from tests.hub.meeting.sentences import Sitting85
+from tests.hub.meeting.sentences import CHAIR, SECRETARY, Sitting85
 
 A82, A83 = Party(person="A82"), Party(person="A83")
 ALL = SlotCounts(stage=2, voices=2, faces=2, screen=1)

@@ -1,6 +1,6 @@
 """A closed sitting that those afar may follow tells a watcher nothing of who speaks."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -12,9 +12,6 @@ from tests.hub.meeting.media.test_gates import CLOSE, REOPEN, without_operator
 from tests.hub.meeting.sentences import CHAIR
 from tests.media.signalling.test_through_hub import A82, A83, BEGUN, speaking
 from tests.media.through_hub import MediaRejected, a_hall, reached
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = [
     pytest.mark.slow,

@@ -1,13 +1,15 @@
 """A hub, its media process and devices: heard is whom the chair lets speak, and nobody else."""
 
 import time
+from collections.abc import AsyncIterator
+from pathlib import Path
 from signal import SIGKILL, SIGSTOP
-from typing import TYPE_CHECKING
 
 import pytest
 
 from hub.app.hybrid import RECONNECT_SECONDS
 from hub.auth.service import Door
+from hub.meeting.base import Command
 from hub.meeting.media.admission import Admit
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
@@ -23,12 +25,6 @@ from tests.media.devices import Grey, Tone
 from tests.media.servers import reachable
 from tests.media.through_hub import Hall, HybridScreen, MediaRejected, a_hall, reached
 from tests.pace import PATIENCE, Pace
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
-    from hub.meeting.base import Command
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(90), pytest.mark.usefixtures("bundled")]
 NAMED = {"0": "voice", "1": "thumbnail", "2": "full"}

@@ -3,9 +3,10 @@
 import asyncio
 import os
 import time
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from itertools import count
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -20,10 +21,6 @@ from tests.media.control.test_process import A1, A82, Hub, a_process, data
 from tests.media.devices import HALL, MEETING, until
 from tests.media.light import Light
 from tests.media.soak.flatness import Flatness
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
 
 __all__ = ["data"]
 MINUTES = float(os.environ.get("SOAK_MINUTES", "60"))

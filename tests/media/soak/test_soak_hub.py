@@ -2,9 +2,10 @@
 
 import asyncio
 import time
+from collections.abc import Sequence
 from contextlib import AsyncExitStack
 from itertools import count
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -15,6 +16,7 @@ from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import GiveFloorTo
+from nghitruong.demo.screen import SocketScreen
 from tests.hub.meeting.media.test_gates import without_operator
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import DOORS
@@ -23,12 +25,6 @@ from tests.media.light import Light
 from tests.media.soak.flatness import Flatness
 from tests.media.soak.test_soak import MINUTES, PAUSE, speaking
 from tests.media.through_hub import Hall, HybridScreen, a_hall, media_process, reached
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from pathlib import Path
-
-    from nghitruong.demo.screen import SocketScreen
 
 pytestmark = [pytest.mark.soak, pytest.mark.usefixtures("bundled")]
 A82, ROOM = Party(person="A82"), Party(room="hall")

@@ -5,11 +5,21 @@ import os
 import time
 from contextlib import AsyncExitStack
 from itertools import cycle, islice
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
+from playwright.async_api import Page
 
-from bench.hybrid_crowd import SITTING, THE_HALL, all_follow, convene, far_places, gather
+from bench.hybrid_crowd import (
+    SITTING,
+    THE_HALL,
+    Attendee,
+    Place,
+    all_follow,
+    convene,
+    far_places,
+    gather,
+)
 from bench.machine import allocated_kb
 from bench.media_sitting import HOMES, ROOMS
 from hub.auth.service import Door
@@ -24,17 +34,9 @@ from nghitruong.demo.afar.reels import reels_of
 from tests.hub.meeting.sentences import CHAIR
 from tests.media.machines import a_machine
 from tests.media.soak.growth import LEAST_SAMPLES, unexplained
-from tests.media.through_hub import a_hall, media_process, reached
+from tests.media.through_hub import Hall, HybridScreen, a_hall, media_process, reached
 from tests.nghitruong.demo.test_afar import enter, hall_hears, moves
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from playwright.async_api import Page
-
-    from bench.hybrid_crowd import Attendee, Place
-    from tests.media.through_hub import Hall, HybridScreen
 
 MINUTES = float(os.environ.get("SOAK_MINUTES", "180"))
 SPEECH_SECONDS = float(os.environ.get("SOAK_SPEECH_SECONDS", min(20, MINUTES / 3)))

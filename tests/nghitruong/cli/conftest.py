@@ -1,6 +1,7 @@
 """What the tests of the command line start from: a hub's folder, and one with a session held."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 
@@ -9,10 +10,6 @@ from db.engine import write
 from tests.hub.forked import ForkedHub
 from tests.hub.record.records import everything
 from tests.hub.served import Hub, a_hub
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 
 @pytest.fixture

@@ -6,16 +6,14 @@ import ssl
 import subprocess
 import time
 import urllib.request
+from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 from urllib.error import HTTPError
 
 from tests.nghitruong.cli.typed import ENVIRONMENT, command
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 STOP_SECONDS = 30
 GONE_SECONDS = PATIENCE

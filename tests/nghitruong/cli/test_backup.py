@@ -5,21 +5,17 @@ import os
 import re
 import shutil
 import sqlite3
+from collections.abc import Iterator
 from contextlib import closing
 from datetime import timedelta
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 from hub.record.backups import STAMP, hour_now, new_name
+from tests.hub.served import Hub
 from tests.nghitruong.cli.typed import asked, done, stopped
 from tests.servers import Disk
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from tests.hub.served import Hub
 
 HEAD = re.compile(r"\b[0-9a-f]{64}\b")
 COPY = re.compile(r"nghitruong-\d{8}T\d{6}(-\d+)?")

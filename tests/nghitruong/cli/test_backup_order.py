@@ -3,7 +3,7 @@
 import json
 from datetime import datetime, timedelta
 from functools import partial
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -12,9 +12,6 @@ from hub.record.backups import ORDER, STAMP, hour_now, list_backups, new_name
 from hub.record.restore import place_aside
 from nghitruong.cli.verify import format_results, place_of
 from tests.nghitruong.cli.typed import asked, done, typed
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 
 def copied(folder: Path, stick: Path, days: int) -> Path:

@@ -1,7 +1,9 @@
 """A record goes from the folder to the database and back, and is the same everywhere."""
 
 import json
-from typing import TYPE_CHECKING, Any
+import subprocess
+from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -14,12 +16,7 @@ from office.kit.derived_columns import empty_text_values
 from tests.hub.crowd import prepare_vote
 from tests.hub.forked import ForkedHub, run_command
 from tests.hub.served import a_hub, closed_port
-
-if TYPE_CHECKING:
-    import subprocess
-    from pathlib import Path
-
-    from tests.servers import Postgres
+from tests.servers import Postgres
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 

@@ -3,8 +3,8 @@
 import os
 import sqlite3
 from contextlib import closing
+from pathlib import Path
 from random import Random
-from typing import TYPE_CHECKING
 
 import pytest
 from psycopg.errors import DiskFull, OutOfMemory
@@ -18,9 +18,6 @@ from tests.nghitruong.cli.typed import asked, done, stopped, typed
 from tests.pace import PATIENCE
 from tests.ports import free_port
 from tests.servers import wait_until
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 PAGE = 4096
 TIDIED = "ix_office_upload_expires_at"  # no session needs it; a hub reads it when it tidies up

@@ -1,6 +1,7 @@
 """A database that can't be used is told by what is wrong, never with the secret of its address."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+from pathlib import Path
 
 import psycopg
 import pytest
@@ -12,10 +13,6 @@ from nghitruong.cli.databases import database_error
 from nghitruong.cli.failures import explain_error
 from tests.nghitruong.cli.typed import asked, stopped
 from tests.servers import Postgres, running
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
 
 pytestmark = pytest.mark.timeout(120)
 SECRET = "geheim"

@@ -3,7 +3,7 @@
 import json
 import sqlite3
 from contextlib import closing
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import msgspec
 import pytest
@@ -12,12 +12,8 @@ from hub.auth import audit
 from hub.record.shapes import Export
 from tests.hub.record.exported import file_of
 from tests.hub.record.records import everything
+from tests.hub.served import Hub
 from tests.nghitruong.cli.typed import asked, done, stopped, typed
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from tests.hub.served import Hub
 
 
 def read(text: str | bytes) -> Export:

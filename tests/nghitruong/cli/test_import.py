@@ -4,14 +4,11 @@ import json
 import sqlite3
 from contextlib import closing
 from importlib.resources import files
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 from tests.nghitruong.cli.typed import asked, done, stopped, typed
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 
 def session_file(folder: Path, **changes: object) -> Path:

@@ -2,15 +2,13 @@
 
 import json
 import subprocess
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 import pytest
 
 from tests.nghitruong.cli.typed import ENVIRONMENT, asked, command, done, stopped
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 VOTE = {"kind": "vote", "rule": "majority_of_total", "total": 85, "present": 80, "for": 61,
         "against": 10, "abstain": 9}  # fmt: skip

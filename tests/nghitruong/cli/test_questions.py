@@ -3,7 +3,7 @@
 import csv
 import io
 import json
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 from openpyxl import load_workbook
@@ -11,13 +11,9 @@ from openpyxl import load_workbook
 from db import journal
 from db.engine import OFFICE_FILE, write
 from tests.hub.record.test_question_export import PROMISED, held
+from tests.hub.served import Hub
 from tests.nghitruong.cli.test_export import audited
 from tests.nghitruong.cli.typed import asked, done, stopped, typed
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from tests.hub.served import Hub
 
 
 @pytest.fixture

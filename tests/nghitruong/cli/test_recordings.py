@@ -4,20 +4,16 @@ import os
 import resource
 import subprocess
 import sys
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 
 from media.clips.workspace import Workspace
 from office.kit.priority import NICE
 from tests.hub.served import Hub, a_hub
+from tests.media.clips.tones import Recording
 from tests.office.record.recordings.recorded import held, recorded
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from tests.media.clips.tones import Recording
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 LITTLE = 200_000  # bytes a file may have, where the disk is to be full

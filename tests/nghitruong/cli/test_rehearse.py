@@ -3,7 +3,9 @@
 import json
 import signal
 import socket
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -18,17 +20,11 @@ from nghitruong.rehearsal.notes import (
     read_notes,
 )
 from tests.hub.served import Hub, closed_port
-from tests.nghitruong.cli.running import children_of, gone, running
+from tests.nghitruong.cli.running import Running, children_of, gone, running
 from tests.nghitruong.cli.typed import asked, done, stopped, typed
 from tests.office.secretariat import read_pdf
+from tests.pace import Pace
 from tests.ports import free_port
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from tests.nghitruong.cli.running import Running
-    from tests.pace import Pace
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(150)]
 

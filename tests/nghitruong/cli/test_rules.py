@@ -1,7 +1,7 @@
 """`nghitruong rules` prints what is in force: the law's, or what the council put before it."""
 
 import json
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from hub.meeting.rules.citations import Citation
 from hub.meeting.rules.rule_book import ChangeRules
@@ -9,12 +9,8 @@ from hub.meeting.rules.setting_table import TABLE, ChangeSettings
 from hub.meeting.rules.thresholds import CONSEQUENCES, MAJORITY_OF_TOTAL
 from hub.meeting.state.vote_state import Rule
 from tests.hub.meeting.sentences import CLERK
+from tests.hub.served import Hub
 from tests.nghitruong.cli.typed import asked, done, stopped
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from tests.hub.served import Hub
 
 OWN = Rule(
     id="own-1",

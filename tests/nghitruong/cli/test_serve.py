@@ -2,7 +2,7 @@
 
 import sqlite3
 from contextlib import closing
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -10,9 +10,6 @@ from tests.hub.forked import run_command
 from tests.nghitruong.cli.running import running, status_of
 from tests.nghitruong.cli.typed import ENVIRONMENT, stopped
 from tests.ports import free_port
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120), pytest.mark.no_cover]
 

@@ -6,28 +6,22 @@ import socket
 import sqlite3
 import subprocess
 import time
+from collections.abc import Callable
 from contextlib import closing
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 from db import journal, waiting
 from hub.systemd import RESTART_SECONDS, STOPPED
 from tests.hub.forked import run_command
-from tests.hub.served import closed_port
+from tests.hub.served import Hub, closed_port
 from tests.machine import needs
 from tests.nghitruong.cli.running import running
 from tests.nghitruong.cli.typed import ENVIRONMENT, asked, command, stopped, typed
-from tests.pace import PATIENCE
+from tests.pace import PATIENCE, Pace
 from tests.ports import free_port
 from tests.servers import AS_ROOT, Disk, wait_until
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from tests.hub.served import Hub
-    from tests.pace import Pace
 
 pytestmark = [pytest.mark.timeout(120), pytest.mark.no_cover]
 

@@ -5,25 +5,20 @@ import os
 import pwd
 import shutil
 import sqlite3
+from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING
 
 import pytest
 
 from db.engine import live_engine
 from db.migrate import upgrade
+from tests.hub.served import Hub
 from tests.machine import needs
 from tests.nghitruong.cli.typed import asked, done, stopped
 from tests.pace import PATIENCE
-from tests.servers import Disk
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from tests.hub.served import Hub
-    from tests.servers import Postgres
+from tests.servers import Disk, Postgres
 
 STRANGER = pwd.getpwnam("nobody")
 

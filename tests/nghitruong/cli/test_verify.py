@@ -4,7 +4,7 @@ import json
 import shutil
 import sqlite3
 from contextlib import closing
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -16,15 +16,11 @@ from hub.meeting.votes.secret_ballots import DropSecretBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
+from nghitruong.demo.screen import SocketScreen
 from tests.hub.meeting.sentences import ADMIN, CHAIR, CLERK, DELEGATES
 from tests.hub.record.records import everything
+from tests.hub.served import Hub
 from tests.nghitruong.cli.typed import asked, done, stopped, typed
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from nghitruong.demo.screen import SocketScreen
-    from tests.hub.served import Hub
 
 
 def altered(folder: Path, statement: str) -> None:

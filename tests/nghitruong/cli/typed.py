@@ -5,13 +5,10 @@ import os
 import subprocess
 import sys
 from contextlib import redirect_stderr, redirect_stdout
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from nghitruong.__main__ import main
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 ENVIRONMENT = {"NGHITRUONG_LANGUAGE": "en", "PYTHONUTF8": "1"}
 SECONDS = PATIENCE

@@ -1,10 +1,12 @@
 """The demonstration has people far away who move and speak, whatever the chair does."""
 
 import asyncio
+from collections.abc import Iterator
 from contextlib import closing
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
+from playwright.async_api import Page
 
 from hub.catalogue import text
 from hub.meeting.kinds import Form
@@ -23,20 +25,12 @@ from nghitruong.demo.simulation import stop_recording
 from tests.delegate_ui.conftest import RESTED
 from tests.hub.web.guests import Guest
 from tests.media.devices import until
-from tests.media.machines import a_machine, allow_devices, glance
+from tests.media.machines import Machine, a_machine, allow_devices, glance
 from tests.media.screens.test_afar import entered, picture
 from tests.nghitruong.cli.running import running
 from tests.nghitruong.cli.test_demo import demo
 from tests.pace import PATIENCE, PATIENCE_MS
 from tests.ports import free_port
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from playwright.async_api import Page
-
-    from tests.media.machines import Machine
 
 pytestmark = [
     pytest.mark.slow,

@@ -1,7 +1,6 @@
 """What a visitor of the demonstration finds, and can go on with."""
 
 from datetime import datetime
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -9,7 +8,7 @@ from db.engine import live_engine
 from db.migrate import upgrade
 from hub.app.operations import create_session
 from hub.clock import localtime
-from hub.meeting.base import CommandContext
+from hub.meeting.base import Command, CommandContext
 from hub.meeting.kinds import Outcome, SeriesKind, SubjectKind, VoteStage
 from hub.meeting.personnel.consequences import Consequence
 from hub.meeting.personnel.election_ballots import PrepareElection
@@ -18,17 +17,13 @@ from hub.meeting.personnel.sheets import SheetKind
 from hub.meeting.questioning.question_report import report
 from hub.meeting.sitting.discussion import group_rooms, groups_places
 from hub.meeting.speaking.floor import EndSpeech
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.step import decide
 from hub.meeting.votes.series import PutBack
 from hub.meeting.votes.vote_start import PrepareVote
 from hub.meeting.votes.vote_subjects import outcome
 from nghitruong.demo.story import Story, demonstration_plan, shift_dates
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
-
 
 # A morning, a Sunday just after midnight, the first and the last minutes of a year.
 HOURS = ("2026-07-09T09:30", "2026-03-01T00:01", "2034-01-01T00:20", "2028-12-31T23:59")

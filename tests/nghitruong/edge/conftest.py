@@ -1,20 +1,17 @@
 """A cluster for tests of edges: two full hubs, two edges, a Redis of each test's own."""
 
+from collections.abc import Iterator
 from contextlib import ExitStack
-from typing import TYPE_CHECKING, NamedTuple
+from pathlib import Path
+from typing import NamedTuple
 
 import pytest
 
 from tests.cluster import a_cluster
 from tests.hub.forked import ForkedHub
+from tests.hub.served import Hub
 from tests.nghitruong.edge.edges import Edge, an_edge, let_edges_read, prefix_of
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from tests.hub.served import Hub
-    from tests.servers import Postgres, RedisServer
+from tests.servers import Postgres, RedisServer
 
 
 class Halls(NamedTuple):

@@ -4,26 +4,21 @@ import json
 import os
 import signal
 import urllib.request
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 from urllib.error import HTTPError, URLError
 
 from redis import Redis
 
 from hub.auth.service import Door
+from nghitruong.demo.screen import SocketScreen
 from tests.hub.forked import ForkedHub
-from tests.hub.served import STOP_SECONDS, PatientScreen
+from tests.hub.served import STOP_SECONDS, Hub, Launch, PatientScreen, Process
 from tests.pace import PATIENCE
 from tests.ports import free_port
-from tests.servers import wait_until
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from pathlib import Path
-
-    from nghitruong.demo.screen import SocketScreen
-    from tests.hub.served import Hub, Launch, Process
-    from tests.servers import RedisServer
+from tests.servers import RedisServer, wait_until
 
 READY_SECONDS = PATIENCE
 USER, PASSWORD = "edge", "only-the-feed"

@@ -2,20 +2,15 @@
 
 import random
 from collections import Counter
-from typing import TYPE_CHECKING
 
 import pytest
 
-from hub.feed import FeedMessage, decode_message, encode, feed_streams
+from hub.feed import FeedMessage, FeedStream, decode_message, encode, feed_streams
 from hub.meeting.views import as_json
-from hub.screens import Screen
+from hub.screens import Screen, ScreenGroup
 from nghitruong.edge.mirror import Mirror
 from tests.hub.meeting.anybody import Crowd
 from tests.hub.test_everything import Glass, House, difference, live_through
-
-if TYPE_CHECKING:
-    from hub.feed import FeedStream
-    from hub.screens import ScreenGroup
 
 pytestmark = pytest.mark.slow
 

@@ -2,7 +2,6 @@
 
 import asyncio
 from contextlib import AsyncExitStack
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -14,13 +13,11 @@ from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
+from nghitruong.demo.screen import SocketScreen
 from tests.hub.crowd import LONG, all_see, prepare_vote, screens
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES
+from tests.nghitruong.edge.conftest import Halls
 from tests.nghitruong.edge.edges import wall
-
-if TYPE_CHECKING:
-    from nghitruong.demo.screen import SocketScreen
-    from tests.nghitruong.edge.conftest import Halls
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(180)]
 

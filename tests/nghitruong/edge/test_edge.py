@@ -3,7 +3,7 @@
 import asyncio
 import signal
 from contextlib import AsyncExitStack
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pytest
 from redis import Redis
@@ -20,15 +20,13 @@ from hub.meeting.viewers import ViewerKind
 from hub.meeting.views import parts_for
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
+from nghitruong.demo.screen import SocketScreen
 from tests.hub.crowd import all_see, open_vote, prepare_vote
 from tests.hub.meeting.sentences import CHAIR
+from tests.nghitruong.edge.conftest import Halls
 from tests.nghitruong.edge.edges import TOKEN, let_edges_read, prefix_of, wall
+from tests.pace import Pace
 from tests.servers import RedisServer, running, wait_until
-
-if TYPE_CHECKING:
-    from nghitruong.demo.screen import SocketScreen
-    from tests.nghitruong.edge.conftest import Halls
-    from tests.pace import Pace
 
 pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(120)]
 

@@ -1,6 +1,7 @@
 """What an edge shows is what it was told, whole and in order, whatever was lost on the way."""
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable
+from typing import Any
 
 import msgspec
 import pytest
@@ -21,9 +22,6 @@ from hub.meeting.views import parts_for
 from hub.screens import Screen
 from hub.wire import frame
 from nghitruong.edge.mirror import Mirror, texts_in
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
 
 PLACE = FeedStream(1, ViewerKind.PUBLIC, "hall")
 NAMES = parts_for(ViewerKind.PUBLIC)

@@ -1,7 +1,7 @@
 """An edge shows two kinds of eyes and refuses everything else, and so does what it is fed."""
 
 import asyncio
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import msgspec
 import pytest
@@ -22,16 +22,11 @@ from nghitruong.demo.screen import Refusal
 from nghitruong.edge.mirror import texts_in
 from tests.hub.crowd import open_vote, prepare_vote
 from tests.hub.meeting.sentences import CHAIR
-from tests.nghitruong.edge.edges import let_edges_read, prefix_of, wall
+from tests.hub.served import Hub
+from tests.nghitruong.edge.conftest import Halls
+from tests.nghitruong.edge.edges import Edge, let_edges_read, prefix_of, wall
 from tests.pace import PATIENCE
 from tests.servers import wait_until
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from tests.hub.served import Hub
-    from tests.nghitruong.edge.conftest import Halls
-    from tests.nghitruong.edge.edges import Edge
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
 

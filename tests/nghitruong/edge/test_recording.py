@@ -3,8 +3,8 @@
 import asyncio
 import os
 import signal
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -17,15 +17,10 @@ from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import by_command
 from tests.media.devices import Tone
 from tests.media.through_hub import HybridScreen, media_process
-from tests.nghitruong.edge.edges import wall
+from tests.nghitruong.edge.conftest import Halls
+from tests.nghitruong.edge.edges import Edge, wall
 from tests.pace import PATIENCE
 from tests.ports import free_port
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-
-    from tests.nghitruong.edge.conftest import Halls
-    from tests.nghitruong.edge.edges import Edge
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(120)]
 

@@ -5,10 +5,10 @@ import select
 import shutil
 import subprocess
 import sys
+from collections.abc import Iterable, Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import TYPE_CHECKING
 
 import httpx
 
@@ -18,21 +18,17 @@ from hub.clock import machine_time
 from nghitruong.province import settings as province_settings
 from nghitruong.province.actions import Action
 from nghitruong.province.client import ProvinceClient
+from nghitruong.province.council import Council
 from nghitruong.province.council_tasks import prepare_council
 from nghitruong.province.nginx import running_nginx
 from nghitruong.province.province import Province
 from nghitruong.province.records import State
+from nghitruong.province.status import CouncilStatus
 from office.kit.council.profile import CouncilLevel
 from tests.hub.served import Hub, PatientScreen
 from tests.pace import PATIENCE
 from tests.ports import free_port
 from tests.servers import children, wait_until
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from nghitruong.province.council import Council
-    from nghitruong.province.status import CouncilStatus
 
 
 class ServedProvince:

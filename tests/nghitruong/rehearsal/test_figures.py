@@ -1,12 +1,13 @@
 """The verdict and every figure of a rehearsal's report follow from what was noted."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 from nghitruong.rehearsal.figures import Verdict, figures, share, waits_of
 from nghitruong.rehearsal.notes import (
     Ending,
+    Note,
     Notebook,
     Phase,
     Strike,
@@ -27,11 +28,6 @@ from tests.nghitruong.rehearsal.told import (
     tablet,
     whole,
 )
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from nghitruong.rehearsal.notes import Note
 
 
 def reasons(notes: list[Note]) -> list[str]:

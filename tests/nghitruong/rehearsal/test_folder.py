@@ -1,12 +1,13 @@
 """A rehearsal keeps away from every folder in which something real is, or will be."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 from db.engine import LIVE_FILE, live_engine
 from db.migrate import upgrade
 from hub.meeting.kinds import Mark
+from hub.meeting.sitting.session import Plan
 from nghitruong.rehearsal.folder import (
     SIGN,
     NotARehearsalFolder,
@@ -18,11 +19,6 @@ from nghitruong.rehearsal.folder import (
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import plan
 from tests.hub.served import a_hub
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from hub.meeting.sitting.session import Plan
 
 
 def with_sessions(data: Path, *plans: Plan) -> Path:

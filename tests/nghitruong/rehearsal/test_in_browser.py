@@ -2,9 +2,10 @@
 
 import json
 import re
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
+from playwright.sync_api import Browser, Page
 
 from db import journal
 from db.engine import read_only_engine
@@ -12,16 +13,9 @@ from hub.meeting.registry import decode_event
 from hub.meeting.votes.ballots import BallotCast
 from nghitruong.rehearsal.notes import Phase, TabletShowed, Told, notes_of_kind, read_notes
 from tests.browsing import ROOT, pictured_now
-from tests.nghitruong.cli.running import running
+from tests.nghitruong.cli.running import Running, running
 from tests.pace import PATIENCE_MS, Pace
 from tests.ports import free_port
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from playwright.sync_api import Browser, Page
-
-    from tests.nghitruong.cli.running import Running
 
 pytestmark = pytest.mark.timeout(150)
 

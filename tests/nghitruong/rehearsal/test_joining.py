@@ -1,7 +1,7 @@
 """By the common link each tablet gets a seat of its own, in a rehearsal and nowhere else."""
 
+from collections.abc import Iterator
 from contextlib import ExitStack
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -13,14 +13,10 @@ from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import Mark
 from hub.meeting.sitting.notices import SendMessage
 from hub.meeting.sitting.rehearsal import TellShown
+from nghitruong.demo.screen import SocketScreen
 from tests.hub.meeting.sentences import CLERK, plan
+from tests.hub.served import Hub
 from tests.hub.web.guests import Guest, where
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from nghitruong.demo.screen import SocketScreen
-    from tests.hub.served import Hub
 
 
 def opened(hub: Hub, mark: Mark | None) -> str:

@@ -1,19 +1,15 @@
 """A rehearsal is vouched for by the authority that the tablets trust, and takes nothing away."""
 
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from cryptography import x509
 
 from hub.auth import certificates
+from hub.auth.certificates import CertificateFiles
 from hub.settings import Settings, load
 from nghitruong.rehearsal.prepare import certificate_of
 from nghitruong.rehearsal.server import FIXED
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from hub.auth.certificates import CertificateFiles
 
 HOSTS = ("https://localhost:8000", "https://10.0.0.5:8000")
 

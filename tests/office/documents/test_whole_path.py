@@ -3,17 +3,19 @@
 import asyncio
 import re
 import subprocess
+from collections.abc import AsyncIterator
 from itertools import groupby
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import docx
 import pytest
+from playwright.async_api import Page
 from sqlalchemy import select
 
 from hub.auth.service import Door
 from nghitruong.__main__ import main
 from office.documents.tables import renditions, versions
-from tests.delegate_ui.conftest import hall
+from tests.delegate_ui.conftest import Hall, Tablet, hall
 from tests.delegate_ui.keeping import keeps_all, switched_on
 from tests.delegate_ui.reading import at_page, turn
 from tests.machine import needs
@@ -22,14 +24,6 @@ from tests.office.documents.papers import papers_in
 from tests.office.documents.pipeline.samples import share_found
 from tests.office.session.reading.office_files import real_path
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
-    from playwright.async_api import Page
-
-    from tests.delegate_ui.conftest import Hall, Tablet
 
 pytestmark = [
     pytest.mark.long,

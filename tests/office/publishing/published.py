@@ -5,13 +5,12 @@ stay inside begins with `PLANTED`.
 """
 
 from functools import cache
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
 from hub.batch import EMPTY_CHECKPOINT, Batch
 from hub.meeting.agenda.agenda import StartItem
-from hub.meeting.base import HALL, HUB_ACTOR, SECOND
+from hub.meeting.base import HALL, HUB_ACTOR, SECOND, Command
 from hub.meeting.kinds import AttendanceKind, ItemKind
 from hub.meeting.questioning.office_holders import ListOfficeHolder
 from hub.meeting.questioning.oral_answers import GiveAnswer
@@ -26,7 +25,7 @@ from hub.meeting.sitting.session import PlanSession
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
-from hub.meeting.state.meeting import Item
+from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from office.kit.changes import change
 from office.kit.jobs import Job
@@ -34,17 +33,13 @@ from office.publishing import editions
 from office.publishing.sessions import public
 from office.publishing.sessions.choices import Choice
 from office.publishing.sessions.jobs import draft_of
+from office.record.account import Account
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY, START, people, plan
+from tests.office.backoffice import BackOffice
 from tests.office.documents.papers import Papers
 from tests.office.record.accounts import account_of
 from tests.office.record.archive.sessions import ITEMS, RESOLUTION, SAID, Held, spoken
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
-    from office.record.account import Account
-    from tests.office.backoffice import BackOffice
 
 PLANTED = "zz"
 ASKED = "Bao giờ bốn xóm ven sông có nước sạch?"

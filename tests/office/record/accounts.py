@@ -1,19 +1,15 @@
 """Accounts of recorded and of golden journals, made without a hub."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Mapping
 
 import msgspec
 
+from db.journal import Row
+from hub.record.boxes import Box
 from hub.record.proof import verify_journal
 from office.record.account import Account, Part
 from office.record.account_builder import AccountBuilder
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from db.journal import Row
-    from hub.record.boxes import Box
-    from tests.hub.record.records import Recorded
+from tests.hub.record.records import Recorded
 
 
 def account_of_rows(

@@ -1,6 +1,6 @@
 """The draft says what the journal says, in its order, and nothing its readers may not know."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import msgspec
 import pytest
@@ -19,7 +19,7 @@ from hub.meeting.votes.amendments import ProposeAmendment, WithdrawAmendment
 from hub.meeting.votes.vote_end import CloseVote
 from hub.record.proof import VerifiedSession
 from hub.record.replay import replay
-from office.record.account import Part
+from office.record.account import Account, Part
 from office.record.account_builder import AccountBuilder
 from office.record.drafting import SpeechText, Wording, draft
 from office.record.drafting.floor import respondent
@@ -29,11 +29,6 @@ from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.record.records import Recorded, everything
 from tests.office.publishing.published import sat
 from tests.office.record.accounts import account_of
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from office.record.account import Account
 
 GOLDEN = [path for path in sorted(FOLDER.glob("*.jsonl")) if ".seen" not in path.name]
 PRIVATE = "Kế hoạch phòng thủ"

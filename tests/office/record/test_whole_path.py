@@ -3,7 +3,7 @@
 import asyncio
 import json
 import shutil
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -17,7 +17,7 @@ from tests.nghitruong.cli.typed import asked, done
 from tests.office.record.archive.sessions import VI, verified
 from tests.office.record.minutes.desk import MINUTES, SUBMIT, page
 from tests.office.record.resolutions import council
-from tests.office.secretariat import read_pdf
+from tests.office.secretariat import Secretariat, Visitor, read_pdf
 from tests.office.session.reading.office_files import real, real_path
 from tests.office.signing.authority import Authority
 from tests.office.signing.bureau import ISSUE, SIGN, shown, with_file
@@ -25,11 +25,6 @@ from tests.office.signing.others import others_accept
 from tests.office.signing.test_verification import add_page, updated
 from tests.pace import PATIENCE
 from tests.servers import wait_until
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from tests.office.secretariat import Secretariat, Visitor
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(900)]
 

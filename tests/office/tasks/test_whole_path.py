@@ -1,25 +1,20 @@
 """The demonstration's resolution, promise and petition run to the end in four browsers."""
 
 import time
-from datetime import timedelta
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator
+from datetime import date, timedelta
+from pathlib import Path
+from typing import NamedTuple
 
 import pytest
 from PIL import Image
-from playwright.sync_api import expect
+from playwright.sync_api import Browser, Locator, Page, expect
 
 from hub.clock import localtime
 from office.kit.tables.cells import format_value
 from tests.nghitruong.cli.running import running
 from tests.nghitruong.cli.test_demo import demo
 from tests.pace import PATIENCE, PATIENCE_MS
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import date
-    from pathlib import Path
-
-    from playwright.sync_api import Browser, Locator, Page
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(900)]
 

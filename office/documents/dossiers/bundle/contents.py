@@ -6,13 +6,14 @@ An order is the request for a ZIP, and a member is one file in it. `restricted` 
 documents that are only for named people, and `unissued` those not yet released to readers.
 """
 
+from collections.abc import Iterator, Mapping
+from datetime import date
 from hashlib import sha256
 from pathlib import PurePath
-from typing import TYPE_CHECKING
 
 import msgspec
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from db.engine import chunked
 from hub.catalogue import text
@@ -26,12 +27,6 @@ from office.documents.tables import documents, renditions, versions
 from office.kit.database.records import Record, fetch_all
 from office.kit.files.file_types import with_extension
 from office.kit.files.tables import files
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-    from datetime import date
-
-    from sqlalchemy import Connection
 
 # Windows opens paths of 260 letters, with the folder that the ZIP is unpacked into.
 FOLDER_LETTERS, TITLE_LETTERS = 44, 56

@@ -4,22 +4,20 @@ An order is the request for a ZIP, and a member is one file in it.
 """
 
 from tempfile import TemporaryFile
-from typing import IO, TYPE_CHECKING
+from typing import IO
 from urllib.parse import urlencode
 from zipfile import ZipFile, ZipInfo
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
+from hub.settings import Settings
 from office.documents.dossiers import paths
 from office.documents.dossiers.bundle.contents import Member, Order, line_of, members_of, name_of
 from office.documents.dossiers.bundle.storage import drop_bundles
 from office.kit.files.content import storage_key
 from office.kit.files.store import open_store, require_disk_space, store_errors
 from office.kit.jobs import Job, JobKind, Outcome, Retry
-
-if TYPE_CHECKING:
-    from hub.settings import Settings
 
 HEADINGS = ("item", "kind", "summary", "number", "day", "body", "version_column", "pages_column")
 

@@ -4,14 +4,11 @@ A ZIP is named after its whole content. One that is out of date is therefore nev
 """
 
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 from hub.meeting.base import SECOND
+from hub.settings import Settings
 from office.kit.files.store import open_store, store_errors
 from office.kit.jobs import Job, JobKind
-
-if TYPE_CHECKING:
-    from hub.settings import Settings
 
 FOLDER = "zp"  # the store files a name under its first two letters; no digest begins so
 KEPT = timedelta(days=1)

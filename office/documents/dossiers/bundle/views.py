@@ -2,9 +2,12 @@
 
 from math import ceil
 from textwrap import shorten
-from typing import TYPE_CHECKING
+
+from sqlalchemy import Connection
+from starlette.responses import Response
 
 from db.engine import write
+from hub.web.requests import PageRequest
 from office.documents.dossiers.bundle.contents import Order, members_of, name_of
 from office.documents.dossiers.bundle.jobs import PACK, address_of
 from office.documents.dossiers.bundle.storage import stored_bundles
@@ -15,14 +18,7 @@ from office.kit.jobs import enqueue
 from office.kit.jobs.display import recent_jobs
 from office.kit.jobs.queue import active_args
 from office.kit.jobs.tables import State
-from office.session.access import get_session
-
-if TYPE_CHECKING:
-    from sqlalchemy import Connection
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.session.access import SessionContext
+from office.session.access import SessionContext, get_session
 
 
 def index(request: PageRequest) -> Response:

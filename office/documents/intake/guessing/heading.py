@@ -6,11 +6,12 @@ match text in lower case without diacritics.
 """
 
 import re
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import date
 from itertools import pairwise, takewhile
 from pathlib import PurePath
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from office.documents.content import GRID
 from office.documents.intake.guessing import vocabulary
@@ -18,10 +19,6 @@ from office.documents.intake.guessing.lines import Box, TextLine, box_of
 from office.documents.rules import Kind
 from office.kit.tables.words import normalize_text
 from office.kit.text import capfirst
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
 
 HEAD_LINES, TITLE_LINES, LONGEST_TITLE = 30, 6, 600
 OFF_CENTRE = 75  # the first line of a paragraph is indented by more than twice that

@@ -6,21 +6,17 @@ no clerk needs to confirm it.
 
 import re
 from collections import Counter
+from collections.abc import Mapping, Sequence
 from itertools import pairwise
 from math import log, sqrt
 from pathlib import PurePosixPath
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from hub.meeting.kinds import ItemKind
-from office.documents.intake.guessing.heading import number_in
+from office.documents.intake.guessing.heading import Heading, number_in
 from office.documents.rules import Kind
 from office.kit.tables.words import normalize_text, unbracketed
 from office.kit.text import capfirst
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from office.documents.intake.guessing.heading import Heading
 
 OFFERED = 3
 LEAST, ENOUGH, LEAD = 0.12, 0.45, 1.3  # to be offered; to be sure; over the next best

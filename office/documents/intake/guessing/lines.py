@@ -4,14 +4,12 @@ Their order in a PDF or from OCR is unreliable.
 """
 
 import re
+from collections.abc import Iterable, Sequence
 from functools import cached_property
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from hub.meeting.sitting.names import fold
 from office.documents.content import GRID, Word
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
 
 MOST_WORDS = 400  # from the top; a sheet of tiny figures has thousands
 WIDEST_GAP = 170  # about 9 mm: wider, and it is another column

@@ -3,6 +3,7 @@
 import codecs
 import re
 from base64 import b64decode
+from collections.abc import Iterator
 from contextlib import suppress
 from email import message_from_bytes
 from email.errors import CloseBoundaryNotFoundDefect, HeaderParseError
@@ -10,15 +11,12 @@ from email.header import decode_header
 from email.message import Message
 from email.policy import Compat32
 from itertools import count
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import unquote
 
 from hub.errors import UserError
 from office.documents.intake.mail.attachments import MAX_PARTS, Attachment
 from office.documents.intake.names import decode_name
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 MAX_LINES, MAX_HEADER = 2_000_000, 8192
 _HEADERS = re.compile(rb"(?:From .*\n)?(?:[!-9;-~]+:.*\n(?:[ \t].*\n)*)+")

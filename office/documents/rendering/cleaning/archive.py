@@ -3,11 +3,9 @@
 import io
 import re
 import shutil
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from typing import Any
 from zipfile import ZipFile, ZipInfo
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 Element = Any  # lxml has no types
 

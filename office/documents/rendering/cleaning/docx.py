@@ -3,9 +3,9 @@
 LibreOffice can't be left to do it: it ignores deleted cells, and these marks in grouped shapes.
 """
 
-from typing import TYPE_CHECKING
-
 from office.documents.rendering.cleaning.archive import (
+    Archive,
+    Element,
     attribute,
     descendants,
     local_name,
@@ -15,9 +15,6 @@ from office.documents.rendering.cleaning.archive import (
     switch,
 )
 from office.documents.rendering.cleaning.word_fields import freeze_docx_fields
-
-if TYPE_CHECKING:
-    from office.documents.rendering.cleaning.archive import Archive, Element
 
 _TEXT_PARTS = r"(?i)word/(?!styles|numbering|settings|webSettings|fontTable|comments)[^/]+\.xml"
 _REVISIONS = (

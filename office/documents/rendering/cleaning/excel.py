@@ -6,14 +6,10 @@ to keep only its saved value.
 
 import re
 import struct
-from typing import IO, TYPE_CHECKING
+from collections.abc import Iterator
+from typing import IO
 
-from office.documents.rendering.cleaning.archive import descendants, remove
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from office.documents.rendering.cleaning.archive import Archive, Element
+from office.documents.rendering.cleaning.archive import Archive, Element, descendants, remove
 
 VOLATILE = r"TODAY\(|NOW\(|CELL\(|INFO\(|RAND\(|RANDBETWEEN\(|today\(|now\("
 # Calls of RAND, NOW, TODAY, INFO and CELL in an XLS formula.

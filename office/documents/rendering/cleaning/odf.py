@@ -1,13 +1,9 @@
 """Replaces the automatic fields and formulas of an OpenDocument file by their saved values."""
 
 import re
-from typing import TYPE_CHECKING
 
-from office.documents.rendering.cleaning.archive import attribute, qualified_name
+from office.documents.rendering.cleaning.archive import Archive, Element, attribute, qualified_name
 from office.documents.rendering.cleaning.excel import VOLATILE
-
-if TYPE_CHECKING:
-    from office.documents.rendering.cleaning.archive import Archive, Element
 
 _TEXT = "{urn:oasis:names:tc:opendocument:xmlns:text:1.0}"
 _FIELDS = (

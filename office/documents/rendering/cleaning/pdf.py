@@ -2,18 +2,16 @@
 
 import mmap
 import re
+from collections.abc import Iterator
 from contextlib import closing
 from io import BytesIO
-from typing import IO, TYPE_CHECKING, Any, BinaryIO, cast
+from typing import IO, Any, BinaryIO, cast
 
 import pikepdf
 import pypdfium2 as pdfium
 from pikepdf import Dictionary, Name, Stream, sanitize
 
 from office.documents.content import Findings, Hidden
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 _COMMENTS = ("/Text", "/Caret", "/Sound")
 _SHOW_THEIR_CONTENTS = ("/FreeText", "/Link", "/Widget", "/Popup", "/FileAttachment")

@@ -1,11 +1,6 @@
 """Replaces the automatic dates of a PPTX by the text that was saved."""
 
-from typing import TYPE_CHECKING
-
-from office.documents.rendering.cleaning.archive import qualified_name, remove
-
-if TYPE_CHECKING:
-    from office.documents.rendering.cleaning.archive import Archive, Element
+from office.documents.rendering.cleaning.archive import Archive, Element, qualified_name, remove
 
 _AUTOMATIC = ("datetime", "file", "author")
 

@@ -7,9 +7,10 @@ date.
 import re
 import struct
 from dataclasses import dataclass, field
-from typing import IO, TYPE_CHECKING
+from typing import IO
 
 from office.documents.rendering.cleaning.archive import (
+    Element,
     attribute,
     descendants,
     local_name,
@@ -18,9 +19,6 @@ from office.documents.rendering.cleaning.archive import (
     replace,
     switch,
 )
-
-if TYPE_CHECKING:
-    from office.documents.rendering.cleaning.archive import Element
 
 # The fields that LibreOffice would fill in anew, with their numbers in a DOC ([MS-DOC], flt).
 FROZEN = {

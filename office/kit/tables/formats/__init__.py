@@ -8,7 +8,6 @@ import re
 import struct
 import zlib
 from pathlib import PureWindowsPath
-from typing import TYPE_CHECKING
 from xml.parsers.expat import ExpatError
 from zipfile import BadZipFile
 
@@ -23,11 +22,9 @@ from office.kit.tables.formats.ods import is_open_document, read_ods, read_ods_t
 from office.kit.tables.formats.package import Package
 from office.kit.tables.formats.text import read_text
 from office.kit.tables.formats.xlsx import read_xlsx
+from office.kit.tables.grid import Grid
 from office.kit.tables.limits import FILE_LIMIT, MB
 from office.kit.tables.problems import Unreadable
-
-if TYPE_CHECKING:
-    from office.kit.tables.grid import Grid
 
 # Exceptions that the parsers raise for a corrupt file.
 DAMAGED = (

@@ -3,18 +3,15 @@
 A span, like a run, is a piece of text in one font.
 """
 
+from collections.abc import Iterable
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from office.kit.old_fonts import Run
 from office.kit.tables.formats.cell_indices import write_indices
 from office.kit.tables.grid import Area, Value
 from office.kit.tables.limits import CELLS_LIMIT, CONTENT_LIMIT, MB
 from office.kit.tables.problems import Unreadable
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
 
 ALL_COLUMNS = 16_384
 ALL_ROWS = 1_048_576

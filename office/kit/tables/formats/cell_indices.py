@@ -5,6 +5,7 @@ whether it is raised or lowered.
 """
 
 import re
+from collections.abc import Iterator
 from itertools import groupby
 from typing import TYPE_CHECKING
 
@@ -12,8 +13,6 @@ from office.kit.old_fonts.encodings import DECODED
 from office.kit.word_text.indices import shifted
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-
     from office.kit.tables.formats.book import Span
 
 # "giê" and "giôø" are "giờ" in the old fonts, which are converted later.

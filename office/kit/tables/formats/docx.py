@@ -1,6 +1,8 @@
 """Parses DOCX paragraphs and tables in document order."""
 
+from collections.abc import Iterator
 from typing import TYPE_CHECKING
+from xml.etree.ElementTree import Element
 
 from office.kit.tables.formats.docx_layout import Block, Table, TableCell, lay_out
 from office.kit.tables.formats.docx_paragraphs import Paragraphs, find_nearest
@@ -9,9 +11,6 @@ from office.kit.tables.formats.markup import child, integer, setting
 from office.kit.tables.problems import Unreadable
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from xml.etree.ElementTree import Element
-
     from office.kit.tables.formats.book import Book
     from office.kit.tables.formats.package import Package
 

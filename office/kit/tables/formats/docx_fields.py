@@ -5,17 +5,14 @@ instruction is that code. A note is a placeholder that refers the reader to the 
 """
 
 import re
+from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 from xml.etree.ElementTree import Element, SubElement
 
 from office.kit.tables.formats.docx_numbering import format_number
 from office.kit.tables.formats.docx_paragraphs import IGNORED_TAGS, MADE_TEXT
 from office.kit.tables.formats.markup import child, integer, is_on, setting
 from office.kit.word_text import gaps
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 _COUNTERS = {"AUTONUM", "AUTONUMLGL", "AUTONUMOUT"}
 # These always print something, which only Word can work out if it was not stored.

@@ -5,13 +5,10 @@ border that was dragged slightly out of line makes a column too narrow to see.
 """
 
 from itertools import accumulate
-from typing import TYPE_CHECKING
+from xml.etree.ElementTree import Element
 
 from office.kit.tables.formats.docx_paragraphs import find_nearest
 from office.kit.tables.formats.markup import child, integer, setting, twips
-
-if TYPE_CHECKING:
-    from xml.etree.ElementTree import Element
 
 NARROWEST = 113  # twips, or 2 mm
 

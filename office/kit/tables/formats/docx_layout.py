@@ -4,13 +4,10 @@ A sheet is a grid of rows and columns, as in a spreadsheet. A block is a table, 
 list of spans: pieces of text with their fonts.
 """
 
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from office.kit.tables.formats.book import Sheet, Span, join_spans, text_cell
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
 
 
 @dataclass

@@ -6,8 +6,9 @@ that is Unicode already, and must not be converted from an old Vietnamese font.
 """
 
 import re
+from collections.abc import Iterator
 from itertools import groupby
-from typing import TYPE_CHECKING
+from xml.etree.ElementTree import Element
 
 from office.kit.old_fonts.encodings import DECODED, encoding_of
 from office.kit.tables.formats.book import PLAIN, Font, Span
@@ -17,10 +18,6 @@ from office.kit.word_text import gaps
 from office.kit.word_text.equations import linear
 from office.kit.word_text.indices import LOWERED, RAISED, SHIFTS, shifted
 from office.kit.word_text.symbols import decode, is_symbol_font
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from xml.etree.ElementTree import Element
 
 # A fallback duplicates its sibling for older programs.
 IGNORED_TAGS = {"del", "moveFrom", "Fallback"}

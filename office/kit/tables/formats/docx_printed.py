@@ -4,17 +4,13 @@ A story is a container of paragraphs, such as the body, a table's cell or a text
 """
 
 from itertools import pairwise
-from typing import TYPE_CHECKING
-from xml.etree.ElementTree import SubElement
+from xml.etree.ElementTree import Element, SubElement
 
 from office.kit.tables.formats.docx_fields import write_out_fields
 from office.kit.tables.formats.docx_grid import merge_near_borders
 from office.kit.tables.formats.docx_paragraphs import MADE_TEXT, find_nearest, is_mark_deleted
 from office.kit.tables.formats.markup import child, is_on
 from office.kit.word_text import gaps
-
-if TYPE_CHECKING:
-    from xml.etree.ElementTree import Element
 
 _STORIES = {"body", "tc", "txbxContent", "hdr", "ftr", "footnote", "endnote"}
 

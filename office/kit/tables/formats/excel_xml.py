@@ -1,6 +1,7 @@
 """Parses "XML Spreadsheet 2003", which personnel software often exports as .xls."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterator
+from xml.etree.ElementTree import Element
 
 from office.kit.tables.formats.book import (
     ALL_COLUMNS,
@@ -22,10 +23,6 @@ from office.kit.tables.formats.values import (
     number_of,
 )
 from office.kit.word_text.indices import LOWERED, RAISED
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from xml.etree.ElementTree import Element
 
 
 def read_excel_xml(root: Element, book: Book) -> None:

@@ -5,6 +5,7 @@ the converter of old Vietnamese encodings takes it.
 """
 
 from bisect import bisect_left, bisect_right
+from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from office.kit.old_fonts import Converted, Passage, Run, to_unicode
@@ -13,8 +14,6 @@ from office.kit.tables.limits import CELLS_LIMIT, MERGED_LIMIT
 from office.kit.tables.problems import Unreadable
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-
     from office.kit.tables.formats.book import Book, Sheet
 
 # No table is wider than a sheet of Excel 2003.

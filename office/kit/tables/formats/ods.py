@@ -1,6 +1,8 @@
 """Reads LibreOffice's spreadsheets, zipped (ODS) or flat (FODS)."""
 
+from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING
+from xml.etree.ElementTree import Element
 
 from office.kit.tables.formats.book import (
     ALL_COLUMNS,
@@ -16,15 +18,12 @@ from office.kit.tables.formats.book import (
 )
 from office.kit.tables.formats.markup import child, is_true
 from office.kit.tables.formats.values import NumberFormat, as_shown, iso_value, number_of
+from office.kit.tables.grid import Value
 from office.kit.tables.problems import Unreadable
 from office.kit.word_text.indices import LOWERED, RAISED
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-    from xml.etree.ElementTree import Element
-
     from office.kit.tables.formats.package import Package
-    from office.kit.tables.grid import Value
 
 _SIGNS = {"tab": "\t", "line-break": "\n"}
 _MANIFEST = "meta-inf/manifest.xml"

@@ -5,16 +5,14 @@ A part is one file inside the container.
 
 import io
 import posixpath
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Callable
+from typing import NamedTuple
 from xml.etree.ElementTree import Element
 from zipfile import ZIP_DEFLATED, ZIP_STORED, ZipFile
 
 from office.kit.tables.formats.markup import parse
 from office.kit.tables.limits import CONTENT_LIMIT, INFLATED_LIMIT, MB, PARTS_LIMIT
 from office.kit.tables.problems import Unreadable
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
 
 _END_OF_ZIP = b"PK\x05\x06"
 _MAIN_PARTS = (

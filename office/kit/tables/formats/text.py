@@ -6,14 +6,12 @@ A record is one line split into fields, or several lines if a quoted field spans
 import csv
 import re
 from collections import Counter
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterator
+from typing import NamedTuple
 
 from office.kit.old_fonts.encodings import to_nfc
 from office.kit.tables.formats.book import Book, cell_of
 from office.kit.tables.words import normalize_text
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 _SPACES = " "
 _PUNCTUATION = (";", ",")

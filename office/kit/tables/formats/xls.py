@@ -2,9 +2,9 @@
 
 import io
 import struct
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from itertools import pairwise
-from typing import TYPE_CHECKING
 
 import xlrd
 from olefile import OleFileIO
@@ -14,10 +14,6 @@ from office.kit.tables.formats.values import classify_format, serial_value
 from office.kit.tables.grid import Area
 from office.kit.tables.problems import Unreadable
 from office.kit.word_text.indices import LOWERED, RAISED
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
 
 _FORMULA = 0x06
 _PASSWORD = 0x2F

@@ -3,6 +3,7 @@
 import re
 from functools import lru_cache
 from typing import TYPE_CHECKING
+from xml.etree.ElementTree import Element
 
 from office.kit.tables.formats.book import (
     ALL_COLUMNS,
@@ -27,8 +28,6 @@ from office.kit.tables.grid import Area, Value
 from office.kit.word_text.indices import SHIFTS
 
 if TYPE_CHECKING:
-    from xml.etree.ElementTree import Element
-
     from office.kit.tables.formats.package import Package
 
 _DIGITS = "0123456789"

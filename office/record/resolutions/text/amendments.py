@@ -6,7 +6,7 @@ with a lasting key.
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
 from office.documents.compare.clauses import Place
 from office.record.resolutions.text.orders import Order, Verb
@@ -19,9 +19,6 @@ from office.record.resolutions.text.pieces import (
     rewritten,
     units_of,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
 
 _MARKED = ("Điều {}. {}", "{}. {}", "{}) {}")
 

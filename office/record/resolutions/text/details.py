@@ -1,22 +1,17 @@
 """Reads the title above a draft's body and the recipients below it."""
 
 import re
+from collections.abc import Iterator, Sequence
 from itertools import takewhile, zip_longest
-from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
 from office.documents.compare.breaks import DRAFT_LABEL
 from office.kit.formats import parse_list
 from office.kit.text import capfirst
-from office.official.document import Paragraph, Table
+from office.official.document import Block, Paragraph, Table
 from office.outgoing.recipients import MOST_RECIPIENTS
 from office.record.resolutions.text.pieces import tidy
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from office.official.document import Block
 
 MOST_TITLE_LINES = 12
 _KIND = re.compile(r"(?i:\(?dự thảo\)? )?(?:NGHỊ QUYẾT\b(?! (?i:số))|(?i:nghị quyết)$):? ?(.*)")

@@ -5,17 +5,14 @@ the vote, from which a phrase such as "after ten days" is counted.
 """
 
 import re
+from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from office.documents.compare.quotations import blank_quotations, quoted_positions
 from office.official.document import Paragraph, Style
 from office.record.resolutions.text.application import OTHER_ACT, PROVISION, is_provision, period_in
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from office.record.resolutions.text.pieces import Piece
+from office.record.resolutions.text.pieces import Piece
 
 CONTEXT = 400  # letters on each side of the verb that are looked at
 _VERB = re.compile(

@@ -5,19 +5,15 @@ when. A piece is one paragraph, table or picture of the text, with a lasting key
 """
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
+from datetime import date
 
 from hub.catalogue import text
+from hub.record.shapes import SessionRecord
 from office.official.document import Official, Paragraph, Style
 from office.official.texts import dated, issuer, session_ordinal
 from office.record.resolutions.text.effective_dates import main_date
 from office.record.resolutions.text.pieces import ENACTED, Piece, tidy
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-    from datetime import date
-
-    from hub.record.shapes import SessionRecord
 
 CLAUSE = "enacted"  # the key of the clause where the draft has none
 _GAP = r"[\d….\s_]*"

@@ -5,8 +5,8 @@ opening paragraphs ("Căn cứ …") that cite a resolution's grounds.
 """
 
 import re
+from collections.abc import Iterator, Sequence
 from itertools import groupby, pairwise
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
@@ -22,9 +22,6 @@ from office.record.resolutions.text.pieces import (
     parse_blocks,
     tidy,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
 
 _BEGINS = re.compile(r"Căn cứ |QUYẾT NGHỊ\b|Điều 1\s*[.:]")
 _SIGNED = re.compile(

@@ -4,7 +4,7 @@ A piece is one paragraph, table or picture of the text, with a lasting key. An i
 about the draft that the council voted on separately.
 """
 
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Sequence
 
 from msgspec import Struct
 
@@ -12,10 +12,6 @@ from office.paperwork.figures import changed_figures
 from office.record.resolutions.text.amendments import Amending, Doubt
 from office.record.resolutions.text.orders import order_of, place_in
 from office.record.resolutions.text.pieces import Piece, citing, renumber_pieces, rewritten
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
 
 REFERENCES = "references"
 VOTES = "votes"

@@ -6,9 +6,10 @@ the number that it begins with.
 
 import re
 from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby, pairwise
 from string import ascii_lowercase
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -17,9 +18,6 @@ from office.documents.compare.clauses import MARKS, Place
 from office.documents.compare.quotations import quoted_positions
 from office.kit.old_fonts.encodings import to_nfc
 from office.official.document import Block, Paragraph, Picture, Style, Table
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Sequence
 
 LETTERS = "abcdđeghiklmnopqrstuvxy"
 UNIT_NAMES = "Điều", "khoản", "điểm"

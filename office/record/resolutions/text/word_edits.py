@@ -5,25 +5,19 @@ such as the sentence on adoption, which cannot be edited.
 """
 
 from collections import Counter
+from collections.abc import Callable, Iterator, Sequence
 from difflib import SequenceMatcher
 from itertools import pairwise, product, zip_longest
-from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
 from hub.errors import UserError
 from office.kit.fonts import clean_for_print
-from office.official.document import Picture
+from office.official.document import Block, Picture
 from office.paperwork.rewording import keeps_verdict
 from office.paperwork.tokens import people_in
-from office.record.resolutions.text.final_text import MOST_EDITS, apply_edit
+from office.record.resolutions.text.final_text import MOST_EDITS, Edit, apply_edit
 from office.record.resolutions.text.pieces import Piece, mark_in, tidy
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Sequence
-
-    from office.official.document import Block
-    from office.record.resolutions.text.final_text import Edit
 
 Pair = tuple[Piece | None, Piece | None]  # a printed piece, and what the file has in its place
 LEAST_ALIKE = 0.5

@@ -5,16 +5,13 @@ session's other places too.
 """
 
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from hub.errors import UserError
+from hub.web.requests import PageRequest
+from office.record.account import Account
 from office.record.transcripts.replacing.queries import MAX_OFFERS, SessionText
 from office.record.transcripts.replacing.rules import Correction, parse_correction
 from office.record.transcripts.speeches import speeches_of
-
-if TYPE_CHECKING:
-    from hub.web.requests import PageRequest
-    from office.record.account import Account
 
 
 def offers_query(

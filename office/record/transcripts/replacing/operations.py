@@ -4,28 +4,21 @@ A place is one occurrence of the phrase in a transcript. A confirmed transcript 
 has checked.
 """
 
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Collection
+from typing import NamedTuple
 
 from msgspec import convert, to_builtins
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.errors import UserError
 from office.kit.database.records import fetch_all
 from office.record.transcripts import storage
 from office.record.transcripts.queries import Word
-from office.record.transcripts.replacing.queries import SessionText, by_speech
-from office.record.transcripts.replacing.rules import SpeechWords
+from office.record.transcripts.replacing.queries import Place, SessionText, by_speech
+from office.record.transcripts.replacing.rules import Correction, SpeechWords
 from office.record.transcripts.rules import apply_correction
 from office.record.transcripts.tables import ReplacedPlace, Transcript, replacements
-
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from sqlalchemy import Connection
-
-    from office.record.transcripts.replacing.queries import Place
-    from office.record.transcripts.replacing.rules import Correction
 
 
 class Batch(NamedTuple):

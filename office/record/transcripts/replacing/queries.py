@@ -5,11 +5,12 @@ batch is all that one submitted form replaced.
 """
 
 from collections import Counter
+from collections.abc import Iterable, Iterator
 from itertools import groupby, islice
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from msgspec import convert
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from office.kit.fingerprints import fingerprint_of
 from office.record.transcripts.queries import Word, speech_texts
@@ -22,11 +23,6 @@ from office.record.transcripts.replacing.rules import (
 )
 from office.record.transcripts.rules import text_of
 from office.record.transcripts.tables import replacements, transcripts
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from sqlalchemy import Connection
 
 CONTEXT = 8  # words on each side of a place
 MAX_CHANGES, MAX_OFFERS, MAX_LISTED = 12, 6, 20

@@ -5,18 +5,15 @@ transcript.
 """
 
 import unicodedata
+from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 from functools import lru_cache
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from hub.errors import UserError
 from hub.meeting.sitting.names import TONES, fold
+from office.record.transcripts.queries import Word
 from office.record.transcripts.rules import split
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from office.record.transcripts.queries import Word
 
 MAX_WORDS, MAX_CHARACTERS = 12, 120
 PUNCTUATION = ".,;:!?…\"'“”\u2018\u2019«»()[]"

@@ -4,28 +4,24 @@ A correction is a wrong phrase with its replacement, and a place is one occurren
 a transcript. A batch is all that one submitted form replaced.
 """
 
-from typing import TYPE_CHECKING
 from urllib.parse import urlencode
+
+from starlette.responses import Response
 
 from db.engine import write
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.kit.acts import submission_key
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
 from office.record.loader import account_for
 from office.record.transcripts.replacing.operations import Batch, replace_places, undo_replacement
 from office.record.transcripts.replacing.queries import SessionText, by_speech, recent_replacements
-from office.record.transcripts.replacing.rules import parse_correction
+from office.record.transcripts.replacing.rules import Correction, parse_correction
 from office.record.transcripts.search import path_of
 from office.record.transcripts.speeches import speeches_of
 from office.record.transcripts.views import parse_second, render_page
 from office.session.access import get_session
-
-if TYPE_CHECKING:
-    from starlette.responses import Response
-
-    from hub.web.requests import PageRequest
-    from office.record.transcripts.replacing.rules import Correction
 
 MAX_PLACES = 500  # in one preview
 

@@ -1,14 +1,12 @@
 """The picture on the desk is the hall's own, only smaller; no word covers a camera."""
 
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pytest
 
 from tests.browsing import KEPT, pictured_now
-
-if TYPE_CHECKING:
-    from tests.hub.client.conftest import Wall
+from tests.hub.client.conftest import Wall
 
 pytestmark = pytest.mark.slow
 

@@ -1,6 +1,6 @@
 """Where persons are elected the chair is led from the list to the last round."""
 
-from typing import TYPE_CHECKING, Self
+from typing import Self
 
 import pytest
 from msgspec.structs import replace
@@ -12,6 +12,7 @@ from hub.meeting.agenda.progress import progress
 from hub.meeting.base import HALL
 from hub.meeting.kinds import Form, ItemKind, StepKind, SubjectKind
 from hub.meeting.personnel.elections import CloseCandidates, PlanElection
+from hub.meeting.state.election_state import Post
 from hub.meeting.state.meeting import Item
 from hub.meeting.state.vote_state import Subject
 from hub.meeting.viewers import ViewerKind
@@ -21,9 +22,6 @@ from tests.hub.meeting.advice import next_step
 from tests.hub.meeting.electing import CHIEF, DEPUTY, Electing
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.meeting.voting import PRESENT_80
-
-if TYPE_CHECKING:
-    from hub.meeting.state.election_state import Post
 
 MEMBERS = ("A20", "A21", "A22")
 BY_VOTE = Subject(kind=SubjectKind.PROCEDURE)

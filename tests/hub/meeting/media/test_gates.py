@@ -2,7 +2,6 @@
 
 import random
 from collections import Counter
-from typing import TYPE_CHECKING
 
 import pytest
 from msgspec.structs import replace
@@ -27,14 +26,12 @@ from hub.meeting.speaking.microphones import (
     OpenMicrophone,
     SetMicrophoneMode,
 )
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import apply_event
 from tests.hub.meeting.anybody import Crowd, is_over
 from tests.hub.meeting.discussions import ORDER, discussion, speech
 from tests.hub.meeting.pieces import opened
 from tests.hub.meeting.sentences import CHAIR, SECRETARY, Sitting85, people, plan
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
 
 FEED, REMOTE = Party(room=HALL), Party(room="remote1")
 CLOSE = DecidePrivacy(sitting="B1", closed=True, reason="công tác nhân sự")

@@ -1,7 +1,5 @@
 """Guests and observers follow in sound and picture from anywhere, unless they are shut out."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 from msgspec.structs import replace
 
@@ -14,11 +12,9 @@ from hub.meeting.media.watchers import watches
 from hub.meeting.people import Party, Person, Role
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.home import HOME, AttendFromHome
+from hub.meeting.state.meeting import Meeting
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES
 from tests.hub.meeting.voting import Voting
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
 
 ONE = Party(person="X")
 WATCHERS = [

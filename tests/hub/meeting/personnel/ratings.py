@@ -1,11 +1,11 @@
 """The vocabulary of personnel ballots: thirty office-holders, and a sheet somewhere on its way."""
 
-from typing import TYPE_CHECKING, Self
+from typing import Self
 from unittest.mock import patch
 
 from msgspec.structs import replace
 
-from hub.meeting.base import HUB_ACTOR
+from hub.meeting.base import HUB_ACTOR, Command
 from hub.meeting.kinds import Base, Form
 from hub.meeting.personnel import sheet_setup
 from hub.meeting.personnel.consequences import RATING
@@ -16,9 +16,6 @@ from hub.meeting.votes.vote_start import OpenVote
 from hub.meeting.votes.votes import sheet_of
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.meeting.voting import Voting
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Command
 
 RATED = "Lấy phiếu tín nhiệm đối với người giữ chức vụ do Hội đồng nhân dân bầu"
 HIGH, CONFIDENCE, LOW = SheetMark.HIGH, SheetMark.CONFIDENCE, SheetMark.LOW

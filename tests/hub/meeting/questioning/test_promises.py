@@ -1,7 +1,5 @@
 """Promises: put down in an answer, with the moment in the record, and corrected, never erased."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.base import SECOND
 from hub.meeting.questioning.promises import (
     LONGEST_PROMISE,
@@ -13,6 +11,7 @@ from hub.meeting.questioning.promises import (
     WithdrawPromise,
 )
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
+from hub.meeting.state.meeting import Meeting
 from tests.hub.meeting.askings import (
     FARMING,
     FINANCE,
@@ -26,9 +25,6 @@ from tests.hub.meeting.askings import (
 )
 from tests.hub.meeting.discussions import request
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY, Sitting85
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
 
 TEXT = "Hoàn thành kè trước mùa lũ"
 

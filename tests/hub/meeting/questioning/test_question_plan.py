@@ -1,14 +1,12 @@
 """A plan may say who can be questioned, and on what; planned anew, entries by hand stay."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 from msgspec.structs import replace
 
 from hub.errors import UserError
 from hub.meeting.questioning.question_groups import DropGroup, ProposeGroup
 from hub.meeting.questioning.questions import AskInWriting, SortQuestion
-from hub.meeting.sitting.session import PlanSession
+from hub.meeting.sitting.session import Plan, PlanSession
 from hub.meeting.state.question_state import GroupStage, IssueGroup, OfficeHolder
 from tests.hub.meeting.askings import (
     FARMING,
@@ -19,9 +17,6 @@ from tests.hub.meeting.askings import (
     questioning_plan,
 )
 from tests.hub.meeting.sentences import ADMIN, CLERK, Sitting85
-
-if TYPE_CHECKING:
-    from hub.meeting.sitting.session import Plan
 
 HOLDER = OfficeHolder(person=FARMING, office="Giám đốc", body="Sở Nông nghiệp")
 OTHER = OfficeHolder(person=FINANCE, office="Giám đốc", body="Sở Tài chính")

@@ -1,14 +1,13 @@
 """Rounds: so many ask one after another, nobody twice, and none of their questions gets lost."""
 
 import random
-from typing import TYPE_CHECKING
 
 import pytest
 
 from hub.errors import UserError
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.agenda.next_items import left_open
-from hub.meeting.base import HALL
+from hub.meeting.base import HALL, Command
 from hub.meeting.kinds import RequestKind
 from hub.meeting.questioning.oral_answers import GiveAnswer
 from hub.meeting.questioning.question_requests import AskAgain, RegisterQuestion
@@ -46,9 +45,6 @@ from tests.hub.meeting.askings import (
 )
 from tests.hub.meeting.discussions import request, room
 from tests.hub.meeting.sentences import CHAIR, DELEGATES, Sitting85
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Command
 
 FIVE = ("A10", "A11", "A12", "A13", "A14")
 

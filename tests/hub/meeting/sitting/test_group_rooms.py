@@ -1,7 +1,5 @@
 """The office shares the delegates out among the groups' rooms, renames rooms and gives them up."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 from msgspec.structs import replace
 
@@ -27,13 +25,11 @@ from hub.meeting.sitting.rooms import AddRoom, AppointPresiding, HandOverPresidi
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from hub.meeting.sitting.summaries import AppointGroupSecretary
 from hub.meeting.speaking.registration import OpenRegistration
+from hub.meeting.state.meeting import Room
 from hub.meeting.viewers import ViewerKind
 from tests.hub.meeting.pieces import HALL_ROOM, REMOTE_ROOM
 from tests.hub.meeting.sentences import CHAIR, CLERK, Sitting85, plan
 from tests.hub.meeting.sitting.test_discussion import ONE, TWO, Groups
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Room
 
 ASIDE = AddRoom(id="to3", name="Tổ 3", kind="group")
 

@@ -1,6 +1,6 @@
 """The journal's time goes on steadily; what o'clock it is, is as right as can be known."""
 
-from typing import TYPE_CHECKING, Any
+from typing import Any, Self
 
 import pytest
 
@@ -18,9 +18,6 @@ from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.state.hour_state import Amiss, ClockShape, Hours, Unit
 from hub.meeting.viewers import ViewerKind
 from tests.hub.meeting.sentences import CHAIR, START, TECHNICIAN, Sitting85
-
-if TYPE_CHECKING:
-    from typing import Self
 
 MINUTE, HOUR = 60 * SECOND, 3600 * SECOND
 DAY, YEAR = 24 * HOUR, 365 * 24 * HOUR

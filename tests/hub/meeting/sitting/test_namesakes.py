@@ -1,7 +1,5 @@
 """Two delegates of one name are told apart, by the same words everywhere."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 from msgspec.structs import replace
 
@@ -10,12 +8,10 @@ from hub.meeting.personnel.sheet_setup import checked_line
 from hub.meeting.personnel.sheets import SheetLine
 from hub.meeting.sitting.membership import people_part
 from hub.meeting.sitting.namesakes import apart
+from hub.meeting.state.meeting import Meeting
 from office.official.document import Table
 from office.session.paper.sheets import PrintRequest, sheet
 from tests.hub.meeting.sentences import START, Sitting85
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
 
 NAME = "Nguyễn Văn Hòa"
 

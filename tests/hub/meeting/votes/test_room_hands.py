@@ -1,7 +1,5 @@
 """A remote room counts its own hands; the desk sees them and enters the whole."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 from msgspec.structs import replace
 
@@ -13,13 +11,11 @@ from hub.meeting.state.vote_state import Counted
 from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes.hands import ConfirmCount
 from hub.meeting.votes.room_hands import HandsReported, ReportHands
+from hub.meeting.votes.vote_shapes import RoomHandsShape
 from hub.meeting.votes.vote_views import vote_part
 from hub.meeting.votes.vote_visibility import sight
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, SECRETARY
 from tests.hub.meeting.voting import Voting
-
-if TYPE_CHECKING:
-    from hub.meeting.votes.vote_shapes import RoomHandsShape
 
 PLACE = "remote1"
 

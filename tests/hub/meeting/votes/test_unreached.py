@@ -1,7 +1,5 @@
 """Those who were cut off, or whose room never reported, are counted apart from who declined."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 
 from hub.meeting.base import HUB_ACTOR
@@ -14,6 +12,7 @@ from hub.meeting.votes.corrections import ConfirmCorrection, EnterCorrection
 from hub.meeting.votes.past_ballots import own_past
 from hub.meeting.votes.unreached import could_decide
 from hub.meeting.votes.vote_end import CloseVote, CloseVoteByClock
+from hub.meeting.votes.vote_shapes import VotePart
 from hub.meeting.votes.vote_start import OpenVote
 from hub.meeting.votes.vote_views import past_votes, vote_part
 from hub.meeting.votes.vote_visibility import sight
@@ -25,9 +24,6 @@ from tests.hub.meeting.sitting.test_hosted import prepare
 from tests.hub.meeting.votes.test_remote_hands import confirmation, hall, hand, voting
 from tests.hub.meeting.votes.test_room_hands import report
 from tests.hub.meeting.voting import FOR, PRESENT_80, Voting
-
-if TYPE_CHECKING:
-    from hub.meeting.votes.vote_shapes import VotePart
 
 
 def seen(world: Voting, eyes: ViewerKind = ViewerKind.DESK) -> VotePart:

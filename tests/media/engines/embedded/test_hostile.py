@@ -4,13 +4,14 @@ import asyncio
 import socket
 from itertools import pairwise
 from struct import pack
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pytest
 from aiortc import rtp
 
 from hub.meeting.media.gates import Track
 from hub.meeting.people import Party
+from media.engines.embedded.publisher import Publisher
 from media.engines.embedded.subscriber import RTX_BURST
 from media.engines.interface import Disconnected, PublishRequest, RequestError
 from media.rtp.keyframes import INTERVAL
@@ -19,14 +20,10 @@ from media.transport.ice import MAX_PATHS
 from media.transport.sdp import MAX_BYTES
 from media.transport.udp import STUN_BURST
 from media.transport.webrtc import MAX_RTCP_SSRCS
-from tests.media.devices import MEETING, Grey, Tone, until
+from tests.media.devices import MEETING, Device, Grey, Tone, World, until
 from tests.media.packets import packet
 from tests.media.transport.test_stun import binding_request
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from media.engines.embedded.publisher import Publisher
-    from tests.media.devices import Device, World
 
 VOICE, THUMBNAIL = Track.VOICE, Track.THUMBNAIL
 

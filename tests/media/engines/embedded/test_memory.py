@@ -3,7 +3,8 @@
 import asyncio
 import gc
 from collections import Counter
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from typing import Any
 
 import pytest
 from OpenSSL import SSL
@@ -25,9 +26,6 @@ from tests.media.devices import HALL, MEETING, until
 from tests.media.keys import a_pair
 from tests.media.light import Light
 from tests.media.packets import packet
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
 
 pytestmark = pytest.mark.slow
 

@@ -3,8 +3,9 @@
 import asyncio
 import contextlib
 from collections import defaultdict
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -25,10 +26,6 @@ from media.rtp.pipe_messages import (
 )
 from tests.media.devices import World, until
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
 
 NAME = TrackId("31", "person/A82", "voice", "0a1b").encode()
 

@@ -4,8 +4,8 @@ import asyncio
 import os
 import signal
 import stat
+from collections.abc import AsyncIterator
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -22,14 +22,9 @@ from media.engines.interface import (
 from tests.machine import needs
 from tests.media.control.test_process import A1, A82, OPEN, Hub, a_process, started
 from tests.media.devices import MEETING, Device, Grey, Tone, World, a_world, until
-from tests.media.servers import a_janus, reachable
+from tests.media.servers import Server, a_janus, reachable
 from tests.pace import PATIENCE
 from tests.ports import free_port
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-
-    from tests.media.servers import Server
 
 pytestmark = pytest.mark.timeout(60)  # a busy machine takes its time to connect devices
 VOICE, THUMBNAIL = Track.VOICE, Track.THUMBNAIL

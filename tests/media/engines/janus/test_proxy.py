@@ -1,7 +1,6 @@
 """Peers that know only the announced candidate reach Janus through the single port."""
 
 import re
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -9,10 +8,7 @@ from hub.meeting.media.gates import Track
 from media.engines.janus.proxy import JanusProxy
 from media.transport.udp import UdpPort
 from tests.media.devices import a_world
-from tests.media.servers import reachable
-
-if TYPE_CHECKING:
-    from tests.media.servers import Server
+from tests.media.servers import Server, reachable
 
 
 @pytest.mark.slow

@@ -1,6 +1,6 @@
 """What has passed the gates of Janus is recorded like what passes through ourselves."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -10,9 +10,6 @@ from tests.media.control.test_process import Hub
 from tests.media.devices import MEETING
 from tests.media.recording.test_process import one_life
 from tests.media.servers import reachable
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 # a busy machine takes its time to connect devices
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]

@@ -1,6 +1,6 @@
 """What is said between devices and Janus: the undeclared is refused, slots are told apart."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -8,9 +8,6 @@ from media.engines.janus.process import JanusNotInstalled, JanusProcess
 from media.engines.janus.sdp_munging import DUMMY_CANDIDATE, sanitize, set_msids
 from media.engines.janus.servers import JanusServers
 from tests.machine import needs
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 OFFER = """v=0
 a=group:BUNDLE 0 1

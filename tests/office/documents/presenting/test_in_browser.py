@@ -1,12 +1,12 @@
 """A secretary or a speaker presents, the wall shows it and a tablet follows, in real browsers."""
 
 import asyncio
+from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack
-from typing import TYPE_CHECKING
 
 import pytest
 import pytest_asyncio
-from playwright.async_api import expect
+from playwright.async_api import Browser, Locator, Page, expect
 
 from db.engine import write
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
@@ -22,17 +22,10 @@ from tests.delegate_ui.reading import SCROLLED
 from tests.hub.meeting.sentences import CHAIR, SECRETARY
 from tests.hub.served import DOORS
 from tests.menus import choose
-from tests.office.documents.papers import TEXT
+from tests.office.documents.papers import TEXT, Papers
 from tests.office.documents.presenting.test_presenting import UNDER_WAY
+from tests.office.secretariat import Secretariat
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-
-    from playwright.async_api import Browser, Locator, Page
-
-    from tests.office.documents.papers import Papers
-    from tests.office.secretariat import Secretariat
 
 pytestmark = [pytest.mark.slow, pytest.mark.asyncio(loop_scope="session"), pytest.mark.timeout(120)]
 

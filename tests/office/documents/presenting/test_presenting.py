@@ -4,8 +4,10 @@ import asyncio
 import json
 import time
 from contextlib import AsyncExitStack
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
+import httpx
 import pytest
 
 from hub.app.pointer_relay import POINTER_SECONDS
@@ -22,18 +24,10 @@ from office.kit.database.engine import open_office
 from tests.cluster import a_cluster
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, SECRETARY
-from tests.hub.served import DOORS, PatientScreen
+from tests.hub.served import DOORS, Hub, PatientScreen
 from tests.office.documents.papers import Papers
-from tests.office.secretariat import Visitor
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    import httpx
-
-    from tests.hub.served import Hub
-    from tests.office.secretariat import Secretariat
-    from tests.servers import Postgres, RedisServer
+from tests.office.secretariat import Secretariat, Visitor
+from tests.servers import Postgres, RedisServer
 
 UNDER_WAY = (
     (CLERK, RecordAttendance(sitting="B1", people=DELEGATES[:70], kind=AttendanceKind.PRESENT)),

@@ -1,15 +1,12 @@
 """Two data folders and their archives, made once; a test that changes one takes a copy."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
 from tests.nghitruong.cli.typed import asked, done
 from tests.office.record.archive.issued import issue_all, mark_secret
 from tests.office.record.archive.sessions import VI, Held, stored
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 
 @pytest.fixture(scope="session")

@@ -1,6 +1,6 @@
 """What the office does after the session: it issues minutes and resolution, or marks a secret."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from msgspec.structs import replace
 from sqlalchemy import select
@@ -21,9 +21,6 @@ from tests.office.documents.dossiers.sittings import work_off
 from tests.office.documents.papers import papers_in
 from tests.office.record.archive.sessions import Held
 from tests.office.signing.signed import signed_and_issued
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 DRAFT = (
     Paragraph("Căn cứ Luật Tổ chức chính quyền địa phương;", Style.BASIS),

@@ -5,7 +5,7 @@ import subprocess
 import sys
 import wave
 from datetime import date
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from msgspec import json
 
@@ -29,13 +29,8 @@ from media.clips.workspace import Workspace
 from office.record.transcripts.tables import passages, transcripts
 from tests.hub.meeting.sentences import CHAIR, START, plan
 from tests.hub.record.records import AGAINST, PRESENT, Recorded
-from tests.office.documents.papers import papers_in
+from tests.office.documents.papers import Papers, papers_in
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from tests.office.documents.papers import Papers
 
 RESOLUTION = "Nghị quyết quy định mức hỗ trợ khôi phục sản xuất nông nghiệp sau bão, lũ"
 SAID = "Hộ thuê đất bằng miệng thì xã xác nhận diện tích kiểu gì <b>đây</b>?"

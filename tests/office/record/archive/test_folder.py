@@ -4,7 +4,7 @@ import json
 import shutil
 import subprocess
 from importlib.resources import files
-from typing import TYPE_CHECKING
+from pathlib import Path
 from zipfile import ZipFile, is_zipfile
 
 import pytest
@@ -24,11 +24,7 @@ from tests.office.record.accounts import account_of
 from tests.office.record.archive.issued import mark_secret
 from tests.office.record.archive.sessions import RESOLUTION, SAID, VI, Held, verified
 from tests.office.secretariat import read_pdf
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from tests.servers import Postgres
+from tests.servers import Postgres
 
 pytestmark = pytest.mark.slow
 

@@ -2,20 +2,15 @@
 
 import re
 import shutil
+from collections.abc import Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import pytest
-from playwright.sync_api import expect
+from playwright.sync_api import Browser, Page, expect
 
 from tests.browsing import faults, pictured_now
 from tests.office.record.archive.sessions import RESOLUTION, SAID
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from playwright.sync_api import Browser, Page
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]
 ARTEFACTS = Path(__file__).resolve().parents[4] / "artefacts/archive"

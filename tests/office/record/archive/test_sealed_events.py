@@ -1,7 +1,7 @@
 """What an archive's journal withholds, and that the rest can still be checked."""
 
 import json
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -17,9 +17,6 @@ from office.record.archive.record import record_of, write_record
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.record.records import Recorded, everything
 from tests.office.record.accounts import account_of
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 CLOSE = DecidePrivacy(sitting="B1", closed=True, reason="zz")
 OPEN = DecidePrivacy(sitting="B1", closed=False, reason="Xong")

@@ -3,8 +3,9 @@
 import itertools
 import json
 from collections import Counter
+from collections.abc import Callable
 from hashlib import sha256
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 from msgspec import to_builtins
@@ -30,14 +31,8 @@ from office.record.archive import verify
 from office.record.archive.record import JournalWithBoxes, read_record, write_record
 from tests.hub.golden.journals import FOLDER, lines_of
 from tests.hub.record import test_hands_afar as afar
-from tests.hub.record.records import everything, saying, written
+from tests.hub.record.records import Recorded, everything, saying, written
 from tests.hub.record.test_sheets import Rated
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from tests.hub.record.records import Recorded
 
 GOLDEN = sorted(one for one in FOLDER.glob("*.jsonl") if ".seen" not in one.name)
 RECORDS = {"all": everything(), "rated": Rated(), "afar": afar.recorded()}

@@ -3,7 +3,7 @@
 import io
 import re
 import shutil
-from typing import TYPE_CHECKING
+from pathlib import Path
 from zipfile import ZipFile
 
 import pytest
@@ -19,12 +19,7 @@ from tests.office.outgoing.papers import issued, on
 from tests.office.record.archive.issued import mark_secret
 from tests.office.record.archive.sessions import Held, stored, verified
 from tests.office.record.recordings import recorded
-from tests.office.secretariat import ONE, secretariat
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from tests.office.secretariat import Secretariat, Visitor
+from tests.office.secretariat import ONE, Secretariat, Visitor, secretariat
 
 PAGE = f"{ONE}/archive"
 pytestmark = pytest.mark.timeout(120)

@@ -1,30 +1,24 @@
 """A sitting that is over and was recorded: two speeches, a vote, a film, in a hub's folder."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
-from hub.app.operations import create_session, enrol
+from hub.app.operations import SubmitCommand, create_session, enrol
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.base import HALL, HUB_ACTOR, SECOND, Command, CommandContext
 from hub.meeting.kinds import AttendanceKind
 from hub.meeting.sitting.attendance import RecordAttendance
-from hub.meeting.sitting.session import OpenSitting, PlanSession
+from hub.meeting.sitting.session import OpenSitting, Plan, PlanSession
 from hub.meeting.sitting.sittings import CloseSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, plan
+from tests.hub.served import Hub
 from tests.media.clips.tones import Recording, tone
 
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from hub.app.operations import SubmitCommand
-    from hub.meeting.sitting.session import Plan
-    from hub.meeting.state.meeting import Meeting
-    from tests.hub.served import Hub
-
-    Told = Command | Callable[[Meeting], Command]
+type Told = Command | Callable[[Meeting], Command]
 
 FIRST, SECOND_TONE, HALL_TONE = 440, 1000, 2200
 LASTS = 24  # seconds, from the opening to the close

@@ -1,14 +1,16 @@
 """Hearing a sitting again in a real browser: played from any moment, fit to be seen everywhere."""
 
 import re
+from collections.abc import Callable
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import pytest
 from msgspec.structs import replace
+from playwright.sync_api import Browser, BrowserContext, ConsoleMessage, Page
 
 from hub.auth.service import Door
 from hub.meeting.media.clips import Problem, Step
+from hub.meeting.sitting.session import Plan
 from media.clips.workspace import Workspace
 from tests.browsing import faults, pictured_now
 from tests.hub.meeting.sentences import items, people, plan
@@ -16,17 +18,9 @@ from tests.hub.web.test_in_browser import SIDEWAYS, SIZES
 from tests.media.clips.tones import Recording, tone
 from tests.office.record.recordings.recorded import HALL_TONE, held, recorded
 from tests.office.record.recordings.test_views import B1, clips, make, until
-from tests.office.secretariat import ONE
+from tests.office.secretariat import ONE, Secretariat
 from tests.office.test_in_browser import GOLD, SMALL
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from playwright.sync_api import Browser, BrowserContext, ConsoleMessage, Page
-
-    from hub.meeting.sitting.session import Plan
-    from tests.office.secretariat import Secretariat
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 ARTEFACTS = Path(__file__).resolve().parents[4] / "artefacts/office"

@@ -1,12 +1,10 @@
 """Which speeches and votes of a sitting can be heard again, and from when to when."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 from msgspec.structs import replace
 
 from hub.meeting.agenda.agenda import StartItem
-from hub.meeting.base import HALL, SECOND, Command, CommandContext
+from hub.meeting.base import HALL, SECOND, Command, CommandContext, Event
 from hub.meeting.kinds import AttendanceKind, RequestKind
 from hub.meeting.media.clips import Film, Plan, Progress, Span, Step, Subject, Wanted
 from hub.meeting.people import Role
@@ -39,9 +37,6 @@ from tests.hub.meeting.sentences import (
     people,
     plan,
 )
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Event
 
 HERE = RecordAttendance(sitting="B1", people=DELEGATES[:70], kind=AttendanceKind.PRESENT)
 ORDER = RequestKind.POINT_OF_ORDER

@@ -6,7 +6,8 @@ import signal
 import subprocess
 import sys
 import time
-from typing import TYPE_CHECKING
+from collections.abc import Callable
+from pathlib import Path
 
 import pytest
 from lxml import html
@@ -14,7 +15,7 @@ from lxml import html
 from hub.auth.audit import AuditAction
 from office.documents.tables import paper_items
 from tests.hub.forked import run_command
-from tests.media.clips.tones import heard
+from tests.media.clips.tones import Recording, heard
 from tests.office.documents.papers import papers_in
 from tests.office.record.recordings.recorded import (
     FIRST,
@@ -24,14 +25,7 @@ from tests.office.record.recordings.recorded import (
     held,
     recorded,
 )
-from tests.office.secretariat import ONE
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from pathlib import Path
-
-    from tests.media.clips.tones import Recording
-    from tests.office.secretariat import Secretariat, Visitor
+from tests.office.secretariat import ONE, Secretariat, Visitor
 
 pytestmark = pytest.mark.timeout(120)
 PAGE = f"{ONE}/recordings"

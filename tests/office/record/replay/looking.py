@@ -1,7 +1,8 @@
 """Looking back at a record in the test's own process."""
 
 import json
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 from db.journal import Row
 from hub.meeting.people import Role
@@ -10,11 +11,7 @@ from office.record.replay.seek import moment_on
 from office.record.replay.shapes import Moment, ReplayQuery, Visitor
 from tests.hub.golden.journals import lines_of
 from tests.hub.meeting.sentences import ADMIN, CLERK, SECRETARY
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from tests.hub.record.records import Recorded
+from tests.hub.record.records import Recorded
 
 AS_SECRETARY = Visitor(SECRETARY, frozenset({Role.SECRETARY}))
 AS_CLERK = Visitor(CLERK, frozenset({Role.CLERK}))

@@ -1,9 +1,7 @@
 """Looking back in a real browser: the screens' own bundles draw the past and can do nothing."""
 
-from typing import TYPE_CHECKING
-
 import pytest
-from playwright.sync_api import expect
+from playwright.sync_api import BrowserContext, Locator, Page, expect
 
 from db import journal
 from db.engine import write
@@ -17,13 +15,9 @@ from tests.hub.meeting.sentences import CHAIR, SECRETARY
 from tests.hub.record.records import AGAINST, PRESENT, Recorded
 from tests.office.documents.papers import papers_in
 from tests.office.record.replay.test_views import REPLAY
+from tests.office.secretariat import Secretariat
 from tests.office.test_in_browser import context, look_at, signed_in
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from playwright.sync_api import BrowserContext, Locator, Page
-
-    from tests.office.secretariat import Secretariat
 
 __all__ = ["context"]
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(180)]

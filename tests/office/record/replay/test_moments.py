@@ -2,7 +2,7 @@
 
 import json
 from datetime import date
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 
@@ -22,9 +22,6 @@ from tests.hub.golden.journals import FOLDER, lines_of, steps
 from tests.hub.meeting.sentences import CHAIR, CLERK, START
 from tests.hub.record.records import Recorded
 from tests.office.record.replay.looking import AS_ADMINISTRATOR, AS_SECRETARY, Past, stored
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 HOUR = 3600 * SECOND
 JOURNALS = sorted(one for one in FOLDER.glob("*.jsonl") if ".seen" not in one.name)

@@ -1,6 +1,6 @@
 """A visitor sees no more of a past moment than they may."""
 
-from typing import TYPE_CHECKING
+from typing import Any
 
 import msgspec
 import pytest
@@ -22,9 +22,6 @@ from tests.hub.golden.journals import FOLDER
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.record.records import AGAINST, FOR, PRESENT, Recorded
 from tests.office.record.replay.looking import AS_ADMINISTRATOR, AS_CLERK, Past, stored
-
-if TYPE_CHECKING:
-    from typing import Any
 
 TABLET: dict[str, Any] = {"screen": Screen.TABLET, "person": "A5"}
 

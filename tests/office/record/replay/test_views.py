@@ -3,7 +3,7 @@
 import html
 import json
 import re
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import msgspec
 import pytest
@@ -13,7 +13,7 @@ from hub.auth.service import Door
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.meeting.agenda.agenda import FinishItem, StartItem
-from hub.meeting.base import HUB_ACTOR, SECOND
+from hub.meeting.base import HUB_ACTOR, SECOND, Command
 from hub.meeting.kinds import AttendanceKind, Choice, Form, ItemKind
 from hub.meeting.media.clips import MADE, PLAN, Plan, Span, Subject, Wanted
 from hub.meeting.sitting.attendance import RecordAttendance
@@ -28,6 +28,7 @@ from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
+from nghitruong.demo.screen import SocketScreen
 from office.documents.tables import paper_items
 from office.record.recordings.storage import RecordingFolder
 from office.record.replay.process import JournalLocation, load_replay
@@ -42,12 +43,7 @@ from tests.hub.meeting.sentences import (
     plan,
 )
 from tests.office.documents.papers import papers_in
-from tests.office.secretariat import ONE
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Command
-    from nghitruong.demo.screen import SocketScreen
-    from tests.office.secretariat import Secretariat, Visitor
+from tests.office.secretariat import ONE, Secretariat, Visitor
 
 REPLAY = f"{ONE}/replay"
 GROUPS = Item(id="9", title="Thảo luận tổ", kind=ItemKind.GROUP_DISCUSSION, sitting="B1")

@@ -1,6 +1,6 @@
 """A recorded sitting with its speeches, and the worker that writes them down."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 from msgspec import json
 from msgspec.structs import replace
@@ -12,22 +12,16 @@ from hub.meeting.media.clips import Made
 from hub.meeting.sitting.session import PlanSession
 from office.kit.jobs import queue
 from office.kit.jobs.worker import Worker
+from office.record.drafting.lines import SpeechText
 from office.record.loader import account_in
 from office.record.recordings.storage import RecordingFolder
 from office.record.transcripts.jobs import WRITE_DOWN
 from office.record.transcripts.queries import speech_texts
-from office.record.transcripts.speeches import speeches_of
+from office.record.transcripts.speeches import Speech, speeches_of
 from tests.hub.meeting.sentences import plan
+from tests.hub.served import Told
 from tests.media.clips.tones import write_opus
-from tests.office.secretariat import ONE
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from office.record.drafting.lines import SpeechText
-    from office.record.transcripts.speeches import Speech
-    from tests.hub.served import Told
-    from tests.office.secretariat import Secretariat
+from tests.office.secretariat import ONE, Secretariat
 
 PAGE = f"{ONE}/transcripts"
 

@@ -8,7 +8,8 @@ import json
 import subprocess
 from functools import cache
 from itertools import pairwise
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import Any
 
 import av
 import numpy as np
@@ -16,9 +17,6 @@ from tokenizers import Tokenizer, decoders, models, pre_tokenizers
 
 from scripts.speech_model import convert
 from tests.machine import require
-
-if TYPE_CHECKING:
-    from pathlib import Path
 
 SENTENCE, UNSURE = "Đề nghị trưởng thông ký xác nhận.", "thông"
 WIDE, TOKENS, END = 32, 51_865, 50_257

@@ -1,9 +1,9 @@
 """From a recorded voice to a confirmed text, in a real browser."""
 
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
-from playwright.sync_api import expect
+from playwright.sync_api import Browser, expect
 
 from office.record.drafting.lines import SpeechText
 from tests.media.clips.tones import Recording
@@ -12,14 +12,8 @@ from tests.office.record.recordings.test_in_browser import kept_in, look_at, pag
 from tests.office.record.recordings.test_views import B1, make, until
 from tests.office.record.transcripts.heard import PAGE, said, speeches, work
 from tests.office.record.transcripts.reciting import SENTENCE, UNSURE, spoken
+from tests.office.secretariat import Secretariat
 from tests.pace import PATIENCE_MS
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from playwright.sync_api import Browser
-
-    from tests.office.secretariat import Secretariat
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(240)]
 LOOKS = [("desktop", "light", "vi"), ("desktop", "dark", "vi"), ("phone", "light", "en")]

@@ -3,7 +3,7 @@
 import os
 import subprocess
 import sys
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import numpy as np
 import pytest
@@ -31,16 +31,12 @@ from office.record.transcripts.speeches import speeches_of
 from office.record.transcripts.tables import transcripts
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.meeting.sentences import CHAIR, CLERK
+from tests.hub.served import Told
 from tests.office.record.recordings.recorded import HERE, ends
 from tests.office.record.transcripts.heard import cut, hold, said, work
 from tests.office.record.transcripts.reciting import SENTENCE, UNSURE, spoken, spoken_samples
+from tests.office.secretariat import Secretariat
 from tests.real_models import install_real_model
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from tests.hub.served import Told
-    from tests.office.secretariat import Secretariat
 
 pytestmark = pytest.mark.timeout(120)
 SPEAKS = ((CHAIR, GiveFloorTo(person="A5")), (CHAIR, ends))

@@ -1,11 +1,11 @@
 """A secretary corrects, confirms, types and finds speeches; a secret takes its words with it."""
 
 import re
-from typing import TYPE_CHECKING
+from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Engine, select
 
 from db.engine import OFFICE_FILE, write
 from hub.clock import localtime
@@ -30,13 +30,7 @@ from tests.hub.meeting.sentences import ADMIN, CHAIR, people, plan
 from tests.office.record.recordings.recorded import held
 from tests.office.record.transcripts.heard import PAGE, cut, said, speeches, work
 from tests.office.record.transcripts.reciting import spoken
-
-if TYPE_CHECKING:
-    from pathlib import Path
-
-    from sqlalchemy import Engine
-
-    from tests.office.secretariat import Secretariat
+from tests.office.secretariat import Secretariat
 
 pytestmark = pytest.mark.timeout(120)
 TEXT = [spread(["Hộ", "thuê", "zzyzx."], 0, 2), spread(["Trưởng", "thông", "ký."], 62, 64)]

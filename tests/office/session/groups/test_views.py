@@ -1,7 +1,5 @@
 """The groups in the office: made, led, shared out, before the session and during it."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 from msgspec.structs import replace
 
@@ -10,16 +8,13 @@ from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.kinds import ItemKind
 from hub.meeting.sitting.discussion import groups_places
 from hub.meeting.sitting.rooms import AddRoom, AppointPresiding
-from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.sitting.session import OpenSitting, Plan
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from hub.meeting.sitting.summaries import SendSummary
 from hub.meeting.state.meeting import Item
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY, plan
+from tests.hub.served import Told
 from tests.office.secretariat import ONE, Secretariat, Visitor
-
-if TYPE_CHECKING:
-    from hub.meeting.sitting.session import Plan
-    from tests.hub.served import Told
 
 pytestmark = pytest.mark.timeout(90)
 PAGE = f"{ONE}/groups"

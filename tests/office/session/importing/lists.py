@@ -1,12 +1,9 @@
 """A programme and a list as text, and a clerk's presses in their preview."""
 
 import re
-from typing import TYPE_CHECKING
 
 from tests.hub.web.guests import forms_of
-
-if TYPE_CHECKING:
-    from tests.office.secretariat import Visitor
+from tests.office.secretariat import Visitor
 
 PROGRAMME = """Kỳ họp thứ 40, HĐND tỉnh Mẫu Bình khóa X;;;;
 STT;Ngày;Buổi;Thời gian;Nội dung

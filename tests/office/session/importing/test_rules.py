@@ -1,7 +1,5 @@
 """What a new plan keeps of the session before, and what it would change."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 from msgspec.structs import replace
 
@@ -10,7 +8,7 @@ from hub.meeting.base import Stamp
 from hub.meeting.kinds import ItemKind
 from hub.meeting.people import Person, Role
 from hub.meeting.rules.settings import Settings
-from hub.meeting.sitting.session import SessionPlanned
+from hub.meeting.sitting.session import Plan, SessionPlanned
 from hub.meeting.state.meeting import Item, Meeting, Room, Seat, SeatPlan
 from office.session.importing.by_hand import parse_plan_form
 from office.session.importing.differences import differences
@@ -23,9 +21,6 @@ from office.session.importing.rules import (
 )
 from tests.hub.auth.hall import refused
 from tests.hub.meeting.sentences import people, plan
-
-if TYPE_CHECKING:
-    from hub.meeting.sitting.session import Plan
 
 NONE: frozenset[Role] = frozenset()
 FORM = {

@@ -2,7 +2,8 @@
 
 import asyncio
 import json
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable
+from typing import Any
 
 import pytest
 
@@ -13,11 +14,7 @@ from hub.meeting.sitting.session import OpenSitting
 from office.session.reading import read_session
 from office.session.reading.template import template_xlsx
 from tests.hub.meeting.sentences import CHAIR
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from tests.office.secretariat import Secretariat, Visitor
+from tests.office.secretariat import Secretariat, Visitor
 
 IMPORT = "/office/import"
 

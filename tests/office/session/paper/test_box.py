@@ -1,7 +1,5 @@
 """The counting minutes of an electronic secret vote."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 
 from hub.app.operations import enrol
@@ -9,10 +7,8 @@ from office.session.paper.minutes import counted_of
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.record.records import SECRET_CHOICES, Recorded
 from tests.office.record.archive.sessions import Held, stored
+from tests.office.secretariat import Secretariat
 from tests.office.session.paper.test_views import PAPER, printed
-
-if TYPE_CHECKING:
-    from tests.office.secretariat import Secretariat
 
 
 @pytest.mark.slow

@@ -3,8 +3,8 @@
 import io
 import re
 import time
+from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
-from typing import TYPE_CHECKING
 
 import pytest
 from docx import Document
@@ -12,16 +12,12 @@ from docx import Document
 from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
 from office.kit.hooks import PromiseResults
+from office.official.document import Printout
 from office.official.files import official_docx, official_pdf
 from office.session.paper.sheets import KEYS, PrintRequest, sheet
 from office.session.questioning.paper import paper
 from tests.hub.meeting.sentences import Sitting85
 from tests.office.secretariat import read_pdf
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from office.official.document import Printout
 
 SIX = datetime(2027, 3, 10, 6, 0, tzinfo=HALL_ZONE)  # in London it is still the ninth
 

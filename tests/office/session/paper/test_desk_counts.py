@@ -1,7 +1,6 @@
 """At another's desk only card and PIN open a count, for one entry, in one's own name."""
 
 import json
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -9,11 +8,8 @@ from hub.auth import accounts
 from hub.auth.audit import ActingUser, AuditAction
 from office.kit.fingerprints import new_form_id
 from tests.hub.meeting.sentences import CHAIR, CLERK
-from tests.office.secretariat import read_pdf
+from tests.office.secretariat import Secretariat, read_pdf
 from tests.office.session.paper.test_sheet_counts import COUNTS, FIGURES, current, rated
-
-if TYPE_CHECKING:
-    from tests.office.secretariat import Secretariat
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 WHOLE = json.dumps({name: int(figure) for name, figure in FIGURES.items()})

@@ -1,16 +1,12 @@
 """The office's page adds the hands of those at home, unless it is given the sums of all places."""
 
-from typing import TYPE_CHECKING
-
 from hub.meeting.kinds import Choice, Form
 from hub.meeting.sitting.home import AttendFromHome
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.ballots import CastBallot
 from tests.hub.meeting.sentences import CLERK
+from tests.office.secretariat import Secretariat
 from tests.office.session.paper.test_views import COUNTS, opened, vote_of
-
-if TYPE_CHECKING:
-    from hub.meeting.state.meeting import Meeting
-    from tests.office.secretariat import Secretariat
 
 
 def hand(meeting: Meeting) -> CastBallot:

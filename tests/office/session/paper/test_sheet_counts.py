@@ -2,29 +2,25 @@
 
 import asyncio
 import io
-from typing import TYPE_CHECKING
 
 import pytest
 from docx import Document
 
+from hub.meeting.base import Command
 from hub.meeting.kinds import AttendanceKind, Form, VoteStage
 from hub.meeting.personnel.sheet_setup import PrepareRating
 from hub.meeting.personnel.sheets import Excluded
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.committee import ChooseCommittee
 from hub.meeting.votes.hands import ConfirmCount, EnterHands
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.hub.meeting.personnel.ratings import RATED, office_holders
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, SECRETARY
-from tests.office.secretariat import ONE, read_pdf
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
-    from tests.hub.served import Told
-    from tests.office.secretariat import Secretariat, Visitor
+from tests.hub.served import Told
+from tests.office.secretariat import ONE, Secretariat, Visitor, read_pdf
 
 pytestmark = pytest.mark.timeout(90)
 COUNTS, PAPER = f"{ONE}/counts", f"{ONE}/paper"

@@ -1,24 +1,20 @@
 """Paper is printed from the meeting as it stands, and its counts come back through two people."""
 
 import asyncio
-from typing import TYPE_CHECKING
 
 import pytest
 
 from hub.auth.audit import AuditAction
+from hub.meeting.base import Command
 from hub.meeting.kinds import AttendanceKind, Form, VoteStage
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, plan
-from tests.office.secretariat import ONE, read_pdf
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
-    from tests.hub.served import Told
-    from tests.office.secretariat import Secretariat
+from tests.hub.served import Told
+from tests.office.secretariat import ONE, Secretariat, read_pdf
 
 pytestmark = pytest.mark.timeout(90)
 PAPER, COUNTS = f"{ONE}/paper", f"{ONE}/counts"

@@ -3,7 +3,6 @@
 import io
 import re
 import subprocess
-from typing import TYPE_CHECKING
 
 import pytest
 import segno
@@ -27,10 +26,7 @@ from office.session.people.cards import (
 from tests.hub.auth.hall import refused
 from tests.hub.meeting.sentences import people, plan
 from tests.machine import needs
-from tests.office.secretariat import ONE, read_pdf
-
-if TYPE_CHECKING:
-    from tests.office.secretariat import Secretariat, Visitor
+from tests.office.secretariat import ONE, Secretariat, Visitor, read_pdf
 
 pytestmark = pytest.mark.timeout(60)
 PAGE, ISSUE = f"{ONE}/people", f"{ONE}/cards/issue"

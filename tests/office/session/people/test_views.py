@@ -2,7 +2,6 @@
 
 import asyncio
 import time
-from typing import TYPE_CHECKING
 
 import pytest
 
@@ -14,11 +13,8 @@ from hub.meeting.sitting.attendance import total_delegates
 from hub.meeting.sitting.membership import AddPerson, ChangePerson
 from hub.meeting.sitting.session import OpenSitting
 from tests.hub.meeting.sentences import CHAIR
-from tests.office.secretariat import ONE
+from tests.office.secretariat import ONE, Secretariat
 from tests.pace import PATIENCE
-
-if TYPE_CHECKING:
-    from tests.office.secretariat import Secretariat
 
 PAGE = f"{ONE}/people"
 SAT = (CHAIR, OpenSitting(sitting="B1"))

@@ -1,13 +1,13 @@
 """Questioning in the office: prepared by the clerk, decided by the chair, followed up, printed."""
 
 from datetime import date
-from typing import TYPE_CHECKING
 
 import pytest
 
 from hub.auth.audit import AuditAction
 from hub.auth.service import Door
 from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.base import Command
 from hub.meeting.questioning.office_holders import ListOfficeHolder
 from hub.meeting.questioning.oral_answers import GiveAnswer
 from hub.meeting.questioning.promises import CapturePromise
@@ -19,18 +19,13 @@ from hub.meeting.rules.day_count import day_of, due_after
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.speaking.floor import EndSpeech
-from hub.meeting.state.question_state import GroupStage, QuestionStage
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.question_state import GroupStage, Question, QuestionStage
 from tests.days import day_ahead
 from tests.hub.meeting.askings import FARMING, FINANCE, QUESTIONING, questioning_plan
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY
-from tests.office.secretariat import ONE, read_pdf
-
-if TYPE_CHECKING:
-    from hub.meeting.base import Command
-    from hub.meeting.state.meeting import Meeting
-    from hub.meeting.state.question_state import Question
-    from tests.hub.served import Told
-    from tests.office.secretariat import Secretariat
+from tests.hub.served import Told
+from tests.office.secretariat import ONE, Secretariat, read_pdf
 
 pytestmark = pytest.mark.timeout(90)
 PAGE = f"{ONE}/questioning"

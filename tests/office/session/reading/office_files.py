@@ -2,20 +2,17 @@
 
 import io
 import json
+from collections.abc import Callable, Sequence
 from copy import deepcopy
 from datetime import date
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import pytest
 from openpyxl import Workbook
+from openpyxl.worksheet.worksheet import Worksheet
 
 from office.session.reading import Reading, Severity, read_session
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
-
-    from openpyxl.worksheet.worksheet import Worksheet
 
 Document = dict[str, Any]
 PREFIX = "office.import."

@@ -1,10 +1,11 @@
 """Who can be questioned, and on what, comes in with the session's file; what is wrong is told."""
 
 import io
-from typing import TYPE_CHECKING, Any
+from collections.abc import Callable
+from typing import Any
 
 import pytest
-from openpyxl import load_workbook
+from openpyxl import Workbook, load_workbook
 
 from hub.meeting.sitting.plan_checks import refuse_wrong_plan
 from hub.meeting.state.question_state import GroupStage, IssueGroup, OfficeHolder
@@ -12,14 +13,7 @@ from office.session.reading import read_session
 from office.session.reading.commands import plan_of
 from office.session.reading.plan import PlannedHolder, PlannedIssueGroup
 from office.session.reading.template import template_xlsx
-from tests.office.session.reading.office_files import read, said, session, workbook
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from openpyxl import Workbook
-
-    from tests.office.session.reading.office_files import Document
+from tests.office.session.reading.office_files import Document, read, said, session, workbook
 
 PEOPLE = [
     {"id": "K1", "name": "Đặng Quốc Khánh", "role": "invitee", "title": "Giám đốc Sở Nông nghiệp"},

@@ -2,10 +2,10 @@
 
 import unicodedata
 from datetime import date, datetime, time
-from typing import TYPE_CHECKING
 
 import pytest
 from openpyxl.chart import BarChart
+from openpyxl.workbook import Workbook
 from openpyxl.worksheet.hyperlink import Hyperlink
 
 from office.session.reading import Severity, read_session
@@ -22,9 +22,6 @@ from tests.office.session.reading.office_files import (
     said,
     workbook,
 )
-
-if TYPE_CHECKING:
-    from openpyxl.workbook import Workbook
 
 TITLES = ["from_title"]
 

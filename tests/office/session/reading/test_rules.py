@@ -1,13 +1,10 @@
 """A session that contradicts itself is told so, at the row where it does."""
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 import pytest
 
 from tests.office.session.reading.office_files import Document, read, said, session, spoilt
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
 
 
 def put(table: str, row: int, **fields: object) -> Callable[[Document], object]:

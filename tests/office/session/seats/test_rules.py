@@ -1,18 +1,14 @@
 """Seats are given and exchanged one by one; a plan is made for everybody."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 from msgspec.structs import replace
 
 from hub.meeting.people import Person, Role
+from hub.meeting.sitting.membership import ChangePerson
 from hub.meeting.state.meeting import Meeting, Room, Seat, SeatPlan
 from office.session.seats.picture import nearest, picture_of
 from office.session.seats.rules import generated, plan_file, read_plan, seating
 from tests.hub.auth.hall import refused
-
-if TYPE_CHECKING:
-    from hub.meeting.sitting.membership import ChangePerson
 
 PLAN = SeatPlan(
     width=100,

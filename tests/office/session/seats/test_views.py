@@ -1,17 +1,13 @@
 """The hall's plan is changed seat by seat, or replaced after a look at the new one."""
 
 from importlib.resources import files
-from typing import TYPE_CHECKING
 
 import pytest
 
 from hub.meeting.state.meeting import Seat, SeatPlan
 from office.session.seats.rules import plan_file
 from tests.hub.meeting.sentences import plan
-from tests.office.secretariat import ONE
-
-if TYPE_CHECKING:
-    from tests.office.secretariat import Secretariat
+from tests.office.secretariat import ONE, Secretariat
 
 pytestmark = pytest.mark.timeout(60)
 PAGE, SIT = f"{ONE}/seats", f"{ONE}/seats/sit"

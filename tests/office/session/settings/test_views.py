@@ -1,7 +1,5 @@
 """Settings and voting rules are seen with their law, and changed by whoever may."""
 
-from typing import TYPE_CHECKING
-
 import pytest
 
 from hub.auth.audit import AuditAction
@@ -12,10 +10,7 @@ from hub.meeting.sitting.session import OpenSitting
 from office.session.settings.rules import GROUPS
 from office.session.settings.views import INSTALLATION
 from tests.hub.meeting.sentences import CHAIR
-from tests.office.secretariat import ONE
-
-if TYPE_CHECKING:
-    from tests.office.secretariat import Secretariat
+from tests.office.secretariat import ONE, Secretariat
 
 PAGE, CHANGE = f"{ONE}/settings", f"{ONE}/settings/change"
 SAT = (CHAIR, OpenSitting(sitting="B1"))

@@ -1,6 +1,5 @@
 """The calculator shows outcome, law and needed numbers, keeps what was typed, stores nothing."""
 
-from typing import TYPE_CHECKING
 from urllib.parse import urlencode
 
 import pytest
@@ -8,11 +7,8 @@ import pytest
 from hub.meeting.rules.rule_book import ChangeRules
 from hub.meeting.state.vote_state import Rule
 from tests.hub.meeting.sentences import CHAIR, CLERK
-from tests.office.secretariat import ONE
+from tests.office.secretariat import ONE, Secretariat, Visitor
 from tests.office.session.what_if.test_rules import RATING, TRUST, VOTE
-
-if TYPE_CHECKING:
-    from tests.office.secretariat import Secretariat, Visitor
 
 PAGE = f"{ONE}/settings"
 OWN = Rule(id="own-1", name="Ba phần tư", numerator=3, denominator=4, at_least=True, citation="QC")

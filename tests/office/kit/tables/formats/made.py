@@ -4,27 +4,22 @@ Only `workbook.xml` was typed, as LibreOffice failed to export it. `locked.*` op
 """
 
 import io
+from collections.abc import Mapping
 from datetime import date, datetime, time, timedelta
 from pathlib import Path
-from typing import TYPE_CHECKING
 from zipfile import ZIP_DEFLATED, ZipFile
 
 import docx
 import pytest
+from docx.document import Document
 from openpyxl import Workbook
 from openpyxl.cell.rich_text import CellRichText, TextBlock
 from openpyxl.cell.text import InlineFont
 from openpyxl.styles import Font
 
 from office.kit.tables.formats import open_file
+from office.kit.tables.grid import Value
 from office.kit.tables.problems import Unreadable
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from docx.document import Document
-
-    from office.kit.tables.grid import Value
 
 SHEET = "xl/worksheets/sheet1.xml"
 
