@@ -3,17 +3,15 @@
 import hashlib
 from itertools import batched
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 import numpy as np
-from faster_whisper import decode_audio
 
 from bench.rounds import Unable
 from bench.speech_scoring import normalise
+from media.clips.decoder import Unreadable
 from office.record.transcripts.model import RATE
-
-if TYPE_CHECKING:
-    from office.record.transcripts.voice import Samples
+from office.record.transcripts.voice import Samples, read_samples
 
 TEXTS = "transcriptAll.txt"
 SOUNDS = (".wav", ".mp3", ".flac", ".ogg", ".opus", ".m4a")
@@ -46,9 +44,9 @@ def read_clips(folder: Path, half: str, minutes: float) -> list[Clip]:
     for name in sorted(files.keys() & texts.keys(), key=_digest):
         if minutes > 0 and half_of(name) == half and (words := normalise(texts[name])):
             try:
-                clips.append(Clip(decode_audio(str(files[name])), words))
-            except (OSError, ValueError, EOFError, IndexError) as error:
-                raise Unable(f"{files[name]} can't be read as sound: {error}") from None
+                clips.append(Clip(read_samples(files[name]), words))
+            except Unreadable:
+                raise Unable(f"{files[name]} can't be read as sound") from None
             minutes -= len(clips[-1].samples) / RATE / 60
     if not clips:
         raise Unable(f"{folder} has no clip of the {half} half that {TEXTS} names")

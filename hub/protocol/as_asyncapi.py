@@ -125,7 +125,6 @@ def _schemas(frames: tuple[type[Struct], ...]) -> Json:
     _, schemas = msgspec.json.schema_components(
         [*frames, *terms.PARTS.values()], ref_template=PLACE
     )
-    terms.unindent(schemas)
     # Which part has which shape, and which reasons there are, the types leave to these two tables.
     schemas["Snapshot"]["properties"]["parts"] = {
         "type": "object",

@@ -135,10 +135,3 @@ def _refuse_same_names(result: Iterable[type[Struct]]) -> None:
 def said(thing: type[Any]) -> str:
     """Return what a class says of itself, cleaned of its indentation."""
     return inspect.cleandoc(thing.__doc__ or "")
-
-
-def unindent(schemas: dict[str, Any]) -> None:
-    """Clean what schemas say of their classes: Python does it by itself from 3.13 on only."""
-    for schema in schemas.values():
-        if "description" in schema:
-            schema["description"] = inspect.cleandoc(schema["description"]).strip()

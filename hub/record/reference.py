@@ -11,14 +11,12 @@ from msgspec import inspect as types
 from hub.meeting.viewers import ViewerKind
 from hub.protocol import terms
 from hub.protocol.as_guide import word
-from hub.protocol.terms import unindent
 from hub.record.shapes import Export
 
 
 def schema() -> str:
     """Return `docs/export.schema.json`."""
     shapes = msgspec.json.schema(Export)
-    unindent(shapes["$defs"])
     result = {
         "$schema": "https://json-schema.org/draft/2020-12/schema",
         "title": "Nghị Trường: an exported session",

@@ -130,7 +130,8 @@ def _packets_from_key_frame(source: InputContainer, piece: Piece) -> Iterator[tu
     with suppress(av.error.FFmpegError):
         source.seek(piece.offset)
     for packet in readable_packets(source):
-        if packet.stream.type == "video" and packet.pts is not None and packet.time_base:
+        is_video = packet.stream and packet.stream.type == "video"
+        if is_video and packet.pts is not None and packet.time_base:
             since = int(packet.pts * packet.time_base * SECOND) - piece.offset
             if since >= piece.length:
                 return

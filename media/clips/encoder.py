@@ -18,7 +18,7 @@ class Vp8Encoder:
         codec.width, codec.height = size
         codec.pix_fmt, codec.time_base = "yuv420p", Fraction(1, RATE)
         codec.bit_rate, codec.thread_count = size[0] * size[1] * BITS_PER_PIXEL, 1
-        codec.options = REALTIME | options
+        codec.options = {**REALTIME, **options}
         self._codec, self._size, self._count = codec, size, 0
 
     def encode(self, frame: av.VideoFrame, *, key: bool = False) -> bytes:

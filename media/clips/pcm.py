@@ -11,7 +11,7 @@ from av.audio.stream import AudioStream
 from av.filter import Graph
 
 with warnings.catch_warnings():
-    # It looks for a program that is not used, and rests on a module that Python 3.13 dropped.
+    # It looks for a program that is not used.
     warnings.simplefilter("ignore")
     from pydub import AudioSegment
 

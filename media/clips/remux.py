@@ -42,7 +42,7 @@ def _copy(recorded: Path, file: Path) -> int:
         output = stack.enter_context(av.open(str(file), "w", format="webm"))
         streams = _copy_streams(source, output)
         for packet in readable_packets(source):
-            index, base = packet.stream.index, packet.time_base
+            index, base = packet.stream_index, packet.time_base
             if packet.dts is None or index not in streams or not base:
                 continue
             at = int(packet.dts * base * SECOND)

@@ -86,8 +86,6 @@ class ControlServer:
                 await self._handle(engine, messages.decode_from_hub(text), writer)
         except (DecodeError, ValueError, ConnectionError) as error:
             log.warning("hub cut off", extra={"reason": type(error).__name__})
-        except asyncio.CancelledError:
-            pass  # shutting down; Python 3.11 would log the cancellation as an error
         finally:
             self._hubs.discard(writer)
             writer.close()

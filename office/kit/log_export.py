@@ -32,4 +32,4 @@ def csv_chunks(headings: list[str], rows: Iterator[list[str]]) -> Iterator[bytes
     """Yield a CSV file in pieces."""
     yield as_csv([headings])
     for batch in batched(rows, BATCH_SIZE, strict=False):
-        yield as_csv(batch).removeprefix(BOM_UTF8)
+        yield as_csv(list(batch)).removeprefix(BOM_UTF8)

@@ -119,4 +119,5 @@ class Whitening:
         """Return the cosine of each row with each."""
         rows: Vectors = vectors[:, MEANING] @ self._transform
         rows /= np.linalg.norm(rows, axis=1, keepdims=True)
-        return rows @ rows.T
+        cosines: Vectors = rows @ rows.T
+        return cosines

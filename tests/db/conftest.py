@@ -1,4 +1,4 @@
-"""Records that tests open are closed after them: from 3.13 on Python warns of one left open."""
+"""Records that tests open are closed after them: Python warns of one left open."""
 
 from collections.abc import Iterator
 

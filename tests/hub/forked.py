@@ -78,7 +78,7 @@ class ForkedHub(ForkedProcess):
 
     def __init__(self, arguments: Sequence[str], environment: Mapping[str, str]) -> None:
         start_server()
-        key = getattr(_server, "_forkserver_authkey", None)  # from Python 3.14 on
+        key = _server._forkserver_authkey
         super().__init__(_run_hub, (tuple(arguments), key), environment)
 
 

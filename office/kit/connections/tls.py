@@ -6,12 +6,11 @@ import ssl
 def tls_context() -> ssl.SSLContext:
     """Return a TLS context that trusts the machine's authorities, to which a province can add.
 
-    Python 3.13 changed both flags' defaults. Its strict mode refuses authorities that browsers
-    accept, such as those that Easy-RSA made before 2026. Chain, name and dates are still checked.
+    Python's strict mode refuses authorities that browsers accept, such as those that Easy-RSA made
+    before 2026. Chain, name and dates are still checked.
     """
     context = ssl.create_default_context()
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT
-    context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
     return context
 
 

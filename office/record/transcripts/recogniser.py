@@ -6,6 +6,7 @@ A clip is the audio file of one speech, and hints are names and terms that it ma
 """
 
 import sys
+from pathlib import Path
 
 from msgspec import json
 
@@ -17,12 +18,12 @@ SURE = 0.5  # below this probability a word is shown as uncertain
 def main(folder: str, device: str) -> None:
     """Load the model, write `null` to say so, and transcribe each clip that is asked for."""
     model = Model(folder, device)
-    from faster_whisper import decode_audio
+    from office.record.transcripts.voice import read_samples
 
     _write_output(None)
     for line in sys.stdin.buffer:
         file, hints = json.decode(line, type=tuple[str, list[str]])
-        for words in model.hear(decode_audio(file), hints):
+        for words in model.hear(read_samples(Path(file)), hints):
             _write_output([_word(word) for word in words])
         _write_output(None)
 

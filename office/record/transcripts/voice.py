@@ -3,13 +3,16 @@
 from collections.abc import Iterator
 from contextlib import suppress
 from itertools import pairwise
+from pathlib import Path
 from typing import NamedTuple
 
 import av
+import av.filter
 import numpy as np
 from faster_whisper.vad import get_vad_model
 from numpy.typing import NDArray
 
+from media.clips.decoder import read_all
 from office.record.transcripts.model import RATE
 
 Samples = NDArray[np.float32]
@@ -37,17 +40,22 @@ class Span(NamedTuple):
         return (self.end - self.start) / RATE
 
 
+def read_samples(file: Path) -> Samples:
+    """Return a file's sound as the model takes it; raise `Unreadable`."""
+    return np.frombuffer(read_all(file, RATE), np.int16).astype(np.float32) / np.float32(2**15)
+
+
 def find_speech(samples: Samples, longest: float) -> list[Span]:
     """Return the utterances between pauses, none over `longest` seconds."""
     probabilities = _probabilities(samples)
     voiced = np.flatnonzero(probabilities > POSSIBLE)
     runs = np.split(voiced, np.flatnonzero(np.diff(voiced) > PAUSE) + 1)
     runs = [run for run in runs if np.count_nonzero(probabilities[run] > LIKELY) >= SHORTEST]
-    limits = [0, *((a[-1] + b[0]) // 2 for a, b in pairwise(runs)), len(probabilities)]
+    limits = [0, *(int(a[-1] + b[0]) // 2 for a, b in pairwise(runs)), len(probabilities)]
     spans: list[Span] = []
     for run, (earliest, latest) in zip(runs, pairwise(limits), strict=False):
-        start, end = max(earliest, run[0] - MARGIN), min(latest, run[-1] + MARGIN)
-        spans += _cut(samples, Span(int(start) * FRAME, int(end) * FRAME), round(longest * RATE))
+        start, end = max(earliest, int(run[0]) - MARGIN), min(latest, int(run[-1]) + MARGIN)
+        spans += _cut(samples, Span(start * FRAME, end * FRAME), round(longest * RATE))
     return spans
 
 
