@@ -1,4 +1,4 @@
-# `make demo` needs Python 3.11 or newer with pip and venv, git and make; everything else it brings.
+# `make demo` needs git, make and a python3 with venv. It brings everything else, and Python 3.14 if that one is older.
 .PHONY: demo province cluster package test test-all check soak docs pictures lock audit fix clean
 SHELL = /bin/sh
 
@@ -15,8 +15,7 @@ cluster: ## run three hubs, PostgreSQL, Redis and nginx on this machine; ARGS="-
 	@.venv/bin/python scripts/cluster.py $(ARGS)
 
 package: ## build the Debian package in dist/
-	@scripts/install
-	@[ -e .venv/bin/pip3 ] || .venv/bin/python -m ensurepip >/dev/null
+	@scripts/install dev
 	@.venv/bin/python -m scripts.package $(ARGS)
 
 test: ## run the quick tests, with real servers and a real browser; ARGS=office/guests runs one part, with its slow and long tests

@@ -15,6 +15,7 @@ from typing import NamedTuple, Self
 from tests.browsing import ROOT
 from tests.machine import require
 from tests.pcs import BOOT_SECONDS, PATH, Booted, tool
+from tests.runtimes import python_downloads
 from tests.servers import wait_until
 
 RELEASE = "bookworm"
@@ -86,6 +87,16 @@ def _settle(debian: Path) -> None:
     subprocess.run(add, check=True, timeout=60)
     subprocess.run(["chroot", str(debian), "apt-get", "update", "-qq"], check=True, timeout=LONGEST)
     _bring_sources(debian)
+    _offer_python(debian)
+
+
+def _offer_python(debian: Path) -> None:
+    """Let uv fetch a Python from a folder, because a test machine may reach only registries."""
+    downloads = python_downloads(debian / "srv/pythons", "/srv/pythons")
+    shutil.rmtree(debian / "srv/pythons/python")
+    (debian / "etc/profile.d/uv.sh").write_text(
+        f"export UV_PYTHON_DOWNLOADS_JSON_URL={downloads}\n"
+    )
 
 
 def _bring_sources(debian: Path) -> None:

@@ -9,13 +9,10 @@ from pathlib import Path
 import pytest
 
 from tests.browsing import ROOT
+from tests.runtimes import fetch_runtime
 
-PYTHONS = os.environ.get("PYTHONS", sys.executable).splitlines()
+NEWEST = "3.15"  # the last of the classifiers in pyproject.toml
 LOCK = ROOT / "requirements/run.txt"
-
-
-def version_of(python: str) -> str:
-    return subprocess.check_output([python, "--version"], text=True).strip().replace(" ", "-")
 
 
 @pytest.fixture(scope="session")
@@ -27,13 +24,13 @@ def wheel(tmp_path_factory: pytest.TempPathFactory, bundled: None) -> Path:
     return made
 
 
-@pytest.fixture(params=PYTHONS, ids=version_of)
+@pytest.fixture(params=["own", pytest.param(NEWEST, marks=pytest.mark.exhaustive)])
 def installed(request: pytest.FixtureRequest, wheel: Path) -> Path:
     """The command; what a lock names is kept from run to run, the wheel is installed anew."""
-    digest = hashlib.sha256(LOCK.read_bytes() + request.param.encode()).hexdigest()[:12]
-    folder = Path(sys.prefix, "elsewhere", f"{version_of(request.param)}-{digest}")
-    install = [str(ROOT / "scripts/venv"), str(folder), str(LOCK), "--force-reinstall", str(wheel)]
-    # A PC in a hall has no compiler. Python itself compiles the few modules that a sitting loads.
-    given = {"PYTHON": request.param, "PIP_ONLY_BINARY": ":all:", "PIP_COMPILE": "false"}
+    python = str(fetch_runtime("python", NEWEST)) if request.param == NEWEST else sys.executable
+    digest = hashlib.sha256(LOCK.read_bytes() + python.encode()).hexdigest()[:12]
+    folder = Path(sys.prefix, "elsewhere", digest)
+    install = [str(ROOT / "scripts/venv"), str(folder), str(LOCK), str(wheel)]
+    given = {"PYTHON": python, "UV_NO_BUILD": "1"}  # a PC in a hall has no compiler
     subprocess.run(install, env=os.environ | given, check=True)
     return folder / "bin/nghitruong"

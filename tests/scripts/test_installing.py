@@ -1,4 +1,4 @@
-"""What a lock names can be installed on any day, with pip or uv, from wherever pip is set to."""
+"""What a lock names can be installed on any day, on the right Python, from where pip would."""
 
 import hashlib
 import os
@@ -18,6 +18,8 @@ import pytest
 
 from hub.auth import certificates
 from scripts import environment
+from scripts.environment import VERSION
+from tests.runtimes import fetch_runtime, python_downloads
 
 ROOT = Path(__file__).resolve().parents[2]
 ABOUT = "Metadata-Version: 2.1\nName: {name}\nVersion: {version}\n{more}"
@@ -38,9 +40,10 @@ def build_editable(folder, *_, **__):
     shutil.copy("project-1.0-py3-none-any.whl", folder)
     return "project-1.0-py3-none-any.whl"
 """
-FALLBACK = "Installing with pip instead"
+LOCKS = ("requirements/build.txt", "requirements/dev.txt")
+SAY_VERSION = "import sys; print(*sys.version_info[:2], sep='.')"
 
-pytestmark = [pytest.mark.slow, pytest.mark.no_cover]
+pytestmark = [pytest.mark.slow, pytest.mark.no_cover, pytest.mark.timeout(280)]
 
 
 def released(index: Path, name: str, version: str, more: str = "", program: bytes = b"") -> str:
@@ -58,30 +61,6 @@ def released(index: Path, name: str, version: str, more: str = "", program: byte
     return f"{name}=={version} --hash=sha256:{hashlib.sha256(file.read_bytes()).hexdigest()}\n"
 
 
-def test_a_lock_installs_the_day_after_a_release_of_what_it_names_by_an_extra(
-    tmp_path: Path,
-) -> None:
-    index, lock, made = tmp_path / "index", tmp_path / "lock.txt", tmp_path / "made"
-    index.mkdir()
-    outer = released(index, "outer", "1.0", "Requires-Dist: inner[more]\n")
-    lock.write_text(outer + released(index, "inner", "1.0", "Provides-Extra: more\n"))
-    released(index, "inner", "1.1", "Provides-Extra: more\n")
-    ours = {"PIP_NO_INDEX": "1", "PIP_FIND_LINKS": str(index), "PIP_CONFIG_FILE": os.devnull}
-    script = str(ROOT / "scripts/venv")
-    subprocess.run([script, str(made), str(lock)], env=os.environ | ours, check=True, timeout=200)
-    asked = [str(made / "bin/python"), "-c", "import inner, outer; print(inner.version)"]
-    assert subprocess.run(asked, capture_output=True, text=True, check=True).stdout == "1.0\n"
-
-
-@pytest.mark.exhaustive
-@pytest.mark.timeout(900)
-@pytest.mark.parametrize("lock", [*environment.LOCKS.values(), environment.UV_LOCK])
-def test_pip_accepts_the_locks_that_uv_installs(lock: str) -> None:
-    options = ["--dry-run", "--ignore-installed", "--no-deps", "--require-hashes", "--quiet"]
-    command = [sys.executable, "-m", "pip", "install", *options, "-r", lock]
-    subprocess.run(command, cwd=ROOT, check=True, timeout=880)
-
-
 @pytest.fixture
 def index(tmp_path: Path) -> Path:
     (tmp_path / "index").mkdir()
@@ -94,14 +73,15 @@ def project(tmp_path: Path, index: Path) -> Path:
     root = tmp_path / "project"
     for folder in ("scripts", "requirements"):
         (root / folder).mkdir(parents=True)
-    for name in ("install", "environment.py", "venv"):
+    for name in ("install", "environment.py", "python", "venv"):
         shutil.copy(ROOT / "scripts" / name, root / "scripts")
+    shutil.copy(ROOT / ".python-version", root)
     (root / "pyproject.toml").write_text(PROJECT)
     (root / "backend.py").write_text(BACKEND)
     (root / "hatch_build.py").write_text("import hatchling")
     released(root, "project", "1.0")
     lock = released(index, "hatchling", "1.0") + released(index, "inner", "1.0")
-    for name in environment.LOCKS.values():
+    for name in LOCKS:
         (root / name).write_text(lock)
     released(index, "inner", "1.1")
     uv = Path(sys.prefix, "bin/uv").read_bytes()
@@ -128,8 +108,8 @@ def mirror(tmp_path: Path, index: Path, project: Path) -> Iterator[str]:
         server.shutdown()
 
 
-def install(project: Path, settings: str, kind: str = "run") -> subprocess.CompletedProcess[str]:
-    """Run `scripts/install` for a user who has only these settings of pip."""
+def script(project: Path, settings: str, name: str, *arguments: str, **variables: str):
+    """Run one of our scripts for a user who has only these settings of pip."""
     (project / "pip.conf").write_text(f"[global]\n{settings}\n")
     variables = {
         "PATH": os.defpath,
@@ -137,9 +117,23 @@ def install(project: Path, settings: str, kind: str = "run") -> subprocess.Compl
         "XDG_CONFIG_DIRS": str(project),
         "PIP_CONFIG_FILE": str(project / "pip.conf"),
         "PYTHON": sys.executable,
-    }
-    command = [project / "scripts/install", kind]
-    return subprocess.run(command, env=variables, capture_output=True, text=True, timeout=55)
+    } | variables
+    command = [project / "scripts" / name, *arguments]
+    return subprocess.run(
+        command, cwd=project, env=variables, capture_output=True, text=True, timeout=120
+    )
+
+
+def install(project: Path, settings: str, kind: str = "run", **variables: str):
+    return script(project, settings, "install", kind, **variables)
+
+
+def offline(index: Path) -> str:
+    return f"no-index = yes\nfind-links = {index}"
+
+
+def ask(folder: Path, code: str) -> str:
+    return subprocess.check_output([folder / "bin/python", "-c", code], text=True).strip()
 
 
 def installers(project: Path) -> list[str]:
@@ -153,7 +147,7 @@ def test_uv_installs_from_the_mirror_that_pip_is_set_to(project: Path, mirror: s
     done = install(project, f"{mirror}\nquiet = 1")
     assert done.returncode == 0, done.stderr
     assert installers(project) == ["uv", "uv"], done.stderr
-    assert all(f"[{step}/4]" in done.stderr for step in range(1, 5))
+    assert "Installing Nghị Trường" in done.stderr
     assert install(project, mirror).stderr == ""
 
 
@@ -169,39 +163,90 @@ def test_uv_looks_past_an_index_with_wheels_for_another_python(
 
 
 def test_uv_installs_from_a_folder_and_compiles_for_the_tests(project: Path, index: Path) -> None:
-    done = install(project, f"no-index = yes\nfind-links = {index}", "dev")
+    done = install(project, offline(index), "dev")
     assert installers(project) == ["uv", "uv"], done.stderr
     assert any(project.glob(".venv/lib/*/site-packages/__pycache__/inner.*.pyc"))
 
 
-@pytest.mark.parametrize("trouble", ["missing", "failing"])
-def test_pip_installs_where_uv_does_not(project: Path, index: Path, trouble: str) -> None:
-    lock = released(index, "uv", "2.0", program=b"#!/bin/sh\nexit 1\n")
-    (project / environment.UV_LOCK).write_text(lock)
-    if trouble == "missing":
-        (index / "uv-2.0-py3-none-any.whl").unlink()
-    done = install(project, f"no-index = yes\nfind-links = {index}")
+def test_a_lock_installs_the_day_after_a_release_of_what_it_names_by_an_extra(project, index):
+    outer = released(index, "outer", "1.0", "Requires-Dist: inner[more]\n")
+    (project / "lock.txt").write_text(
+        outer + released(index, "inner", "1.0", "Provides-Extra: more\n")
+    )
+    done = script(project, offline(index), "venv", "hall", "lock.txt")
     assert done.returncode == 0, done.stderr
-    assert FALLBACK in done.stderr
-    assert installers(project) == ["pip", "pip"]
+    assert ask(project / "hall", "import inner, outer; print(inner.version)") == "1.0"
+    assert any(project.glob("hall/lib/*/site-packages/__pycache__/inner.*.pyc"))
+
+
+@pytest.fixture
+def older(project: Path) -> dict[str, str]:
+    """The variables of a machine that has only Python 3.11, with which `.venv` was made."""
+    python, programs = fetch_runtime("python", "3.11"), project / "programs"
+    subprocess.run([python, "-m", "venv", "--without-pip", project / ".venv"], check=True)
+    (project / ".venv/notes.txt").write_text("mine")
+    programs.mkdir()
+    for name in ("cat", "dirname", "rm", "sha256sum"):
+        (programs / name).symlink_to(shutil.which(name))
+    return {"PYTHON": "", "PATH": f"{python.parent}:{programs}"}
+
+
+@pytest.mark.parametrize(
+    ("offered", "chosen"), [(("3.15",), "3.15"), (("3.15", VERSION), VERSION)], ids=str
+)
+def test_an_older_environment_gets_the_best_python_at_hand(project, index, older, offered, chosen):
+    folders = [str(fetch_runtime("python", version).parent) for version in offered]
+    path = ":".join([*folders, older["PATH"]])
+    done = install(project, offline(index), **older | {"PATH": path})
+    assert done.returncode == 0, done.stderr
+    assert ask(project / ".venv", f"import inner; {SAY_VERSION}") == chosen
+    assert [it.name for it in project.glob(".venv/lib/*")] == [f"python{chosen}"]
+    assert (project / ".venv/notes.txt").read_text() == "mine"
+
+
+@pytest.mark.exhaustive
+def test_uv_fetches_the_python_that_the_machine_lacks(project, index, older, tmp_path):
+    downloads = {"UV_PYTHON_DOWNLOADS_JSON_URL": python_downloads(tmp_path)}
+    done = install(project, offline(index), **older, **downloads)
+    assert done.returncode == 0, done.stderr
+    assert ask(project / ".venv", f"import inner; {SAY_VERSION}") == VERSION
+    assert ask(project / ".venv", "import sys; print(sys.base_prefix)") == f"{project}/.venv/python"
+
+
+def test_without_a_python_one_sentence_says_what_to_install(project, index, older, tmp_path):
+    before = sorted(project.glob(".venv/**/*"))
+    done = install(project, offline(index), **older, UV_PYTHON_INSTALL_MIRROR=tmp_path.as_uri())
+    assert done.returncode != 0
+    assert done.stderr.splitlines()[2:] == [
+        f"Python {VERSION} could not be fetched: install it outside any home folder, "
+        f"as python{VERSION} on the PATH, and run this again."
+    ]
+    assert sorted(project.glob(".venv/**/*")) == before
+
+
+def test_a_failed_rebuild_leaves_the_older_environment(project, index, older):
+    before = sorted(project.glob(".venv/**/*"))
+    (index / "inner-1.0-py3-none-any.whl").unlink()
+    assert install(project, offline(index)).returncode != 0
+    assert sorted(project.glob(".venv/**/*")) == before
+    assert ask(project / ".venv", SAY_VERSION) == "3.11"
 
 
 @pytest.mark.parametrize("name", ["hatchling", "inner"])
 def test_a_file_with_another_digest_is_refused(project: Path, index: Path, name: str) -> None:
     released(index, name, "1.0", "Summary: changed since it was locked\n")
-    done = install(project, f"no-index = yes\nfind-links = {index}")
+    done = install(project, offline(index))
     assert done.returncode != 0
     assert "Hash mismatch" in done.stderr
     assert not any(project.glob(f".venv/lib/*/site-packages/{name}.py"))
     assert not any(project.glob(".venv/installed*"))
 
 
-def test_screens_that_do_not_bundle_are_not_blamed_on_uv(project: Path, index: Path) -> None:
+def test_screens_that_do_not_bundle_are_named(project: Path, index: Path) -> None:
     (project / "hatch_build.py").write_text("raise SystemExit(1)")
-    done = install(project, f"no-index = yes\nfind-links = {index}")
+    done = install(project, offline(index))
     assert done.returncode != 0
     assert "could not be bundled" in done.stderr
-    assert FALLBACK not in done.stderr
 
 
 def test_uv_is_told_of_the_proxy_and_the_further_indexes_of_pip(tmp_path: Path) -> None:
