@@ -1,16 +1,18 @@
-# The hub in a container; the screens are built once, in the first stage.
-FROM debian:bookworm-slim AS python
+# The hub in a container, with the same Python as the Debian package. The screens are built in the first stage.
+FROM debian:bookworm-slim AS base
 RUN apt-get update && \
-    apt-get install --yes --no-install-recommends python3 ca-certificates libsodium23 && \
+    apt-get install --yes --no-install-recommends ca-certificates libsodium23 tzdata && \
     rm -rf /var/lib/apt/lists/*
 
-FROM python AS build
+FROM base AS build
 RUN apt-get update && apt-get install --yes --no-install-recommends python3-venv
 COPY . /source
 WORKDIR /source
-RUN deploy/install
+RUN python3 -m venv /rattler && /rattler/bin/pip install --quiet --require-hashes -r requirements/rattler.txt && \
+    /rattler/bin/python -m scripts.interpreter && /opt/nghitruong/python/bin/python3 -m compileall -qq /opt/nghitruong/python/lib
+RUN PYTHON=/opt/nghitruong/python/bin/python3 deploy/install
 
-FROM python
+FROM base
 # The converters. LibreOffice runs only where its jail may start: see compose.converters.yaml.
 RUN apt-get update && \
     apt-get install --yes --no-install-recommends tesseract-ocr tesseract-ocr-vie bubblewrap fonts-liberation2 \

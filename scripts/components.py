@@ -16,6 +16,9 @@ from packaging.licenses import InvalidLicenseExpression, canonicalize_license_ex
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
+from scripts.environment import VERSION
+from scripts.interpreter import locked_builds
+
 ROOT = Path(__file__).resolve().parents[1]
 
 
@@ -32,9 +35,17 @@ def read_lock(name: str) -> list[str]:
 
 
 def locked() -> list[str]:
-    """Return what the package installs. It brings pip, which a desktop's Python lacks."""
-    installer = [entry for entry in read_lock("dev.txt") if entry.startswith("pip==")]
-    return read_lock("token.txt") + installer
+    """Return what the package installs on its own Python, and pip, which does that."""
+    installer = [entry for entry in read_lock("build.txt") if entry.startswith("pip==")]
+    python = {"python_version": VERSION, "python_full_version": f"{VERSION}.0"}
+    entries = []
+    for entry in read_lock("token.txt") + installer:
+        text, _, hashes = entry.partition("--hash")
+        wanted = Requirement(text)
+        # pip would decide a marker for the Python that builds the package.
+        if not wanted.marker or wanted.marker.evaluate(python):
+            entries.append(f"{wanted.name}{wanted.specifier} --hash{hashes}")
+    return entries
 
 
 def pins(lock: Iterable[str]) -> list[Pin]:
@@ -54,8 +65,19 @@ def bill_of_materials(version: str, search_path: list[str]) -> dict[str, object]
         "specVersion": "1.6",
         "version": 1,
         "metadata": {"component": program | {"type": "application"}},
-        "components": [*_python_components(search_path), *_npm_components()],
+        "components": [
+            *_interpreter_components(),
+            *_python_components(search_path),
+            *_npm_components(),
+        ],
     }
+
+
+def _interpreter_components() -> Iterator[dict[str, object]]:
+    """Yield Python and the libraries that come with it, such as OpenSSL and SQLite."""
+    for build in locked_builds():
+        hashes = [{"alg": "SHA-256", "content": build.sha256}]
+        yield _component("conda", build.name, build.version, build.licence) | {"hashes": hashes}
 
 
 def _python_components(search_path: list[str]) -> Iterator[dict[str, object]]:

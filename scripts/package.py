@@ -1,4 +1,4 @@
-"""Builds the Debian package: the program and its locked dependencies as wheels, and `deploy/`."""
+"""Builds the Debian package: Python, the program and its dependencies as wheels, and `deploy/`."""
 
 import hashlib
 import json
@@ -12,17 +12,17 @@ from argparse import ArgumentParser
 from pathlib import Path
 from string import Template
 
-from packaging.requirements import Requirement
 from packaging.utils import parse_wheel_filename
 
+from scripts import interpreter
 from scripts.components import bill_of_materials, locked
+from scripts.environment import VERSION
+from scripts.interpreter import GLIBC
 
 ROOT = Path(__file__).resolve().parents[1]
 DEBIAN = ROOT / "deploy/debian"
 LIBRARY = "usr/lib/nghitruong"
 COMPONENTS = "usr/share/doc/nghitruong/nghitruong.cdx.json"
-PYTHONS = (11, 12, 13, 14)  # Debian 12, Ubuntu 24.04, Debian 13, Ubuntu 26.04
-GLIBC = 36  # of Debian 12, the oldest of them
 SECONDS = 1800
 # Where each file goes.
 FILES = {
@@ -35,7 +35,6 @@ FILES = {
     "deploy/debian/udev.rules": "lib/udev/rules.d/90-nghitruong.rules",
     "deploy/debian/nghitruong.desktop": "usr/share/applications/nghitruong.desktop",
     "deploy/debian/polkit.policy": "usr/share/polkit-1/actions/nghitruong.policy",
-    "deploy/debian/triggers": "DEBIAN/triggers",
     "deploy/needrestart.conf": "etc/needrestart/conf.d/nghitruong.conf",
     "hub/web/static/icon.svg": "usr/share/icons/hicolor/scalable/apps/nghitruong.svg",
     "LICENSE": "usr/share/doc/nghitruong/copyright",
@@ -51,32 +50,11 @@ def pip(*arguments: str | Path) -> None:
     run(sys.executable, "-m", "pip", "--disable-pip-version-check", "--quiet", *arguments)
 
 
-def entries_for(minor: int, lock: list[str], wheels: list[str]) -> list[str]:
-    """Return what a Python needs beyond the wheels of older ones.
-
-    Markers are decided here, because pip would decide them for the Python that runs it.
-    """
-    portable = {
-        f"{name}=={version}"
-        for name, version, _, tags in map(parse_wheel_filename, wheels)
-        if any(tag.abi == "abi3" or tag.interpreter == "py3" for tag in tags)
-    }
-    python = {"python_version": f"3.{minor}", "python_full_version": f"3.{minor}.0"}
-    entries = []
-    for entry in lock:
-        text, _, hashes = entry.partition("--hash")
-        requirement = Requirement(text)
-        pin = f"{requirement.name}{requirement.specifier}"
-        if pin not in portable and (not requirement.marker or requirement.marker.evaluate(python)):
-            entries.append(f"{pin} --hash{hashes}")
-    return entries
-
-
 def download(lock: list[str]) -> Path:
-    """Return a folder with the locked wheels for every Python. Later builds reuse it."""
+    """Return a folder with the locked wheels. Later builds reuse it."""
     standards = ["manylinux2014", *(f"manylinux_2_{minor}" for minor in range(5, GLIBC + 1))]
     platforms = [f"--platform={name}_{platform.machine()}" for name in reversed(standards)]
-    digest = hashlib.sha256(repr((lock, PYTHONS, platforms)).encode()).hexdigest()
+    digest = hashlib.sha256(repr((lock, VERSION, platforms)).encode()).hexdigest()
     folder = ROOT / "build" / f"wheels-{digest[:12]}"
     if folder.exists():
         return folder
@@ -84,23 +62,23 @@ def download(lock: list[str]) -> Path:
     with tempfile.TemporaryDirectory(dir=folder.parent) as scratch:
         wanted = Path(scratch, "wanted.txt")
         wheels = Path(scratch, "wheels")
-        for minor in PYTHONS:
-            print(f"Fetching the wheels for Python 3.{minor} …", file=sys.stderr)
-            names = [wheel.name for wheel in wheels.glob("*.whl")]
-            wanted.write_text("\n".join(entries_for(minor, lock, names)), "utf-8")
-            pip(
-                *("download", "--no-deps", "--require-hashes", "--only-binary=:all:", *platforms),
-                *(f"--python-version=3.{minor}", "--dest", wheels, "--requirement", wanted),
-            )
+        print("Fetching the wheels …", file=sys.stderr)
+        wanted.write_text("\n".join(lock), "utf-8")
+        pip(
+            *("download", "--no-deps", "--require-hashes", "--only-binary=:all:", *platforms),
+            *(f"--python-version={VERSION}", "--dest", wheels, "--requirement", wanted),
+        )
         wheels.rename(folder)
     return folder
 
 
 def add_program(tree: Path) -> str:
-    """Add all wheels and the lock, and return the program's version."""
+    """Add Python, all wheels and the lock, and return the program's version."""
     lock = locked()
     library = tree / LIBRARY
     shutil.copytree(download(lock), library / "wheels")
+    print("Fetching Python …", file=sys.stderr)
+    interpreter.install(library / "python")
     (library / "requirements.txt").write_text("\n".join(lock) + "\n", "utf-8")
     run(sys.executable, "-m", "hatchling", "build", "--target=wheel", "--directory", library)
     [wheel] = library.glob("*.whl")
@@ -124,6 +102,7 @@ def add_files(tree: Path) -> None:
     units = tree / "lib/systemd/system"
     shutil.copytree(tree / LIBRARY / "deploy/systemd", units, dirs_exist_ok=True)
     settings = [f"/{target}\n" for target in FILES.values() if target.startswith("etc/")]
+    (tree / "DEBIAN").mkdir()
     (tree / "DEBIAN/conffiles").write_text("".join(settings), "utf-8")
     tasks = (ROOT / "scripts/package_tasks.py").read_bytes()
     common = (DEBIAN / "common").read_bytes().replace(b"@PACKAGE_TASKS@\n", tasks)
@@ -132,7 +111,8 @@ def add_files(tree: Path) -> None:
         script.write_bytes(common + (DEBIAN / name).read_bytes())
         script.chmod(0o755)
     for path in (tree, *tree.rglob("*")):
-        path.chmod(0o755 if path.stat().st_mode & 0o100 else 0o644)
+        if not path.is_symlink():
+            path.chmod(0o755 if path.stat().st_mode & 0o100 else 0o644)
     (tree / "usr/bin").mkdir()
     (tree / "usr/bin/nghitruong").symlink_to("/opt/nghitruong/bin/nghitruong")
 
@@ -154,14 +134,12 @@ def build(folder: Path) -> Path:
             version=version,
             architecture=architecture,
             size=run("du", "-sk", tree).split()[0],
-            oldest=PYTHONS[0],
-            too_new=PYTHONS[-1] + 1,
             glibc=GLIBC,
         )
         (tree / "DEBIAN/control").write_text(control, "utf-8")
         package = folder.resolve() / f"nghitruong_{version}_{architecture}.deb"
-        # Wheels are compressed already.
-        run("dpkg-deb", "--root-owner-group", "-Znone", "--build", tree, package)
+        # Wheels are compressed already, so more effort gains little.
+        run("dpkg-deb", "--root-owner-group", "-Zgzip", "-z1", "--build", tree, package)
     return package
 
 

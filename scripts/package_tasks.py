@@ -3,6 +3,8 @@
 That program may be of any earlier release, so this uses only what they all have.
 """
 
+from __future__ import annotations
+
 import asyncio
 import json
 import sqlite3

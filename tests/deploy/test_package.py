@@ -13,6 +13,7 @@ import pytest
 from playwright.async_api import async_playwright
 
 from scripts import package
+from scripts.environment import VERSION
 from tests.browsing import QUICK
 from tests.docs.debian import PERSON, SOURCES, Machine, bootstrap
 from tests.docs.table import CONVERTERS, DATA, ONE_READY
@@ -29,6 +30,8 @@ DEB = "/srv/nghitruong.deb"
 INSTALL = f"NGHITRUONG_LANGUAGE=en apt-get install --reinstall --no-install-recommends {DEB}"
 BEFORE_UPGRADE = "/var/backups/nghitruong-upgrade"
 DISK = "/media/nghitruong/SAOLUU-*"
+AUTHORITIES = "/usr/local/share/ca-certificates"
+WITHOUT_OUR_TRUST = "unset SSL_CERT_FILE SSL_CERT_DIR"  # a service has neither
 # From the install and backup pages of that release.
 FETCH_RELEASE = f"""
     apt-get install --no-install-recommends ca-certificates git python3-venv libsodium23
@@ -114,18 +117,6 @@ def booted(deb: Path, below: Layers, *options: str) -> Iterator[tuple[Machine, P
             yield pc, place
 
 
-@pytest.mark.parametrize("minor", package.PYTHONS)
-def test_every_python_finds_its_wheels(minor: int, tmp_path: Path) -> None:
-    lock = package.locked()
-    (tmp_path / "wanted").write_text("\n".join(package.entries_for(minor, lock, [])))
-    package.pip(
-        *("download", "--no-deps", "--no-index", "--find-links", package.download(lock)),
-        *(f"--python-version=3.{minor}", "--dest", tmp_path, "--requirement", tmp_path / "wanted"),
-    )
-    assert any(tmp_path.glob(f"uvloop-*-cp3{minor}-*"))
-    assert any(tmp_path.glob("audioop_lts-*")) == (minor >= 13)
-
-
 def test_takeover_upgrade_and_removal_keep_the_data(deb: Path, released: Layers) -> None:
     with booted(deb, released) as (pc, _):
         run(pc, START_RELEASE)
@@ -152,8 +143,6 @@ def test_takeover_upgrade_and_removal_keep_the_data(deb: Path, released: Layers)
         assert pc.type("systemctl is-active nghitruong-backup.timer", "root").told == "inactive\n"
         wait_for(pc, ONE_READY)
 
-        check_new_python_rebuilds_the_program(pc)
-
         run(pc, "apt-get purge nghitruong")
         wait_for(pc, '[ -z "$(find /proc -maxdepth 1 -user nghitruong)" ]')
         assert (
@@ -165,14 +154,6 @@ def test_takeover_upgrade_and_removal_keep_the_data(deb: Path, released: Layers)
         run(pc, f"nghitruong backup --max-age 1 {BEFORE_UPGRADE}; sha256sum --check /srv/keys")
         wait_for(pc, ONE_READY)
         assert sessions(pc) == record
-
-
-def check_new_python_rebuilds_the_program(pc: Machine) -> None:
-    python = "apt-get install --reinstall python3-minimal"
-    run(pc, f"{python} --download-only", online=True)
-    run(pc, f"mv /opt/nghitruong/lib/python3.* /opt/nghitruong/lib/python3.10; {python}")
-    run(pc, "nghitruong --version")
-    wait_for(pc, ONE_READY)
 
 
 def check_failed_backup_stops_the_upgrade(pc: Machine) -> None:
@@ -189,6 +170,7 @@ def test_from_the_package_to_the_first_ballot(deb: Path, debian: Layers, disk: s
         [link] = re.findall(r"https://192\.168\.10\.2:8000/set-up/\S+", run(pc, INSTALL))
         run(pc, "systemctl is-active nghitruong-backup.timer; systemctl start nghitruong-backup")
         run(pc, "nghitruong backup --max-age 1 /var/backups/nghitruong")
+        check_own_python(pc)
         check_launcher(pc, link)
         check_conversion(pc)
         check_disk(pc, disk)
@@ -219,6 +201,24 @@ def launch(pc: Machine, user: str) -> str:
     browser.chmod(0o755)
     entry = "$(sed -n s/^Exec=//p /usr/share/applications/nghitruong.desktop)"
     return pc.type(entry, user).told.strip()
+
+
+def check_own_python(pc: Machine) -> None:
+    """It is not Debian's, yet it trusts an authority that the machine does, and knows the time."""
+    assert run(pc, "python3 --version").startswith("Python 3.11.")
+    assert f"Python {VERSION}." in run(pc, "nghitruong --version")
+    python = "runuser -u nghitruong -- /opt/nghitruong/bin/python -I -c"
+    fetch = f"""cd /; {python} 'from urllib.request import urlopen
+from office.kit.connections.tls import tls_context
+urlopen("https://localhost:8000/readyz", timeout=30, context=tls_context())'"""
+    assert "CERTIFICATE_VERIFY_FAILED" in pc.type(f"{WITHOUT_OUR_TRUST}; {fetch}", "root").told
+    run(pc, f"cp {DATA}/keys/authority.pem {AUTHORITIES}/tinh.crt; update-ca-certificates")
+    run(pc, f"{WITHOUT_OUR_TRUST}; {fetch}")
+    offset = """import datetime, zoneinfo
+zone = zoneinfo.ZoneInfo("Asia/Ho_Chi_Minh")
+print(datetime.datetime(2027, 1, 9, tzinfo=zone).utcoffset(), *zoneinfo.TZPATH)"""
+    shift, *folders = run(pc, f"cd /; {python} '{offset}'").split()
+    assert (shift, run(pc, f"realpath {folders[0]}")) == ("7:00:00", "/usr/share/zoneinfo")
 
 
 def check_launcher(pc: Machine, link: str) -> None:

@@ -31,6 +31,7 @@ from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from nghitruong.demo.communes import OVERDUE
 from scripts import package
+from scripts.environment import VERSION
 from tests.deploy.records import Records, differences, read_records
 from tests.deploy.test_package import (  # noqa: F401, fixtures
     INSTALL,
@@ -45,6 +46,7 @@ from tests.deploy.test_package import (  # noqa: F401, fixtures
     wait_for,
 )
 from tests.docs.debian import Machine
+from tests.docs.pages import commands
 from tests.docs.table import DATA, ONE_READY
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, plan
 from tests.hub.served import PatientScreen
@@ -54,7 +56,7 @@ from tests.servers import wait_until
 
 pytestmark = [pytest.mark.long, pytest.mark.no_cover, pytest.mark.timeout(3600)]
 
-RELEASE, LATEST_RELEASE = "0e26858e", "6befadfa"
+RELEASE, LATEST_RELEASE = "0e26858e", "e35f973cc"
 OLD_DEB = "/srv/released.deb"
 DOMAIN = "hdnd.example"
 PROVINCE = "/var/lib/nghitruong-province"
@@ -202,6 +204,35 @@ def test_a_pc_is_upgraded_during_a_sitting_only_on_demand(
         wait_for(pc, ONE_READY)
         assert sessions(pc)
         check_upgrade_is_refused(pc, name)  # it applied once, and now today's program is asked
+
+
+def test_an_upgrade_from_debians_python_is_rolled_back_and_repeated(
+    deb: Path,  # noqa: F811
+    debian: Layers,  # noqa: F811
+) -> None:
+    """The steps of the rollback are the manual's."""
+    with booted(deb, debian) as (pc, place):
+        install_release(pc, build_release(deb.parent, LATEST_RELEASE))
+        council = Council(place, "localhost", 8000, fill(pc, "nghitruong", DATA))
+        wait_for(pc, ONE_READY)
+        asyncio.run(hold_sitting(council, "B1", lambda: None))
+        record = sessions(pc)
+        run(pc, INSTALL)
+        wait_for(pc, ONE_READY)
+        assert f"Python {VERSION}." in run(pc, "nghitruong --version")
+        assert sessions(pc) == record
+        asyncio.run(hold_sitting(council, "B2", lambda: None))
+
+        for step in commands("docs/operate/upgrading.md", "Roll back to the old version"):
+            run(pc, f"cd /; {step.command}")
+        wait_for(pc, ONE_READY)
+        assert "Python 3.11." in run(pc, "nghitruong --version")
+        assert sessions(pc) == record
+
+        run(pc, INSTALL)
+        wait_for(pc, ONE_READY)
+        assert f"Python {VERSION}." in run(pc, "nghitruong --version")
+        assert sessions(pc) == record
 
 
 def test_a_province_is_upgraded_lost_and_restored(

@@ -11,6 +11,7 @@ from cyclonedx.validation.json import JsonStrictValidator
 from license_expression import get_spdx_licensing
 
 from scripts.components import ROOT, bill_of_materials, locked
+from scripts.environment import VERSION
 from scripts.package import COMPONENTS, LIBRARY, add_components
 
 
@@ -23,6 +24,7 @@ def test_the_list_is_valid_and_holds_what_is_shipped(tmp_path):
     assert len(urls) == len(set(urls))
     for name in ("starlette", "python-pkcs11", "pip"):
         assert f"pkg:pypi/{name}@{version(name)}" in urls
+    assert any(url.startswith(f"pkg:conda/python@{VERSION}.") for url in urls)
     npm = json.loads((ROOT / "package.json").read_text("utf-8"))
     for name, pinned in npm["dependencies"].items():
         assert f"pkg:npm/{name.replace('@', '%40')}@{pinned}" in urls
