@@ -20,6 +20,7 @@ from msgspec.structs import replace
 from hub.app.snapshots import SnapshotStore
 from hub.auth import recovery
 from hub.batch import Checkpoint
+from hub.journal_tail import FOLDER as TAILS
 from hub.meeting.kinds import AttendanceKind, Choice, Form
 from hub.meeting.rules.settings import Settings as Rules
 from hub.meeting.sitting.attendance import RecordAttendance
@@ -44,10 +45,12 @@ from tests.hub.verifiable.council import PRESENT, Council
 from tests.nghitruong.cli.test_encrypted_backup import attach
 from tests.nghitruong.province.served import a_province
 from tests.releases.writing.everyday import write_everyday
+from tests.releases.writing.losses import write_losses
+from tests.releases.writing.terms import write_term
 
 CHOICES = (Choice.FOR,) * 4 + (Choice.AGAINST,) * 2 + (Choice.ABSTAIN,)
 STORED_FILE = re.compile(r"files/\w\w/[0-9a-f]{64}$")  # named after its content
-KEPT = ("live.sqlite3", "office.sqlite3", "keys", "files", "snapshots", "verified.json")
+KEPT = ("live.sqlite3", "office.sqlite3", "keys", "files", "snapshots", TAILS, "verified.json")
 # The folders are copies of each other, so the compressor must look far back.
 FILTERS = [{"id": lzma.FILTER_LZMA2, "preset": 6, "dict_size": 64 << 20}]
 
@@ -159,7 +162,7 @@ class Packer:
         self._archive.add(path, str(path.relative_to(self._root)), filter=self._member)
 
     def add_council(self, data):
-        verify = [sys.executable, "-m", "hub", "verify", "--json", "--data", data]
+        verify = [sys.executable, "-m", "nghitruong", "verify", "--json", "--data", data]
         try:
             (data / "verified.json").write_bytes(subprocess.check_output(verify))
         except subprocess.CalledProcessError:  # councils may hold such data too
@@ -187,9 +190,11 @@ def write_all(root):
         data.mkdir()
         write(data)
     province(root / "province")
+    councils.append(write_term(root / "demo", root / "term"))
     councils.append(write_everyday(root / "demo", root / "everyday"))
     councils.append(backup(root / "verifiable", root / "backup"))
-    return councils
+    write_losses(root / "lost", root / "behind")
+    return [*councils, root / "lost", root / "behind"]
 
 
 def pack(root, councils, target):

@@ -43,16 +43,16 @@ class Office:
     def now(self):
         return self.app.clock.now()
 
-    def _sign_in(self, person):
-        """Return somebody who is signed in at a desk."""
+    def _sign_in(self, person, door=Door.DESK):
+        """Return somebody who is signed in, usually at a desk."""
         with write(self.app.engine) as connection:
-            client = at(person, Door.DESK)
+            client = at(person, door)
             signed_in = sessions.create_session(
-                connection, self.settings, person, Door.DESK, client, self.now
+                connection, self.settings, person, door, client, self.now
             )
         visitor = Visitor(self.settings.public_origins[0])
         visitor.browser.close()
-        cookies = {"nt-desk": signed_in.token}
+        cookies = {f"nt-{door}": signed_in.token}
         browser = TestClient(self._asgi, visitor.origin, cookies=cookies, follow_redirects=False)
         browser.portal = self._loop
         visitor.browser = self._stack.enter_context(closing(browser))

@@ -130,8 +130,8 @@ def _edit_line(visitor, page, field, words):
     raise NotOfferedError
 
 
-def finish_in_word(office, kind, old, new, edit_more=None):
-    """Download a draft's DOCX, replace some words in it, and upload it."""
+def download_word(office, kind):
+    """Return a draft's DOCX. Its reader is left on the page that takes it back."""
     visitor, page = open_draft(office, kind)
     links, action = links_of(visitor), f"{page}/word"
     if action in links:
@@ -141,7 +141,14 @@ def finish_in_word(office, kind, old, new, edit_more=None):
         download = next(link for link in links if "docx" in link)
     else:
         raise NotOfferedError
-    file = docx.Document(BytesIO(visitor.browser.get(download, follow_redirects=True).content))
+    return visitor.browser.get(download, follow_redirects=True).raise_for_status().content
+
+
+def finish_in_word(office, kind, old, new, edit_more=None):
+    """Download a draft's DOCX, replace some words in it, and upload it."""
+    visitor, page = open_draft(office, kind)
+    action = f"{page}/word"
+    file = docx.Document(BytesIO(download_word(office, kind)))
     nodes = [node for node in file.element.body.xpath(".//w:t") if old in node.text]
     nodes[-1].text = nodes[-1].text.replace(old, new)
     if edit_more:

@@ -101,7 +101,7 @@ def placer(office, kind, session):
         fields["venue"] = "Phòng 1"
     else:
         [(_, _, page, step, fields)] = (
-            one for one in buttons(2027, "/office/library/n16") if one[0] == kind
+            one for one in buttons(2027, "/office/library/n16", (3, 4)) if one[0] == kind
         )
         action = urljoin(f"{page}/", step)
     shown = office.clerk.open(page).text

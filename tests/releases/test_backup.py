@@ -33,10 +33,11 @@ def test_a_councils_backup_gives_back_its_rows_files_and_key(tmp_path, monkeypat
 
 @pytest.mark.no_cover
 @pytest.mark.timeout(120)
+@pytest.mark.parametrize("release", ["6befadfa", pytest.param("e35f973cc", marks=pytest.mark.slow)])
 @pytest.mark.parametrize("files", [pytest.param(1, marks=pytest.mark.slow), 2])
-def test_an_encrypted_backup_restores_with_its_recovery_code(files, tmp_path, monkeypatch):
+def test_an_encrypted_backup_restores_with_its_recovery_code(release, files, tmp_path, monkeypatch):
     """The older backup, with one file, is stored only in blocks."""
-    folder, restored = unpack("6befadfa", "backup", tmp_path), tmp_path / "new"
+    folder, restored = unpack(release, "backup", tmp_path), tmp_path / "new"
     original, backups = folder / "data", sorted(folder.glob("disk/nghitruong-*[0-9]"))
     on_disk = b"".join(file.read_bytes() for file in folder.glob("disk/**/*") if file.is_file())
     assert b"SQLite format" not in on_disk
@@ -56,8 +57,9 @@ def test_an_encrypted_backup_restores_with_its_recovery_code(files, tmp_path, mo
 @pytest.mark.slow
 @pytest.mark.no_cover
 @pytest.mark.timeout(120)
-def test_a_council_that_encrypted_its_backups_goes_on_doing_so(tmp_path, monkeypatch):
-    folder, restored = unpack("6befadfa", "backup", tmp_path), tmp_path / "new"
+@pytest.mark.parametrize("release", ["6befadfa", "e35f973cc"])
+def test_a_council_that_encrypted_its_backups_goes_on_doing_so(release, tmp_path, monkeypatch):
+    folder, restored = unpack(release, "backup", tmp_path), tmp_path / "new"
     assert main(["backup", "--data", str(folder / "data"), str(folder / "disk")]) == 0
     assert len(list(folder.glob("disk/nghitruong-*[0-9]"))) == 3
     assert list(folder.glob("disk/**/*.sqlite3")) == []

@@ -36,12 +36,14 @@ FOLDERS = {
     "0e26858e": ("demo", "secret", "verifiable"),
     "f0fb27ca": ("demo", "secret", "verifiable"),
     "6befadfa": ("demo", "secret", "verifiable"),
+    "e35f973cc": ("demo", "secret", "verifiable"),
 }
 NOW = int(datetime.fromisoformat("2026-12-31T22:00+07:00").timestamp()) * SECOND
 # A time just after each release was frozen, where that is later than NOW.
 WRITTEN = {
     "f0fb27ca": int(datetime.fromisoformat("2027-01-02T22:00+07:00").timestamp()) * SECOND,
     "6befadfa": int(datetime.fromisoformat("2027-01-05T02:00+07:00").timestamp()) * SECOND,
+    "e35f973cc": int(datetime.fromisoformat("2027-01-10T04:30+07:00").timestamp()) * SECOND,
 }
 REWRITTEN = ("sqlite_", "search_fts", "live_version", "office_migration")  # hold no council data
 
@@ -183,6 +185,7 @@ def assert_verifies_as_then(data, capsys):
         ("0e26858e", SESSION_PAGES | OFFICE_PAGES, PORTAL_PAGES),
         ("f0fb27ca", SESSION_PAGES | OFFICE_PAGES | PAGES_OF_2027, PORTAL_OF_2027),
         ("6befadfa", SESSION_PAGES | OFFICE_PAGES | PAGES_OF_2027, PORTAL_OF_2027),
+        ("e35f973cc", SESSION_PAGES | OFFICE_PAGES | PAGES_OF_2027, PORTAL_OF_2027),
     ],
     ids=FOLDERS,
 )
@@ -201,7 +204,7 @@ def test_pages_show_what_was_stored(release, office_pages, portal_pages, tmp_pat
             assert_shown(citizen, portal_pages)
 
 
-@pytest.mark.parametrize("release", ["0e26858e", "f0fb27ca", "6befadfa"])
+@pytest.mark.parametrize("release", ["0e26858e", "f0fb27ca", "6befadfa", "e35f973cc"])
 def test_a_released_snapshot_leads_to_the_state_that_its_journal_gives(release, tmp_path):
     data = unpack(release, "demo", tmp_path)
     with opened(data) as house:

@@ -24,6 +24,7 @@ from tests.releases.test_opening import unpack
         "0e26858e",
         pytest.param("f0fb27ca", marks=pytest.mark.slow),
         pytest.param("6befadfa", marks=pytest.mark.slow),
+        pytest.param("e35f973cc", marks=pytest.mark.slow),
     ],
 )
 def folder(request, tmp_path_factory):
@@ -124,7 +125,7 @@ def test_a_damaged_byte_costs_a_province_one_file_which_it_names(tmp_path, monke
     assert restore() == "Already restored; nothing was changed.\n"
 
 
-@pytest.mark.parametrize("release", ["f0fb27ca", "6befadfa"])
+@pytest.mark.parametrize("release", ["f0fb27ca", "6befadfa", "e35f973cc"])
 def test_the_provinces_own_backup_gives_back_its_settings_councils_and_trays(release, tmp_path):
     lost = unpack(release, "province", tmp_path)
     code = recovery.parse_code(json.loads((lost / "codes.json").read_bytes())["province"])

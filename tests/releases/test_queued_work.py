@@ -100,6 +100,7 @@ def test_an_account_closed_before_the_upgrade_gets_no_queued_mail(tmp_path, monk
         ("0e26858e", "demo"),
         ("f0fb27ca", "papers/issued"),
         ("6befadfa", "everyday/data"),
+        ("e35f973cc", "everyday/data"),
     ],
 )
 def test_stored_arguments_fit_their_kinds_records(release, folder, tmp_path):

@@ -6,13 +6,13 @@ from urllib.parse import urljoin
 from office.draft_board import operations as drafts
 from office.proceedings.agenda import AgendaUpdater
 from office.session.agenda import agenda_items
-from tests.releases.writing.matters import today_of
+from tests.releases.writing.matters import FOR_MEETING, FOR_SESSION, today_of
 from tests.releases.writing.sessions import APPRAISAL_HELD, COMING, FIRST, STANDING
 
 QUESTIONING = APPRAISAL_HELD + 1
 SESSION = f"/office/sessions/{COMING}"
 # The page of the act with the second finding, in today's demonstration.
-ACT = "/office/library/n19"
+ACT = "/office/library/n24"
 PROPOSAL = "Quy định mức hỗ trợ giống cây lâm nghiệp"
 
 
@@ -27,7 +27,7 @@ def place_items(office):
     return entries
 
 
-def buttons(year, act=ACT):
+def buttons(year, act=ACT, contested=(FOR_SESSION, FOR_MEETING)):
     coming, programmes = {"session": str(COMING)}, "/office/supervision/programmes"
     questions, finding = "/office/written-questions", "/office/legal-review/findings/2"
     return (
@@ -39,11 +39,11 @@ def buttons(year, act=ACT):
         ("supervision/changes", COMING, f"{programmes}/{year}/council", "changes", {}),
         ("legal_review/standing", STANDING, act, f"{finding}/agenda/{STANDING}", {}),
         ("legal_review/council", COMING, act, f"{finding}/agenda/{COMING}", {}),
-        ("written_questions/session", COMING, f"{questions}/3", "agenda", coming),
+        ("written_questions/session", COMING, f"{questions}/{contested[0]}", "agenda", coming),
         (
             "written_questions/meeting",
             QUESTIONING,
-            f"{questions}/4",
+            f"{questions}/{contested[1]}",
             "agenda",
             {"session": str(QUESTIONING)},
         ),

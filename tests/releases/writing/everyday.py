@@ -16,6 +16,7 @@ from hub.auth.totp import Enrolment
 from hub.clock import localtime
 from hub.meeting.people import Role
 from office.citizen_inbox.operations import set_switch
+from office.kit.jobs.queue import run_now
 from office.kit.rights.tables import unit
 from office.letters.jobs import MASK_NAMES
 from office.letters.sealing import OVERWRITE
@@ -28,6 +29,7 @@ from office.publishing import editions
 from office.publishing.petitions.drafts import drafts
 from office.publishing.petitions.offers import draft_of
 from office.record.life.tables import entered
+from office.rewording.jobs import REVIEW
 from office.submissions.tables import submissions
 from office.tasks.tables import tasks
 from tests.office.admin.audit.reading import LOG
@@ -36,6 +38,7 @@ from tests.office.petitions.importing.files import as_xlsx
 from tests.office.publishing.council import portal_on
 from tests.office.tasks import test_importing as task_files
 from tests.releases.serving import CLERK, served
+from tests.releases.writing.briefs import edit_brief
 from tests.releases.writing.sessions import add_sessions
 from tests.releases.writing.word_versions import write_word_versions
 
@@ -50,6 +53,7 @@ STAFF = {
 DENOUNCED = "Công trình kè bị rút ruột. Công khai tài sản sai, ông Công đã hỏi Công an xã."
 NEUTRAL = "Công khai tài sản ở Công trình kè chưa đúng."
 COMPLAINED = "Ông Đỗ Hữu Tài khiếu nại Sở Tài chính về Tài sản bị thu hồi."
+DOUBTFUL = "Thu tiền sai ở Công ty Hòa Phát. Biên lai do Trường giữ."
 ANSWER = "Sở Tài chính đã gặp ông Trần Văn Tài. Cầu thuộc Tài sản công, đã sửa như ông Tài đề nghị."
 ACT = """HỘI ĐỒNG NHÂN DÂN
 TỈNH HƯƠNG GIANG
@@ -90,7 +94,10 @@ def write_everyday(demo, folder):
         manifest["complaint"] = _enter_letter(office, "Đỗ Hữu Tài", "complaint", COMPLAINED)
         manifest["sealed"] = _seal_letter(office)
         manifest["erased"] = _erase_published_sender(office)
+        manifest["doubtful"] = _enter_letter(office, "Bùi Xuân Trường", "denunciation", DOUBTFUL)
         office.work(MASK_NAMES.name, OVERWRITE.name)
+        _review_masks(office)
+        edit_brief(office)
         _add_and_rename_staff(office)
         log = office.visitor(ADMINISTRATOR).browser.get(f"{LOG}/export").raise_for_status()
         (kept / "audit.csv").write_bytes(log.content)
@@ -162,6 +169,13 @@ def _erase_published_sender(office):
     request = office.send("/office/erasure", code=code)
     office.send(f"{request}/erase")
     return {"petition": id, "code": public, "receipt": code}
+
+
+def _review_masks(office):
+    """List the words that may be a denouncer's name."""
+    with write(office.office) as connection:
+        run_now(connection, REVIEW)
+    office.work(REVIEW.name)
 
 
 def _add_and_rename_staff(office):

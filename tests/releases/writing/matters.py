@@ -37,6 +37,7 @@ from tests.releases.writing.sessions import (
 
 COMMITTEE = "2"  # the unit of Ban Pháp chế
 LATE_TASKS = (22, 24, 36, 16, 2, 1, 3)  # one for each rung of the ladder
+FOR_SESSION, FOR_MEETING = 4, 5  # written questions whose answers are contested
 
 
 def today_of(office):
@@ -141,7 +142,7 @@ def _add_findings(office):
 
 
 def _add_written_questions(office):
-    """The demonstration's question is not forwarded yet. Four more are answered and contested."""
+    """The demonstration's questions are not forwarded yet. Four more are answered and contested."""
     for topic in ("Thiếu giáo viên", "Chậm cấp sổ đỏ", "Rác thải ven sông"):
         asked = {"person": "HG027", "asker": office.meeting(FIRST).people["HG027"].name}
         asked |= {"respondent": "Giám đốc Sở Tài chính", "body": "Sở Tài chính", "topic": topic}
@@ -149,9 +150,9 @@ def _add_written_questions(office):
             id = questions.submit(tx, Question(**asked, text="Bao giờ?", day=today_of(office)))
         _issue_worded(office, f"question-letter:{id}")
         _contest(office, id)
-    _rule(office, 3, Ruling.SESSION)
+    _rule(office, FOR_SESSION, Ruling.SESSION)
     _issue_worded(office, "question-ruling:2")
-    _rule(office, 4, Ruling.MEETING)
+    _rule(office, FOR_MEETING, Ruling.MEETING)
     _issue_worded(office, "question-ruling:3")
     [deferred] = office.meeting(SECOND_HELD).questioning.questions
     _contest(office, f"{SECOND_HELD}-{deferred}")

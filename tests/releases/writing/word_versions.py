@@ -20,22 +20,28 @@ STAGES = {
     "supervision/report": "draft",
 }
 WITH_TABLE = ("supervision/report", "resolution/normative", "resolution/plain")
+# The drafts that are downloaded, by their files' names, and what a colleague types afterwards.
+DOWNLOADED = {
+    "minutes": "minutes",
+    "report": "supervision/report",
+    "resolution": "resolution/normative",
+}
+LATER = "Đề nghị gửi kèm số liệu"
 
 
 def write_word_versions(office, folder):
-    """Return what became of each kind, and save two downloaded files in `folder`."""
+    """Return what became of each kind, and save three downloaded files in `folder`."""
     matters.prepare(office)
     agenda.place_items(office)
     papers, turns = [], cycle(("draft", "waiting", "issued"))
-    for kind in list_kinds(office):
+    kinds = {kind.name: kind for kind in list_kinds(office)}
+    del kinds["supervision/plan"]  # the demonstration has finished it in Word
+    for kind in kinds.values():
         with suppress(steps.NotOfferedError):
             papers.append(_finish(office, kind, STAGES.get(kind.name) or next(turns)))
-    [report] = (paper for paper in papers if paper["kind"] == "supervision/report")
-    for name, page in (("minutes", MINUTES), ("report", report["page"])):
-        file = office.clerk.browser.get(
-            f"{page}/file?as=docx", follow_redirects=True
-        ).raise_for_status()
-        (folder / f"{name}.docx").write_bytes(file.content)
+    for name, kind in DOWNLOADED.items():
+        (folder / f"{name}.docx").write_bytes(steps.download_word(office, kinds[kind]))
+        _edit_as_colleague(office, kinds[kind])
     return papers
 
 
@@ -58,6 +64,13 @@ def _finish(office, kind, stage):
     page = steps.open_draft(office, kind)[1] if stage == "draft" else kind.page
     entry = {"kind": kind.name, "stage": stage, "page": page, "reader": kind.reader}
     return entry | {"paper": paper, "number": paper and office.paper(paper).notation}
+
+
+def _edit_as_colleague(office, kind):
+    if kind.name == "supervision/report":  # once from Word, its text is edited only there
+        steps.finish_in_word(office, kind, "quản lý còn chậm.", f"quản lý còn chậm. {LATER}.")
+    else:
+        steps.edit(office, kind, "text", LATER)
 
 
 def _add_table(file):
