@@ -1,5 +1,6 @@
-"""Makes the manual's tables of thresholds and time limits, in both languages."""
+"""Makes the manual's tables of laws, thresholds and time limits, in both languages."""
 
+from collections.abc import Iterable, Iterator
 from datetime import date
 from functools import partial
 from pathlib import Path
@@ -11,8 +12,9 @@ from hub.meeting.rules.time_limits import LIMITS, Limit, citation_of
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Rule
 from nghitruong.cli.rules import share
-from scripts.reference.pages import Row, table, written
+from scripts.reference.pages import Row, require_same, table, written
 
+NAME = Path(__file__).stem
 LAWS = {law.number: law for law in vars(laws).values() if isinstance(law, laws.Law)}
 
 
@@ -25,12 +27,25 @@ def vietnamese() -> str:
 
 
 def _page(language: str) -> str:
-    words = written(Path(__file__).stem)[language]
+    words = written(NAME)[language]
     rules = (*rules_of(Meeting()), *consequence_rules_of(Meeting()), QUORUM)
     return str(words["page"]).format(
+        laws=table(words["laws"], _laws(rules, language)),
         thresholds=table(words["thresholds"], (_threshold(rule, language) for rule in rules)),
         limits=table(words["limits"], (_limit(limit, language) for limit in LIMITS)),
     )
+
+
+def _laws(rules: Iterable[Rule], language: str) -> Iterator[Row]:
+    """Yield a row for each cited law. A translated title is followed by the official one."""
+    data = written(NAME)
+    cited = {rule.citation for rule in rules if rule.citation in LAWS}
+    cited |= {limit.law.number for limit in LIMITS if limit.law}
+    cited |= {limit.also[0].number for limit in LIMITS if limit.also}
+    require_same(NAME, cited, data["laws"])
+    for number, law in data["laws"].items():
+        title = law["vi"] if language == "vi" else f"{law[language]} (*{law['vi']}*)"
+        yield law.get("number", number), title, data["read"][law["read"]][language]
 
 
 def _threshold(rule: Rule, language: str) -> Row:

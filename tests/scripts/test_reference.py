@@ -8,7 +8,7 @@ import pytest
 
 from hub.settings import Settings, default_values, load
 from nghitruong.__main__ import COMMANDS
-from scripts.reference import commands, glossary, settings
+from scripts.reference import commands, glossary, legal_limits, settings
 from scripts.reference.edition import Edition
 from scripts.reference.glossary import Term
 from scripts.reference.pages import Undocumented, written
@@ -100,3 +100,18 @@ def test_an_option_or_a_target_without_words_is_refused() -> None:
 def test_a_term_that_code_or_catalogue_lack_is_refused(term: Term) -> None:
     with pytest.raises(Undocumented):
         glossary.row(term)
+
+
+def test_every_law_that_the_limits_cite_is_named_in_full() -> None:
+    for page in (legal_limits.english(), legal_limits.vietnamese()):
+        for number in set(re.findall(r"\d+/\d{4}/[\w-]+", page)):
+            row = rf"^\| {number}\S* \| .*(Luật|Nghị quyết|Nghị định) "
+            assert re.search(row, page, re.MULTILINE)
+
+
+def test_a_cited_law_without_a_title_is_refused(monkeypatch) -> None:
+    data = written("legal_limits")
+    del data["laws"]["116/2025/UBTVQH15"]
+    monkeypatch.setattr(legal_limits, "written", lambda _: data)
+    with pytest.raises(Undocumented, match="116/2025/UBTVQH15 has no"):
+        legal_limits.english()
