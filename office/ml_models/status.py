@@ -3,6 +3,7 @@
 A purpose is what a model is used for: "speech" or "similarity".
 """
 
+import sys
 from contextlib import suppress
 from importlib.util import find_spec
 
@@ -29,6 +30,11 @@ class ModelStatus(Struct, frozen=True, kw_only=True):
     partly_downloaded: bool
     uploaded: list[str]
     missing: list[str]  # what the uploaded files still need
+
+    @property
+    def python_is_too_new(self) -> bool:
+        """Whether the library is missing because onnxruntime has no build for this Python."""
+        return self.purpose == "speech" and not self.has_library and sys.version_info >= (3, 15)
 
     def title(self, language: str) -> str:
         """Return the model's title, or the translated word for a custom model or for none."""

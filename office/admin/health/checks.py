@@ -6,6 +6,7 @@ one machine. The recovery sheet is the printed code that decrypts the keys in a 
 """
 
 import os
+import platform
 import shlex
 import sqlite3
 from collections.abc import Callable, Iterator
@@ -343,12 +344,15 @@ def check_models(installation: Installation) -> Iterator[Finding]:
         is_wanted = any(status.name or status.overridden for status in statuses)
         yield Finding(Status.WARNING if is_wanted else Status.UNUSED, "models_processor")
         return
+    for status in (status for status in statuses if status.python_is_too_new):
+        level = Status.WARNING if status.name or status.overridden else Status.UNUSED
+        yield Finding(level, "speech_python", {"python": platform.python_version()})
     names = []
     for status in (status for status in statuses if status.name):
         names.append(status.title(installation.language))
         if status.damaged_file:
             yield warning("model_damaged", MODELS_PATH, name=names[-1], file=status.damaged_file)
-        elif not status.has_library:
+        elif not status.has_library and not status.python_is_too_new:
             yield warning("model_library", name=names[-1])
     unused = Finding(Status.UNUSED, "models_unused", link=MODELS_PATH)
     yield ok("models_ok", names=", ".join(names)) if names else unused
