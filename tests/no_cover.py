@@ -1,16 +1,12 @@
-"""A pytest plugin: under `coverage run`, tests marked `no_cover` run without the tracer."""
+"""A pytest plugin: under `coverage run`, tests marked `no_cover` are not measured."""
 
 import coverage
 import pytest
-from anyio._backends import _asyncio as anyio_backend
 
 
 def pytest_sessionstart(session):
     if measuring := coverage.Coverage.current():
         measuring._warn_preimported_source = False  # or each restart would search all modules
-        from tests.libraries import leave_untraced  # slow to load, and of no use otherwise
-
-        session.config.add_cleanup(leave_untraced().undo)
 
 
 @pytest.hookimpl(wrapper=True)
@@ -26,5 +22,3 @@ def pytest_runtest_protocol(item):
             return (yield)
     finally:
         measuring.start()
-        # Only threads that start from now on are traced, and AnyIO would reuse its old ones.
-        anyio_backend._reset_threadpool_after_fork()

@@ -135,7 +135,7 @@ def _run(function, arguments, environment, streams) -> None:
         with stream:
             os.dup2(stream.fileno(), number)
     with open(0, closefd=False) as sys.stdin, measured():
-        # Its children are not measured: tracing would double their time.
+        # Its children are not measured: each would have to start and save coverage.
         os.environ.pop("COVERAGE_PROCESS_CONFIG", None)
         sys.exit(function(*arguments))
 

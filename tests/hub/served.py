@@ -35,7 +35,6 @@ from tests.hub.meeting.sentences import ADMIN, plan
 from tests.migrated import lay_out
 from tests.pace import PATIENCE
 from tests.ports import free_port
-from tests.tracing import without_coverage
 
 type Told = Command | Callable[[Meeting], Command]
 
@@ -137,8 +136,7 @@ class Hub:
                 meeting = send(CommandContext(who, self.clock.now()), command)
 
         made = in_peace(lambda: create_session(self.engine, tell))
-        with without_coverage():
-            in_peace(lambda: enrol(self.doors, made.meeting, self.clock.now()))
+        in_peace(lambda: enrol(self.doors, made.meeting, self.clock.now()))
         return made.number
 
     def start(self) -> Hub:

@@ -2,8 +2,6 @@
 
 from html.parser import HTMLParser
 
-from tests.tracing import untraced
-
 Fields = dict[str, str | list[str]]
 
 
@@ -57,6 +55,6 @@ class _Filled(HTMLParser):
 def filled(page: str, action: str) -> Fields:
     """Return what a browser would send of the form with this action."""
     parser = _Filled(action)
-    untraced(parser.feed)(page)
+    parser.feed(page)
     assert "token" in parser.found, f"no form {action} on the page"
     return parser.found

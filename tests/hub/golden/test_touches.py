@@ -11,7 +11,6 @@ from hub.meeting.viewer_roles import viewer_for
 from hub.meeting.viewers import ViewerKind
 from tests.hub.golden.journals import lines_of, steps
 from tests.hub.golden.test_golden import JOURNALS
-from tests.tracing import without_coverage
 
 pytestmark = pytest.mark.slow
 
@@ -33,8 +32,7 @@ def test_what_is_ones_own_changes_by_no_event_that_leaves_one_out(path: Path) ->
     seen: dict[tuple[str, ViewerKind], Shape] = {}
     for event, meeting in steps(lines_of(path)):
         told = set(event.touches(meeting))
-        with without_coverage():
-            now = owns(meeting)
+        now = owns(meeting)
         wrong = [who for who, part in now.items() if seen.get(who, part) != part]
         assert {who for who, _ in wrong} <= told, (meeting.number, event)
         seen = now

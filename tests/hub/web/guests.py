@@ -33,7 +33,6 @@ from office.routes import build_routes, page_table
 from tests.dead_links import dead_links
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON, Hall
 from tests.pace import PATIENCE
-from tests.tracing import untraced
 
 SECONDS = PATIENCE
 TABLE = page_table()
@@ -180,7 +179,7 @@ class _Forms(HTMLParser):
 def forms_of(page: str) -> dict[str, dict[str, str]]:
     """Return the hidden fields of each form by its action."""
     parser = _Forms()
-    untraced(parser.feed)(page)
+    parser.feed(page)
     return parser.found
 
 
