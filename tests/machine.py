@@ -10,6 +10,7 @@ PYTEST_DONT_REWRITE: helpers import this module before pytest loads it as a plug
 import os
 import shutil
 import subprocess
+import sys
 import tempfile
 from collections import defaultdict
 from collections.abc import Callable, Generator
@@ -140,6 +141,9 @@ NEEDS = {
         "fonts-liberation2", "share/fonts/truetype/liberation*/LiberationSerif-Regular.ttf"
     ),
     "noto fonts": _package("fonts-noto-core", "share/fonts/truetype/noto/NotoSerif-Regular.ttf"),
+    "speech recognition": Need(
+        "Python 3.14 for speech recognition", lambda: sys.version_info < (3, 15), optional=True
+    ),
     "VALIDATORS": _variable("VALIDATORS", "a folder of validators"),
     **{name: _program(name) for name in _PROGRAMS.split()},
 }

@@ -9,7 +9,6 @@ from typing import NamedTuple
 import av
 import av.filter
 import numpy as np
-from faster_whisper.vad import get_vad_model
 from numpy.typing import NDArray
 
 from media.clips.decoder import read_all
@@ -87,6 +86,8 @@ def _probabilities(samples: Samples) -> Samples:
     It detects in short, overlapping blocks. Over a whole recording the detector adapts to a clear
     voice, and then misses a duller one.
     """
+    from faster_whisper.vad import get_vad_model  # the rest of this module works without it
+
     result = np.zeros(len(samples) // FRAME, np.float32)
     for first in range(0, len(result), BLOCK // 3):
         part = result[first : first + BLOCK]

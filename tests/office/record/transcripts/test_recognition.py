@@ -1,6 +1,7 @@
 """The steps around the model: finding speech, hints, spelling and invented text."""
 
 import unicodedata
+import wave
 from itertools import pairwise
 
 import numpy as np
@@ -11,7 +12,8 @@ from office.record.transcripts.hints import rank_hints
 from office.record.transcripts.inventions import without_inventions
 from office.record.transcripts.model import RATE, Heard
 from office.record.transcripts.spelling import Vocabulary
-from office.record.transcripts.voice import find_speech
+from office.record.transcripts.voice import find_speech, read_samples
+from tests.machine import needs
 from tests.office.record.transcripts.reciting import spoken_samples
 
 TITLE = "Báo cáo tình hình kinh tế xã hội"
@@ -25,12 +27,25 @@ def text_of(words: list[Heard]) -> str:
     return " ".join(word.text for word in words)
 
 
+def test_a_clip_is_read_in_mono_at_the_models_rate(tmp_path) -> None:
+    tone = np.sin(np.arange(44_100) * 2 * np.pi * 440 / 44_100) * 2**14
+    with wave.open(str(tmp_path / "clip.wav"), "wb") as file:
+        file.setparams((2, 2, 44_100, 0, "NONE", ""))
+        file.writeframes(np.repeat(tone, 2).astype("<i2").tobytes())
+    samples = read_samples(tmp_path / "clip.wav")
+    assert (samples.dtype, len(samples)) == (np.float32, pytest.approx(RATE, abs=20))
+    assert samples.max() == pytest.approx(0.5, abs=0.01)
+    assert np.abs(np.fft.rfft(samples, RATE)).argmax() == 440
+
+
+@needs("speech recognition")
 def test_noise_is_no_speech() -> None:
     sounds = noises(3, seed=1) | {"empty": np.zeros(0, np.float32)}
     assert [name for name, sound in sounds.items() if find_speech(sound, 14)] == []
 
 
 @pytest.mark.slow
+@needs("speech recognition")
 def test_a_quiet_voice_is_found_after_applause() -> None:
     voice = spoken_samples()
     sound = np.concatenate([voice, noises(5, seed=1)["applause"], voice / 30])
@@ -40,6 +55,7 @@ def test_a_quiet_voice_is_found_after_applause() -> None:
 
 
 @pytest.mark.slow
+@needs("speech recognition")
 def test_speech_without_pauses_is_cut_and_nothing_is_lost() -> None:
     [whole], parts = (find_speech(spoken_samples(), longest) for longest in (14, 1))
     assert all(part.seconds <= 1 for part in parts)
