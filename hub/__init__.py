@@ -1,6 +1,5 @@
 """The live hub: everything that runs while a council sits."""
 
-from hub import aliases, optional_numpy
+from hub import optional_numpy
 
-aliases.install()
 optional_numpy.install()

@@ -7,7 +7,7 @@ from pathlib import Path
 from threading import Lock
 
 from markupsafe import Markup
-from starlette.responses import HTMLResponse, RedirectResponse, Response
+from starlette.responses import HTMLResponse, Response
 from starlette.routing import BaseRoute, Mount, Route
 from starlette.staticfiles import StaticFiles
 
@@ -16,7 +16,6 @@ from hub.errors import NotFound, UserError
 from hub.web.manual_contents import (
     DOCS,
     INDEX,
-    moved_pages,
     navigation,
     page_file,
     page_files,
@@ -61,7 +60,7 @@ def manual_page(request: PageRequest) -> Response:
     name = request.path.get("page", INDEX)
     question = request.query.get("q", "").strip()[:MAX_QUESTION]
     if (name, "en") not in page_files():
-        return _missing_page(request, name, f"?part={language}" if part else "")
+        return request.render("refused.html", 404, refusal=NotFound())
     with _one_at_a_time():
         values = _results(question, language) if question else _page(name, language)
         values.update(name=name, question=question, navigation=navigation(language))
@@ -69,12 +68,6 @@ def manual_page(request: PageRequest) -> Response:
         template = templates().get_template("doors/manual_panel.html")
         return HTMLResponse(template.render(values, t=partial(text, language)))
     return request.render("manual.html", 200, **values)
-
-
-def _missing_page(request: PageRequest, name: str, query: str) -> Response:
-    if name not in moved_pages():
-        return request.render("refused.html", 404, refusal=NotFound())
-    return RedirectResponse(f"/help/{moved_pages()[name]}{query}", 302)
 
 
 def _page(name: str, language: str) -> dict[str, object]:

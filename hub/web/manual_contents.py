@@ -10,7 +10,7 @@ PACKED = Path(__file__).resolve().parents[1] / "docs"  # where a wheel has them
 DOCS = PACKED if PACKED.is_dir() else PACKED.parents[1] / "docs"
 BESIDE_DOCS = ("ARCHITECTURE.md", "CONTRIBUTING.md")
 INDEX = "README"
-# A README is named after its folder, except these: /help/office was released as another page.
+# A README is named after its folder, except these.
 FOLDER_NAMES = {"docs": INDEX, "office": "office-work"}
 
 
@@ -25,7 +25,6 @@ class Contents(Struct, frozen=True, forbid_unknown_fields=True):
     """A contents.toml. Only the top one has `readers`: each reader's folder and subfolders."""
 
     section: list[Section] = []
-    moved: dict[str, str] = {}
     readers: list[list[str]] = []
 
 
@@ -70,13 +69,6 @@ def page_file(name: str, language: str) -> Path:
 def read_contents(folder: Path) -> Contents:
     file = folder / "contents.toml"
     return toml.decode(file.read_bytes(), type=Contents) if file.exists() else Contents()
-
-
-@cache
-def moved_pages() -> dict[str, str]:
-    """Return the new name of each merged or renamed page."""
-    folders = (file.parent for file in DOCS.rglob("contents.toml"))
-    return {old: new for folder in folders for old, new in read_contents(folder).moved.items()}
 
 
 @cache

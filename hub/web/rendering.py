@@ -62,7 +62,6 @@ def render_to_string(
         values,
         site=site,
         current_user=user,
-        here=user,  # its released name
         t=partial(text, user.language),
         for_record=partial(text, LANGUAGES[0]),  # a suggested value that is stored
         token=csrf_token(site, user),

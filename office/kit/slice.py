@@ -67,13 +67,6 @@ class Area(StrEnum):
     REPORTS = "reports"
     SETTINGS = "settings"
 
-    # Released names.
-    PREPARE = MINUTES = ARCHIVE = MEETINGS
-    REGISTERS = DELEGATION = DOCUMENTS
-    PETITIONS = LETTERS = FEEDBACK = VOTERS
-    TASKS = SUPERVISION = PROMISES = FOLLOW_UP
-    CENTRE = REPORTS
-
 
 class Period(StrEnum):
     """The groups of a meeting's own pages."""
@@ -146,7 +139,6 @@ class Slice(Struct, frozen=True, kw_only=True):
     manual: str = "office"  # the page of the manual that the "?" on its pages opens
     for_macros: Mapping[str, object] = {}  # values that its macros need, passed to every template
     demo: Callable[[Site], None] | None = None  # adds made-up data to a new demonstration
-    seldom: Callable[[Connection], Iterable[Area]] | None = None  # unused: the menu folds nothing
     # Called with the id of an outgoing paper before it is signed or numbered; it may refuse.
     before_signing: Callable[[Engine, Settings, int], None] | None = None
     # Called with the same id by the pages on which it is signed.

@@ -5,10 +5,7 @@ from difflib import SequenceMatcher
 
 from hub.errors import UserError
 from office.official.document import Official
-from office.official.prose import blocks_of, words_of
-from office.paperwork.comparison import Comparison
-from office.paperwork.facts import RecordLine, Rule
-from office.paperwork.rewording import Severity
+from office.official.prose import words_of
 
 _FIGURE = re.compile(r"\d+(?:[.,/:]\d+)*")
 _LEADING_ZERO = re.compile(r"(?<![\d.,])0+(?=\d)")
@@ -29,17 +26,6 @@ def changed_figures(old: str, new: str) -> list[tuple[str, str]]:
     return [
         ("; ".join(was[a:b]), "; ".join(now[c:d])) for how, a, b, c, d in changes if how != "equal"
     ]
-
-
-def require_figures(recorded: str, official: Official) -> None:
-    """Refuse a paper that changes or omits a figure of these words. `PaperDraft.counts`
-    does so too.
-    """
-    record = [RecordLine(block, Rule.COUNT) for block in blocks_of(recorded)]
-    for difference in Comparison(record, official.blocks).differences:
-        is_fixed = difference.severity is Severity.FIXED
-        if is_fixed and changed_figures(difference.recorded, difference.written):
-            raise UserError("paperwork.figure_fixed", line=difference.recorded[:300])
 
 
 def require_filled(official: Official) -> None:

@@ -9,7 +9,6 @@ import re
 from datetime import date
 from itertools import islice
 from threading import Lock
-from types import ModuleType
 from typing import NamedTuple
 from weakref import WeakKeyDictionary
 
@@ -63,7 +62,7 @@ class Index:
         """Collect all parts' entries with their search terms. Unchanged entries keep theirs."""
         every = [
             entry
-            for part in _search_modules()
+            for part in part_modules("search").values()
             if hasattr(part, "entries")
             for entry in part.entries(request)
             if link_on(entry.path)
@@ -118,7 +117,7 @@ def search_entries(request: PortalRequest, query: Query) -> Found:
     index = index_of(request)
     hits = [(entry, terms) for entry, terms in index.terms(request).items() if query.matches(terms)]
     cut = False
-    for part in (module for module in _search_modules() if hasattr(module, "find")):
+    for part in (module for module in part_modules("search").values() if hasattr(module, "find")):
         found = list(islice(part.find(request, query), MOST_OF_A_PART + 1))
         hits += [(_in_term(entry, index.begun), terms) for entry, terms in found[:MOST_OF_A_PART]]
         cut = cut or len(found) > MOST_OF_A_PART
@@ -128,11 +127,7 @@ def search_entries(request: PortalRequest, query: Query) -> Found:
 
 def kind_label(kind: str) -> str:
     """Return the key of a kind's label: the one in its part's `KINDS`, else the finder's own."""
-    declared = (getattr(module, "KINDS", {}).get(kind) for module in _search_modules())
+    declared = (
+        getattr(module, "KINDS", {}).get(kind) for module in part_modules("search").values()
+    )
     return next(filter(None, declared), f"finder.kind_{kind}")
-
-
-def _search_modules() -> list[ModuleType]:
-    """Return the parts' `search.py` modules, and those with the older name `finding.py`."""
-    modules = part_modules("search") | part_modules("finding")  # its released name
-    return list(modules.values())

@@ -20,7 +20,6 @@ WORD_FILES = (
 )
 # Folders whose strings are not shown to anybody.
 PACKAGE_LISTS = (
-    "hub/aliases.py",
     "office/slices.py",
     "portal/parts.py",
     "nghitruong/demo/office/registry.py",

@@ -68,10 +68,3 @@ def test_a_foreign_package_that_shadows_ours_is_named(tmp_path, monkeypatch, for
     result = nghitruong("--version")
     assert result.returncode == 1
     assert f"{file} shadows" in result.stderr
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("entry", [("-m", "hub"), ("-c", "from hub.__main__ import main; main()")])
-def test_the_released_entry_points_still_work(entry) -> None:
-    command = [sys.executable, *entry, "due", "--help"]
-    assert b"usage: nghitruong due" in subprocess.check_output(command, timeout=PATIENCE)

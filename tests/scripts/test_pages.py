@@ -57,13 +57,10 @@ def test_a_page_needs_its_own_name_and_one_place_in_the_navigation(tmp_path: Pat
     files["docs/contents.toml"] = 'readers = [["use"]]'
     files["docs/use/contents.toml"] = """
         section = [{ title = { en = "Use" }, pages = ["a", "b", "b", "gone", "same"] }]
-        moved = { old = "a", b = "a", older = "old" }
     """
     laid_out(tmp_path, files)
     assert list(contents.problems(tmp_path)) == [
         "docs/use/contents.toml: a title is not in both languages",
-        "docs/use/contents.toml: b has moved, but is still a page",
-        "docs/use/contents.toml: older has moved to old, which is no page",
         "docs: the contents.toml files list b 2 times",
         "docs: the contents.toml files list c 0 times",
         "docs: 0 pages are named gone",

@@ -32,19 +32,6 @@ def test_every_page_and_picture_is_reached_from_the_contents(house: House) -> No
         assert {f"/static/manual/{language}/{one.name}" for one in pictures} <= seen
 
 
-@pytest.mark.slow
-@pytest.mark.no_cover
-def test_every_released_address_still_opens(house: House) -> None:
-    browser = house.guest().browser
-    paths = (ROOT / "tests/releases/help.txt").read_text(encoding="utf-8").split()
-    assert [one for one in paths if browser.get(one, follow_redirects=True).is_error] == []
-
-
-def test_a_moved_page_redirects_a_live_screen_too(house: House) -> None:
-    answer = house.guest().browser.get("/help/deploy?part=en", follow_redirects=False)
-    assert answer.headers["location"] == "/help/install?part=en"
-
-
 def test_a_link_to_an_english_heading_leads_to_its_translation() -> None:
     file = page_files()["ARCHITECTURE", "en"]
     url = resolve_link(file, "docs/README.md#manual", "vi", pages="/help/{}", pictures="")

@@ -2,13 +2,10 @@
 
 import pytest
 
-from hub.errors import UserError
-from office.official.document import Official
 from office.official.prose import blocks_of, words_of
 from office.paperwork.comparison import Comparison
 from office.paperwork.drafts import say
 from office.paperwork.facts import RecordLine, Rule
-from office.paperwork.figures import require_figures
 from office.paperwork.rewording import words_in_place_of
 
 CAME = {"day": "05/01/2027", "kind": "khiếu nại", "code": "2/2027", "whose": ""}
@@ -152,15 +149,6 @@ def test_an_entry_that_is_replaced_or_added_in_a_list_is_asked_about():
 )
 def test_the_new_value_is_read_from_its_place(words, old, new, found):
     assert words_in_place_of(words, TASK, TASK.replace(old, new)) == found
-
-
-def test_the_released_check_still_refuses_another_figure():
-    def paper(words):
-        return Official(kind="", title="", council="", blocks=blocks_of(words))
-
-    require_figures(COUNT, paper(f"Mở đầu.\n{COUNT.replace('Tổng số', 'Số')}"))
-    with pytest.raises(UserError, match="figure_fixed"):
-        require_figures(COUNT, paper(COUNT.replace("5", "6")))
 
 
 def test_a_report_may_recommend_but_not_assign():

@@ -1,1 +1,0 @@
-"""The register of guests: who is invited for which day, and who will come."""
