@@ -19,11 +19,13 @@ export function WhyPanel({ desk }: { desk: Desk }): JSX.Element {
       if (opener instanceof HTMLElement && opener.isConnected) opener.focus();
     };
   }, [why]);
+  // Another body's meeting has no rules page of its own.
+  const rules = desk.facts.value.session?.host ? "/office/bodies/council" : `/office/sessions/${document.body.dataset["served"] ?? ""}/settings`;
   return (
     <Side desk={desk} title={ruleText("rules.why_title")}>
       <div class="rows whyrows" ref={told} tabIndex={0} role="group" aria-label={ruleText("rules.why_title")}>
         {why && <WhyText why={why} />}
-        <p><a class="key" href="/office/what-if" target="_blank" rel="noopener">{say("desk.what_if")}</a></p>
+        <p><a class="key" href={`${rules}?votes=1#votes`} target="_blank" rel="noopener">{say("desk.what_if")}</a></p>
       </div>
     </Side>
   );

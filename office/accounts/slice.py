@@ -8,7 +8,6 @@ from office.kit.holdings.handover import FIELDS, with_review
 from office.kit.jobs import JobKind
 from office.kit.rights.closed_accounts import refresh_closed_accounts
 from office.kit.roles import ADMINISTRATOR, CARD_ISSUERS, OFFICE, OPERATORS, TECHNICAL
-from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 
 SLICE = Slice(
@@ -25,16 +24,10 @@ SLICE = Slice(
         Page("/office/devices/unlock", OPERATORS, post=device_views.unlock),
         Page("/office/devices/bind", OPERATORS, post=device_views.bind),
         Page("/office/devices/enrol", OPERATORS, post=device_views.enrol),
-        Page("/office/desks", OFFICE, get=redirect_to(f"{DEVICES}#desks")),
         # not for clerks: whoever prints the chair's PIN must not also say where it opens the desk
         Page("/office/desks/make", TECHNICAL, post=device_views.make_desk),
         Page("/office/desks/end", TECHNICAL, post=device_views.end_desk),
-        Page(
-            "/office/displays",
-            OPERATORS,
-            get=redirect_to(f"{DEVICES}#displays"),
-            post=device_views.pair_display,
-        ),
+        Page("/office/displays", OPERATORS, post=device_views.pair_display),
         Page("/office/displays/sign-out", OPERATORS, post=device_views.sign_out_display),
     ],
     entries=[
@@ -46,7 +39,14 @@ SLICE = Slice(
             tab="doors.devices",
             keywords="accounts.device_keywords",
         ),
-        Entry(Area.SETTINGS, "doors.new_display", "/office/displays", parent=DEVICES, action=True),
+        Entry(
+            Area.SETTINGS,
+            "doors.new_display",
+            f"{DEVICES}#displays",
+            shown=lambda request: request.user.may(OPERATORS),
+            parent=DEVICES,
+            action=True,
+        ),
         Entry(Area.SETTINGS, "doors.watch", "/watch", parent=DEVICES),
     ],
     jobs=[

@@ -26,9 +26,8 @@ from office.kit.slice import Page, Slice
 SLICE = Slice(
     pages=[
         Page(PATH, ADMINISTRATOR, get=first_tab),
-        admin_page(
-            CONNECTIONS_PATH, redirect_to(f"{SETTINGS_PATH}#connections"), settings_views.index
-        ),
+        # Stored health problems link to this address.
+        admin_page(CONNECTIONS_PATH, redirect_to(f"{SETTINGS_PATH}#connections")),
         admin_page(f"{CONNECTIONS_PATH}/{{group}}", connection_views.edit, connection_views.edit),
         admin_page(f"{CONNECTIONS_PATH}/mail", mail_views.show, mail_views.save),
         Page(zalo_views.CALLBACK, ADMINISTRATOR, get=zalo_views.callback),

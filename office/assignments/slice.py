@@ -6,13 +6,11 @@ from office.kit.hooks import Section, Slot
 from office.kit.live.sockets import changes_page
 from office.kit.rights import OUTSIDE
 from office.kit.rights.groups import OFFICE
-from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 
 SLICE = Slice(
     pages=[
         Page(lists.PATH, OUTSIDE, lists.index),
-        Page(addresses.PATH, OFFICE, redirect_to("/office/units")),
         Page(f"{addresses.PATH}/edit", OFFICE, addresses.edit, addresses.edit),
         changes_page(
             f"{lists.PATH}/changes", OUTSIDE, tables=("petition", "task", "feedback_case")

@@ -18,7 +18,6 @@ def _pages(home: str, anyone: Allowed, inside: Allowed, doors: tuple[Door, ...])
         Page(home, anyone, views.calendar, doors=doors),
         Page(f"{home}/feed", anyone, feed_views.page, feed_views.save, doors=doors),
         Page(f"{home}/feed/ics", anyone, feed_views.as_file, doors=doors),
-        Page(f"{home}/council", inside, views.redirect_to_all, doors=doors),
         Page(f"{home}/week/file", inside, week_views.as_file, doors=doors),
     ]
 
@@ -27,10 +26,11 @@ SLICE = Slice(
     pages=[
         *_pages(PATH, STAFF, COUNCIL_STAFF, STAFF_DOOR),
         *_pages(OWN, PARTICIPANTS, DELEGATES, SEAT_DOOR),
-        Page(WEEK, WEEK_READERS, views.redirect_to_all, week_views.share, FIELDS),
+        Page(WEEK, WEEK_READERS, post=week_views.share, fields=FIELDS),
         Page(f"{LINES}/new", KEEP.allowed, week_views.line, week_views.line, FIELDS),
         Page(f"{LINES}/{{id}}", KEEP.allowed, week_views.line, week_views.line, FIELDS),
         Page(f"{LINES}/{{id}}/remove", KEEP.allowed, post=week_views.remove_line),
+        # Stored notices link to this address.
         Page("/my/invitations", ACCOUNT_HOLDERS, views.redirect_invitations, doors=SEAT_DOOR),
         Page(SECRET_PATH, ANYBODY, feed_views.subscribed, doors=()),  # the handler checks the key
     ],

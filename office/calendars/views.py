@@ -69,12 +69,6 @@ def calendar(request: PageRequest, error: UserError | None = None) -> Response:
     )
 
 
-def redirect_to_all(request: PageRequest) -> Response:
-    """Redirect a former address to the council's calendar."""
-    query = urlencode({**request.query, "show": "all"})
-    return request.redirect(f"{home_of(request)}?{query}")
-
-
 def redirect_invitations(request: PageRequest) -> Response:
     """Redirect the former list of invitations to the calendar, keeping its filters."""
     if not (request.user.may(PARTICIPANTS) or request.user.may(STAFF)):

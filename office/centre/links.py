@@ -7,8 +7,8 @@ from office.centre.periods import PROVINCE, Period, Scope
 DESK = "/office/centre"
 LIST = f"{DESK}/list"
 RATINGS = f"{DESK}/ratings"
-DECISIONS = f"{DESK}/decisions"
-COMMUNES = f"{DESK}/communes"
+DECISIONS = f"{DESK}?show=decisions#decisions"
+COMMUNES = f"{DESK}#communes"
 REPORTS = f"{DESK}/reports"
 NEW_REPORT = f"{REPORTS}/new"
 EVER = "all"  # in place of a period

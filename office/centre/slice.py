@@ -4,18 +4,15 @@ from office.centre import communes, desk, exports, lists, ratings
 from office.centre.links import COMMUNES, DECISIONS, DESK, LIST, RATINGS
 from office.centre.milestones import REMEMBER
 from office.centre.permissions import READ
-from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 
 SLICE = Slice(
     pages=[
         Page(DESK, READ.allowed, desk.page),
         Page(f"{DESK}/file", READ.allowed, exports.export_table),
-        Page(DECISIONS, READ.allowed, redirect_to(f"{DESK}?show=decisions#decisions")),
         Page(LIST, READ.allowed, lists.page),
         Page(f"{LIST}/file", READ.allowed, exports.export_list),
         Page(RATINGS, READ.allowed, ratings.redirect_to_desk),
-        Page(COMMUNES, READ.allowed, redirect_to(f"{DESK}#communes")),
     ],
     entries=[
         Entry(

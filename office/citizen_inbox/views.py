@@ -21,7 +21,7 @@ from office.citizen_inbox.trail import follow_case, follow_submission
 from office.feedback import store as cases
 from office.feedback.rules import code_in
 from office.kit.changes import change
-from office.kit.council.profile import LOOK_PAGE, MODULES_PAGE, module_on
+from office.kit.council.profile import LOOK_PAGE, MODULES_SECTION, module_on
 from office.kit.paging import paginate
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
@@ -59,7 +59,7 @@ def _lacking(connection: Connection) -> Iterator[tuple[str, str, str]]:
     """Yield what citizens would miss, and the title and path of the page that mends it."""
     for module in ("petitions", "letters"):
         if not module_on(module):
-            yield f"citizen_inbox.lacks_{module}", "profile.modules", MODULES_PAGE
+            yield f"citizen_inbox.lacks_{module}", "profile.modules", MODULES_SECTION
     if not look_of(connection).address:
         yield "citizen_inbox.lacks_address", "look.title", LOOK_PAGE
 

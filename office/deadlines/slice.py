@@ -4,7 +4,6 @@ from office.deadlines import edit_views, limits, year
 from office.deadlines.days_off import day_off_note
 from office.deadlines.edit_views import CALENDAR_PATH, LIMITS_PATH
 from office.kit.rights.groups import OFFICE_ONLY
-from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 
 KEEPERS = OFFICE_ONLY.allowed
@@ -14,7 +13,6 @@ SLICE = Slice(
         Page(LIMITS_PATH, KEEPERS, limits.index),
         Page(f"{LIMITS_PATH}/new", KEEPERS, limits.add, limits.add),
         Page(f"{LIMITS_PATH}/undo", KEEPERS, post=edit_views.undo),
-        Page(CALENDAR_PATH, KEEPERS, redirect_to(f"{LIMITS_PATH}?year=")),
         Page(f"{CALENDAR_PATH}/new", KEEPERS, year.add, year.add),
         Page(f"{CALENDAR_PATH}/drop", KEEPERS, post=year.drop),
     ],

@@ -3,7 +3,6 @@
 from datetime import datetime
 from typing import Any
 
-from msgspec.structs import replace
 from sqlalchemy import Connection, select
 from starlette.responses import Response
 
@@ -29,9 +28,8 @@ from office.invitations.reply_views import describe
 from office.invitations.rules import Reply
 from office.invitations.tables import announcements, invitations, mails
 from office.kit.changes import change
-from office.kit.formats import parse_id
 from office.kit.hooks import Slot
-from office.kit.paging import PAGE_SIZE, Paginator
+from office.kit.paging import Paginator
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.roles import ORGANIZERS
@@ -66,9 +64,7 @@ def _listing(request: PageRequest) -> dict[str, Any]:
         bodies |= hosts
         if (timing[number] > Timing.UPCOMING) == past and (not chosen or chosen in hosts):
             rows.append((number, outline, timing[number].name.lower()))
-    # Earlier versions linked to the number of a row.
-    page = str(parse_id(request.query.get("start", "")) // PAGE_SIZE + 1)
-    paginator = Paginator(replace(request, query={"page": page, **request.query}), len(rows))
+    paginator = Paginator(request, len(rows))
     is_ahead = (
         invitations.c.person == request.session.person,
         ~invitations.c.withdrawn,

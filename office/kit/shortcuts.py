@@ -31,7 +31,7 @@ def get_row_or_404(connection: Connection, table: Table, id: int) -> RowMapping:
 
 
 def redirect_to(url: str) -> Handler:
-    """Return the handler of an old address. It adds the request's query to that of `url`."""
+    """Return a handler that redirects to `url`. It adds the request's query to that one's."""
     target = urlsplit(url)
 
     def handler(request: PageRequest) -> Response:

@@ -48,8 +48,6 @@ CHOICES = 200  # of questions or resolutions in a menu, the newest first
 def overview(request: PageRequest, error: UserError | None = None) -> Response:
     """Show the filtered threads, and on the first unfiltered page the supervisions too."""
     query = _query(request)
-    if "from" in request.query and not request.form:  # older addresses name the first row
-        return request.redirect(_address(request, page=parse_id(request.query["from"]) // SIZE + 1))
     session = parse_id(query.get("session", ""))
     newest = query.get("order") == "newest"
     having = query["having"] if query.get("having") in HAVING else ""

@@ -55,11 +55,9 @@ class NeutralSummaryField(LongTextField):
         super().__init__("letters.neutral", **kwargs)
 
     def pre_validate(self, form: BaseForm) -> None:
-        """Require a summary for a protected kind. Use the placeholder if the field was not sent."""
+        """Require a summary for a protected kind."""
         if form["kind"].data in PROTECTED and not (self.data or self.process_errors):
-            if self.raw_data:
-                raise StopValidation(text(self.language, "letters.neutral_needed"))
-            self.data = placeholder()  # the forms of earlier releases lack this field
+            raise StopValidation(text(self.language, "letters.neutral_needed"))
         super().pre_validate(form)
 
 

@@ -11,7 +11,6 @@ from office.kit.changes import Change
 from office.kit.holdings import Departure, Held, Holding
 from office.kit.rights.tables import Unit
 from office.kit.search.sources import OwnSearch, TableSearch
-from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 from office.kit.unit_merge import select_rows
 from office.letters import (
@@ -96,7 +95,6 @@ SLICE = Slice(
         Page(PATH, READERS, lists.list_page, lists.save_view),
         lists.EXPORTER.page,
         *IMPORTER.pages,
-        Page(f"{PATH}/figures", READERS, redirect_to(FIGURES)),
         Page(f"{PATH}/new", KEEPERS, entry_views.new, entry_views.new),
         Page(ONE, READERS, detail_views.page),
         Page(f"{ONE}/edit", KEEPERS, entry_views.edit, entry_views.edit),

@@ -33,7 +33,7 @@ def index(request: PageRequest) -> Response:
 
 
 def from_session(request: PageRequest) -> Response:
-    """Redirect a session's former page to the council's list.
+    """Redirect from a session to the council's list.
 
     A user who is secretary of that session only is shown the list there instead.
     """

@@ -34,7 +34,7 @@ def index(request: PageRequest) -> Response:
         counts = constituency_counts(connection, request) if may_open(VOTERS) else None
         opinions = (
             sent_to(connection, request.session.person, request.today)
-            if may_open("/my/opinions")
+            if may_open("/my/opinions/{form}")
             else []
         )
         decides = Access(connection, request).takes_part()

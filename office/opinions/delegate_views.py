@@ -17,10 +17,6 @@ from office.opinions.tables import answers
 from office.opinions.views import page
 
 
-def redirect_home(request: PageRequest) -> Response:
-    return request.redirect("/my")
-
-
 def detail(request: PageRequest, error: UserError | None = None) -> Response:
     """Show a form to a delegate, with their answer and, once it is passed on, the result.
 

@@ -2,10 +2,8 @@
 
 from hub.web.access import SEAT_DOOR
 from office.kit.roles import DELEGATES, ORGANIZERS
-from office.kit.shortcuts import redirect_to
 from office.kit.slice import MY, Page, Slice
 from office.opinions import delegate_views, mail, views
-from office.opinions.decisions.rules import OFFICE_PATH
 from office.opinions.today import today
 from office.opinions.views import PATH
 
@@ -13,12 +11,10 @@ ONE, OWN = f"{PATH}/{{form}}", f"{MY}/opinions"
 
 SLICE = Slice(
     pages=[
-        Page(PATH, ORGANIZERS, get=redirect_to(OFFICE_PATH)),
         Page(f"{PATH}/new", ORGANIZERS, get=views.new, post=views.new),
         Page(ONE, ORGANIZERS, get=views.detail, post=views.act),
         Page(f"{ONE}/edit", ORGANIZERS, get=views.edit, post=views.save),
         Page(f"{ONE}/file", ORGANIZERS, get=views.as_file),
-        Page(OWN, DELEGATES, get=delegate_views.redirect_home, doors=SEAT_DOOR),
         Page(
             f"{OWN}/{{form}}",
             DELEGATES,

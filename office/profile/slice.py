@@ -1,19 +1,17 @@
 """Registers the profile and the list of modules."""
 
 from hub.auth.posts import PostRole
-from office.kit.council.profile import MODULES_PAGE, PROFILE_PAGE
+from office.kit.council.profile import MODULES_PAGE, MODULES_SECTION, PROFILE_PAGE
 from office.kit.roles import ORGANIZERS
-from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 from office.profile import views
 
-MODULES_SECTION = f"{PROFILE_PAGE}#modules"
 EDITORS = ORGANIZERS | {PostRole.OFFICE_HEAD}
 
 SLICE = Slice(
     pages=[
         Page(PROFILE_PAGE, EDITORS, views.profile_page, views.profile_page),
-        Page(MODULES_PAGE, EDITORS, redirect_to(MODULES_SECTION), views.switch),
+        Page(MODULES_PAGE, EDITORS, post=views.switch),
     ],
     entries=[
         Entry(Area.SETTINGS, "profile.title", PROFILE_PAGE, order=2, keywords="profile.keywords"),

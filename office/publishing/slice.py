@@ -2,7 +2,6 @@
 
 from office.kit.hooks import Section, Slot
 from office.kit.roles import RECORD_KEEPERS
-from office.kit.shortcuts import redirect_to
 from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.publishing import notifications, secrecy, views
 from office.publishing.audit import AUDIT
@@ -10,7 +9,7 @@ from office.publishing.checklist import checklist
 from office.publishing.panel import ONE, PATH
 from office.publishing.resolutions.bulk import PUBLISH_ACTS, WITHDRAW_ACTS
 from office.publishing.resolutions.replaced_texts import publish_replaced
-from office.publishing.sessions import outdated_files, paper_section
+from office.publishing.sessions import paper_section
 from office.publishing.sessions import views as session
 from office.publishing.sessions.annulments import WATCH
 from office.publishing.sessions.jobs import PREPARE
@@ -29,7 +28,6 @@ SLICE = Slice(
         Page(f"{OF_SESSION}/preview", RECORD_KEEPERS, get=session.preview, post=session.publish),
         Page(f"{OF_SESSION}/withdraw", RECORD_KEEPERS, post=session.withdraw),
         Page(f"{OF_SESSION}/papers", RECORD_KEEPERS, post=file_paper),
-        Page(f"{PATH}/documents", RECORD_KEEPERS, get=redirect_to(outdated_files.PATH)),
     ],
     entries=[
         Entry(Area.PORTAL, "publishing.title", PATH, order=1, keywords="publishing.keywords"),

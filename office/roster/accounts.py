@@ -98,7 +98,7 @@ def leavers(
     return {person: name for person, name in closable(request).items() if person in former}
 
 
-def close_leavers(request: PageRequest, people: Collection[str], gone: Collection[str] = ()) -> int:
+def close_leavers(request: PageRequest, people: Collection[str], gone: Collection[str]) -> int:
     """Close the accounts of those who are leavers, and return how many others stay open.
 
     `gone` have just left, and may have no mandate on record any more.

@@ -6,7 +6,6 @@ from office.kit.holdings.handover import FIELDS, with_review
 from office.kit.lists import update_saved_views
 from office.kit.roles import ADMINISTRATOR
 from office.kit.search.sources import ListSearch
-from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 from office.roster import (
     body_views,
@@ -41,9 +40,7 @@ SLICE = Slice(
     manual="roster",
     pages=[
         Page(PATH, READERS, get=views.index),
-        Page("/office/people", ADMINISTRATOR, get=redirect_to(PATH), post=views.add_staff),
-        Page(f"{PATH}/staff", ADMINISTRATOR, get=redirect_to(f"{PATH}?add=staff")),
-        Page(f"{PATH}/bodies", READERS, get=redirect_to(UNITS.path)),
+        Page("/office/people", ADMINISTRATOR, post=views.add_staff),
         Page(
             UNITS.path,
             UNITS.read.allowed,
@@ -54,7 +51,6 @@ SLICE = Slice(
         Page(f"{PATH}/bodies/heads", KEEP.allowed, post=body_views.appoint_heads),
         Page(f"{PATH}/bodies/add", KEEPERS, post=body_views.add_bodies),
         Page(HANDOVER, KEEPERS, term_end_views.page, term_end_views.save, term_end_views.FIELDS),
-        Page(f"{PATH}/close", KEEPERS, post=views.close, fields=2000),
         Page(f"{PATH}/undo", KEEPERS, post=views.undo),
         Page(f"{PATH}/{{id}}", READERS, get=delegate_views.to_person),
         Page(f"{PATH}/{{id}}/resume", KEEPERS, post=delegate_views.resume),
@@ -86,7 +82,13 @@ SLICE = Slice(
             parent=PATH,
             keywords="units.keywords",
         ),
-        Entry(Area.SETTINGS, "doors.new_account", f"{PATH}/staff", action=True),
+        Entry(
+            Area.SETTINGS,
+            "doors.new_account",
+            f"{PATH}?add=staff",
+            shown=lambda request: request.user.may(ADMINISTRATOR),
+            action=True,
+        ),
         Entry(Area.SETTINGS, "roster.form_join", f"{PATH}/new", action=True),
         Entry(Area.SETTINGS, "roster.form_new_term", f"{PATH}/terms/new", action=True),
         Entry(Area.SETTINGS, "roster.end_title", HANDOVER, action=True),

@@ -26,7 +26,7 @@ from office.kit.rendering import render
 from office.kit.rights.tables import BODY_KINDS, deputy, post, suspension, unit
 from office.kit.shortcuts import or_404
 from office.roster import operations, queries
-from office.roster.accounts import change_roster, close_leavers, leavers
+from office.roster.accounts import change_roster, leavers
 from office.roster.directory import load_directory
 from office.roster.forms import TermForm
 from office.roster.paths import PATH, requested_day, to_roster
@@ -171,15 +171,6 @@ def edit_term(request: PageRequest) -> Response:
 def _get_term(connection: Connection, request: PageRequest) -> Term:
     query = select(terms).where(terms.c.id.in_(parse_ids([request.path["term"]])))
     return Term(*or_404(connection.execute(query).first()))
-
-
-def close(request: PageRequest) -> Response:
-    """Close the ticked accounts of former delegates.
-
-    This only serves a form that an earlier version showed. The hand-over page does it now.
-    """
-    left_open = close_leavers(request, request.form_lists.get("close", []))
-    return to_roster(request, request.today, left_open=left_open)
 
 
 def undo(request: PageRequest) -> Response:

@@ -130,9 +130,9 @@ def count_overdue(connection: Connection, today: date) -> int:
 
 
 def parse_kind(typed: str) -> Kind:
-    """Return a form's kind of request. The forms of earlier releases send none."""
+    """Return a form's kind of request."""
     try:
-        return Kind(typed or Kind.ERASURE)
+        return Kind(typed)
     except ValueError:
         raise UserError("submissions.unknown_kind") from None
 

@@ -39,6 +39,10 @@ def subject_of(request: PageRequest) -> str:
     return paper_subject(parse_id(request.path["id"]), _get_kind(request))
 
 
+def redirect_to_paper(request: PageRequest) -> Response:
+    return request.redirect(paper_path(subject_of(request)))
+
+
 def _get_kind(request: PageRequest) -> Kind:
     if request.path["kind"] not in tuple(Kind):
         raise NotFound

@@ -1,6 +1,5 @@
 """Registers the programme of supervision and the pages of each."""
 
-from functools import partial
 from typing import Any
 
 from sqlalchemy import Row, select
@@ -13,7 +12,6 @@ from office.kit.rights.groups import LEADERS, OFFICE
 from office.kit.rights.tables import Unit
 from office.kit.slice import Area, Entry, Page, Slice
 from office.kit.unit_merge import belongs_to_body, reassign_rows, select_rows
-from office.paperwork.moved import moved
 from office.supervision import (
     actions,
     amending,
@@ -39,7 +37,6 @@ ONE = f"{PATH}/{{id}}"
 PAPER = f"{ONE}/papers/{{kind}}"
 LINKED_NOTICE = f"{LINKS.keys.path}/{{key}}/notice"
 SHOWN = ("supervision", "field_visit", "task")  # how the names of their tables begin
-former = partial(moved, subject_of=paper_views.subject_of)
 
 IS_OPEN = supervisions.c.closed_on.is_(None)
 
@@ -77,12 +74,8 @@ SLICE = Slice(
         Page(f"{ONE}/remind", KEEPERS, post=actions.remind),
         Page(f"{ONE}/replies", KEEPERS, post=replies.ask, fields=delegation.FIELDS),
         Page(f"{ONE}/undo", KEEPERS, post=actions.undo),
-        Page(PAPER, READERS, former("")),
-        Page(f"{PAPER}/file", READERS, former("file")),
-        Page(f"{PAPER}/submit", KEEPERS, post=former("submit")),
-        Page(f"{PAPER}/take-back", KEEPERS, post=former("take-back")),
-        Page(f"{PAPER}/text", KEEPERS, former("text"), former("text"), file=True),
-        Page(f"{PAPER}/word", KEEPERS, post=former("word"), file=True),
+        # Papers in the outgoing register store this address.
+        Page(PAPER, READERS, paper_views.redirect_to_paper),
         Page(f"{PAPER}/issued", KEEPERS, paper_views.record, paper_views.record),
         Page(f"{PAPER}/unrecord", KEEPERS, paper_views.unrecord, paper_views.unrecord),
         *work_pages("/notice", paper_views.notice_of_task),

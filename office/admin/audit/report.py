@@ -38,8 +38,6 @@ class LogReport:
         self._wording = Wording(live, office, language)
         self._before = query.get("before", "")
         typed = {name: tidy(query.get(name, "")) for name in FILTERS}
-        if query.get("view") == "admin":  # the address of the former administration log
-            typed["action"] = typed["action"] or ALL_CHANGES
         self._filters = {name: value for name, value in typed.items() if value}
 
     def page_values(self, path: str) -> dict[str, object]:

@@ -1,16 +1,14 @@
 """Registers the audit log's pages, its collector and the job that sends to it."""
 
 from office.admin.audit import forwarding, views
-from office.admin.pages import LOG_PATH, PATH, admin_page
+from office.admin.pages import LOG_PATH
 from office.kit.roles import ADMINISTRATOR
-from office.kit.shortcuts import redirect_to
 from office.kit.slice import Page, Slice
 
 SLICE = Slice(
     pages=[
         Page(LOG_PATH, ADMINISTRATOR, get=views.show),
         Page(f"{LOG_PATH}/export", ADMINISTRATOR, get=views.export),
-        admin_page(f"{PATH}/log", redirect_to(f"{LOG_PATH}?view=admin")),
     ],
     jobs=[forwarding.FORWARD],
     connections=[forwarding.CONNECTION],

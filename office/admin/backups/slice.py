@@ -23,6 +23,7 @@ SLICE = Slice(
         admin_page(BACKUPS_PATH, views.show_backups, views.update_backups),
         Page(f"{BACKUPS_PATH}/progress", ADMINISTRATOR, get=views.show_progress),
         admin_page(f"{BACKUPS_PATH}/restore", restore, restore),
+        # Stored health problems link to this address.
         admin_page(RECOVERY_PATH, redirect_to(f"{BACKUPS_PATH}#recovery"), views.make_sheet),
         admin_page(views.SHEET_PATH, views.show_sheet, views.confirm_sheet),
         Page("/set-up/{token}/restore", ANYBODY, get=restore, post=restore, doors=()),

@@ -6,20 +6,15 @@ from office.centre.periodic.mail import SEND, WATCH
 from office.centre.periodic.today import today
 from office.centre.permissions import READ
 from office.kit.rights.groups import OFFICE
-from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
-from office.paperwork.moved import moved
-
-SUBJECT = f"{draft.KIND}:{{id}}"
 
 SLICE = Slice(
     pages=[
         Page(REPORTS, READ.allowed, views.list_page),
         Page(NEW_REPORT, READ.allowed, views.freeze, views.freeze),
-        Page(f"{REPORTS}/plan", OFFICE, redirect_to(f"{REPORTS}#form"), views.set_plan),
+        Page(f"{REPORTS}/plan", OFFICE, post=views.set_plan),
         Page(f"{REPORTS}/{{id}}", READ.allowed, views.report_page),
         Page(f"{REPORTS}/{{id}}/file", READ.allowed, views.as_file),
-        Page(f"{REPORTS}/{{id}}/submit", OFFICE, post=moved("submit", SUBJECT, needs_seen=False)),
     ],
     entries=[Entry(Area.REPORTS, "periodic.title", REPORTS, order=2, keywords="periodic.keywords")],
     jobs=[WATCH, SEND],

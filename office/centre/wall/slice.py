@@ -15,7 +15,6 @@ from office.centre.wall import displays, views
 from office.kit.hooks import Section, Slot
 from office.kit.live.sockets import changes_page
 from office.kit.roles import TECHNICAL
-from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 
 
@@ -34,12 +33,7 @@ SLICE = Slice(
     pages=[
         *_wall(views.FOR_PEOPLE, READ.allowed, STAFF_DOOR),
         *_wall(displays.ON_DISPLAY, frozenset({Role.DISPLAY}), (Door.WALL, Door.DESK)),
-        Page(
-            displays.PATH,
-            TECHNICAL,
-            get=redirect_to("/office/devices#displays"),
-            post=displays.choose,
-        ),
+        Page(displays.PATH, TECHNICAL, post=displays.choose),
     ],
     entries=[
         Entry(Area.REPORTS, "wall.title", views.FOR_PEOPLE, parent="/office/centre", action=True),

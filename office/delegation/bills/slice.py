@@ -8,12 +8,11 @@ from office.delegation.bills.comments import remove_comment
 from office.delegation.bills.paper import load_report
 from office.delegation.bills.register import BILLS, OWN
 from office.kit.register import register_slice
-from office.kit.rights.groups import DELEGATION_STAFF, OFFICE
+from office.kit.rights.groups import DELEGATION_STAFF
 from office.kit.slice import Area, Entry, Page
 from office.kit.workspaces import (
     serves_delegation,
 )
-from office.paperwork.moved import moved
 
 ONE = f"{BILLS.path}/{{id}}"
 _REGISTER = register_slice(BILLS, Area.DOCUMENTS)
@@ -24,8 +23,6 @@ SLICE = replace(
         *(page for page in _REGISTER.pages if page.path != ONE),
         Page(ONE, DELEGATION_STAFF, views.detail, views.detail),
         Page(f"{ONE}/remove", DELEGATION_STAFF, post=remove_comment),
-        Page(f"{ONE}/report", DELEGATION_STAFF, moved("file", "bill:{id}")),
-        Page(f"{ONE}/submit", OFFICE, post=moved("submit", "bill:{id}")),
         Page(OWN, DEPUTIES, own_views.index, doors=SEAT_DOOR),
         Page(f"{OWN}/{{id}}", DEPUTIES, own_views.detail, own_views.detail, doors=SEAT_DOOR),
         Page(f"{OWN}/{{id}}/remove", DEPUTIES, post=remove_comment, doors=SEAT_DOOR),

@@ -26,7 +26,6 @@ from office.feedback.tables import FeedbackCase, cases
 from office.kit.lists.page import MAX_FORM_FIELDS
 from office.kit.live.sockets import changes_page
 from office.kit.search.sources import Hit, TableSearch, joined
-from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 
 STAFF, CASE_PATH = SCREEN.allowed, f"{PATH}/{{id}}"
@@ -49,12 +48,7 @@ SLICE = Slice(
         Page(f"{PATH}/undo", STAFF, post=action_views.undo),
         Page(f"{PATH}/looks", identity_views.OVERSEERS, identity_views.list_looks),
         Page(SETTINGS, SETTERS, settings_views.page, settings_views.page),
-        Page(
-            f"{SETTINGS}/limit",
-            SETTERS,
-            redirect_to(f"{SETTINGS}#limits"),
-            settings_views.edit_limit,
-        ),
+        Page(f"{SETTINGS}/limit", SETTERS, post=settings_views.edit_limit),
         Page(CASE_PATH, READ.allowed, detail_views.detail_page),
         Page(f"{CASE_PATH}/screen", STAFF, queue_views.screen_report, queue_views.screen_report),
         Page(f"{CASE_PATH}/contact", STAFF, identity_views.contact, identity_views.contact),

@@ -14,7 +14,8 @@ from msgspec import Struct
 from hub.catalogue import council_level
 
 PROFILE_PAGE = "/office/council"
-MODULES_PAGE = "/office/modules"
+MODULES_PAGE = "/office/modules"  # takes the forms that switch modules
+MODULES_SECTION = f"{PROFILE_PAGE}#modules"
 LOOK_PAGE = "/office/portal-look"
 COUNCIL = "Hội đồng nhân dân"
 

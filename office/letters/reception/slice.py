@@ -81,6 +81,7 @@ SLICE = Slice(
         Page(f"{VISIT}/hearing", KEEPERS, day_views.hear, day_views.hear),
         Page(f"{VISIT}/slip", READERS, get=visit_views.slip),
         *recording.PAGES,
+        # Downloaded calendar files link to this address.
         Page(SCHEDULE, READERS, get=redirect_to(f"{PATH}?year=")),
         Page(f"{SCHEDULE}/file", READERS, get=schedule_views.as_file),
         Page(f"{SCHEDULE}/new", KEEPERS, schedule_views.add, schedule_views.add),

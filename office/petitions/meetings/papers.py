@@ -19,7 +19,7 @@ from hub.errors import NotFound
 from hub.settings import Settings
 from hub.web.requests import PageRequest
 from hub.web.users import Site
-from office.kit.changes import Change, version
+from office.kit.changes import version
 from office.kit.download import download, make_file
 from office.kit.formats import parse_id
 from office.kit.ical import Appointment, build_calendar
@@ -30,9 +30,8 @@ from office.official.document import Official, Paragraph, Signer, Style
 from office.official.files import MAKERS
 from office.official.finishing import finish
 from office.official.texts import dated
-from office.outgoing import operations
 from office.paperwork.drafts import FACTS_HERE, PaperDraft, own_issuer, own_leaders, say
-from office.paperwork.paper import build_paper, paper_in_force
+from office.paperwork.paper import paper_in_force
 from office.paperwork.store import last_signer
 from office.petitions.meetings import lines, store
 from office.petitions.meetings.rules import Stage
@@ -106,19 +105,6 @@ def calendar(
         tentative=bool(meeting.commune) and meeting.state in (Stage.PLANNED, Stage.DECLINED),
     )
     return build_calendar("Voter meetings", [event], settings.smtp_from, attendee=attendee)
-
-
-def register(tx: Change, meeting: MeetingWithGroup) -> None:
-    """Enter the invitation in the outgoing register, only to give it a number.
-
-    This serves a button that the meeting's page once had.
-    """
-    draft = invitation_draft(meeting)
-    paper = build_paper(tx.connection, subject_of(meeting.id), draft, "")
-    if not paper.locked:
-        columns = {"subject": paper.subject, "series": paper.series, "link": draft.parent[1]}
-        words = {"title": paper.title, "recipients": list(paper.recipients)}
-        operations.enter(tx, columns | words, tx.by.actor)
 
 
 def load_invitation(request: PageRequest, key: str) -> PaperDraft | None:

@@ -104,12 +104,10 @@ def act(request: PageRequest) -> Response:
 
 
 def _act(tx: Change, request: PageRequest, name: str) -> int:
-    """Invite the delegates, register the invitation or change the stage of a meeting."""
+    """Invite the delegates or change the stage of a meeting."""
     meeting = store.get_meeting(tx.connection, request)
     if name == "invite":
         inviting.invite(tx, request, meeting)
-    elif name == "register":
-        papers.register(tx, meeting)
     elif name in tuple(Stage):
         store.move(tx, meeting, Stage(name))
         if name != meeting.state and name in (Stage.PLANNED, Stage.CANCELLED):

@@ -127,3 +127,11 @@ def _note(request: PageRequest, round: str | None) -> str:
     language, now = request.user.language, localtime(request.now)
     dated = text(language, "report.as_of", hour=f"{now:%H:%M}", day=f"{now:%d/%m/%Y}")
     return f"{round_label(language, round)} · {dated}"
+
+
+def redirect_to_paper(request: PageRequest) -> Response:
+    """Redirect to the round's last submitted report, or else to its first."""
+    with request.site.office.connect() as connection:
+        reports = Reports(connection, fingerprint_of_round(get_round(connection, request)))
+    subject = reports.last.subject if reports.last else reports.next_subject
+    return request.redirect(paper_path(subject))

@@ -26,7 +26,7 @@ from office.petitions.answering import mail
 from office.petitions.answering.links import LINKS
 from office.petitions.answering.notifications import locked_out, mailed_links, people_of
 from office.petitions.answering.tables import DeclinedPetition, declined
-from office.petitions.sending import batches, operations, released
+from office.petitions.sending import batches, operations
 from office.petitions.sending.batches import PATH, Kind, ListedPetition, SubmittedLetter
 from office.petitions.tables import petitions
 
@@ -118,10 +118,8 @@ def _declined(connection: Connection, letter: SubmittedLetter) -> dict[int, Decl
 
 
 def act(request: PageRequest) -> Response:
-    """Withdraw the letter, note its delivery, or pass the form to the panel of links."""
+    """Note the letter's delivery, or pass the form to the panel of links."""
     try:
-        if request.form.get("act") == "withdraw":
-            return released.withdraw(request)
         if request.form.get("act") == "deliver":
             return _note_delivery(request)
         return LINK_PANEL.handle(request, page)

@@ -3,7 +3,7 @@
 from office.kit.slice import Area, Entry, Page, Slice
 from office.petitions.permissions import KEEP
 from office.petitions.rules import LETTER_PAPER
-from office.petitions.sending import letter, mergers, operations, paper, released, submission, views
+from office.petitions.sending import letter, mergers, operations, paper, submission, views
 from office.petitions.sending.batches import MOST, PATH
 
 OFFICE = KEEP.allowed
@@ -14,7 +14,6 @@ SLICE = Slice(
         Page(f"{PATH}/wording", OFFICE, views.wording_page, views.wording_page),
         Page(f"{PATH}/new/{{kind}}/{{id}}", OFFICE, views.compose, views.compose, MOST + 10),
         Page(f"{PATH}/{{id}}", OFFICE, letter.page, letter.act),
-        Page(f"{PATH}/{{id}}/file/{{format}}", OFFICE, released.file),
     ],
     entries=[Entry(Area.VOTERS, "sending.title", PATH, views.count, parent="/office/petitions")],
     jobs=[submission.SUBMIT_ALL],

@@ -13,7 +13,7 @@ from office.kit.forms import (
 SIZES = {"province": "look.province", "commune": "look.commune"}
 
 
-class LookForm(Form):
+class PortalForm(Form):
     name = TextField("look.name", required=True)
     title = TextField("look.portal_title", longest=80)
     name_en = TextField("look.name_en")
@@ -24,15 +24,8 @@ class LookForm(Form):
     responsible = TextField("look.responsible", width=6)
     data_protection = TextField("look.data_protection", width=6)
     size = ChoiceField("look.size", SIZES, default="province", width=6)
-
-
-class StatementForm(Form):
     works = LongTextField("look.works")
     lacks = LongTextField("look.lacks")
     help = LongTextField("look.help")
     tested_on = DateField("look.tested_on")
     tested_by = TextField("look.tested_by")
-
-
-class PortalForm(LookForm, StatementForm):
-    pass

@@ -3,7 +3,6 @@
 from hub.auth.posts import PostRole
 from office.kit.council.profile import LOOK_PAGE
 from office.kit.roles import ORGANIZERS
-from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 from office.publishing.look import views
 
@@ -12,8 +11,7 @@ SETTERS = ORGANIZERS | {PostRole.OFFICE_HEAD}
 SLICE = Slice(
     pages=[
         Page(LOOK_PAGE, SETTERS, views.look_page, views.look_page, file=True),
-        Page(views.STATEMENT, SETTERS, redirect_to(f"{LOOK_PAGE}#field-works"), views.look_page),
-        Page(views.EMBLEM, SETTERS, views.emblem, views.change_emblem, file=True),
+        Page(views.EMBLEM, SETTERS, views.emblem),
     ],
     entries=[Entry(Area.PORTAL, "look.title", LOOK_PAGE, order=4, keywords="look.keywords")],
     manual="publishing",

@@ -12,48 +12,34 @@ from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.web.requests import PageRequest
-from office.kit.changes import Change, change
+from office.kit.changes import Change
 from office.kit.council.profile import LOOK_PAGE, current_profile
 from office.kit.council.store import save
 from office.kit.files.content import save_file, send_file
 from office.kit.forms import Form
 from office.kit.forms.views import render_form, save_form
 from office.kit.processes import apart
-from office.publishing.look.forms import LookForm, PortalForm, StatementForm
+from office.publishing.look.forms import PortalForm
 from office.publishing.look.public import Look, look_of
 
-EMBLEM, STATEMENT = f"{LOOK_PAGE}/emblem", f"{LOOK_PAGE}/accessibility"
+EMBLEM = f"{LOOK_PAGE}/emblem"
 EMBLEM_SIDE = 96  # pixels: twice what the header shows
 
 
 def look_page(request: PageRequest) -> Response:
     """Show and save the form with the council's names, emblem and statement of accessibility."""
-    kind = _form_class(request)
     try:
         chosen = _chosen_emblem(request)
     except UserError as error:
-        return _render_page(request, kind, refusal=error)
-    if save_form(request, partial(_form, kind, request), partial(_save_form, **chosen)):
+        return _render_page(request, refusal=error)
+    if save_form(request, partial(_form, request), partial(_save_form, **chosen)):
         return request.redirect(f"{LOOK_PAGE}?saved")
-    return _render_page(request, kind, again=bool(chosen.get("emblem")))
+    return _render_page(request, again=bool(chosen.get("emblem")))
 
 
-def _form_class(request: PageRequest) -> type[Form]:
-    """Return the form that has the fields which were sent.
-
-    Older forms send only the names or only the statement, and must not blank the other half.
-    """
-    names = not request.form.keys().isdisjoint(LookForm(request.user.language).fields)
-    statement = not request.form.keys().isdisjoint(StatementForm(request.user.language).fields)
-    if names == statement:
-        return PortalForm
-    return LookForm if names else StatementForm
-
-
-def _render_page(request: PageRequest, kind: type[Form], **values: object) -> Response:
-    """Render the page with the form of class `kind`."""
+def _render_page(request: PageRequest, **values: object) -> Response:
     with request.site.office.connect() as connection:
-        form, values["look"] = _form(kind, request, connection), look_of(connection)
+        form, values["look"] = _form(request, connection), look_of(connection)
     outcome = "look.saved" if "saved" in request.query else "look.public"
     portal = request.site.auth.settings.portal_url
     return render_form(request, form, "look/page.html", outcome=outcome, portal=portal, **values)
@@ -64,14 +50,11 @@ def _stored(look: Look) -> dict[str, object]:
     return structs.asdict(look) | {"size": "commune" if look.small else "province"}
 
 
-def _form(kind: type[Form], request: PageRequest, connection: Connection) -> Form:
-    """Build the form, without the fields that the profile fixes or an older form did not send."""
-    form = kind(request.user.language, request.form or None, _stored(look_of(connection)))
-    if issubclass(kind, LookForm) and current_profile().level:
+def _form(request: PageRequest, connection: Connection) -> Form:
+    """Build the form, without the fields that the profile fixes."""
+    form = PortalForm(request.user.language, request.form or None, _stored(look_of(connection)))
+    if current_profile().level:
         del form["name"], form["size"]
-    for name in ("responsible", "data_protection"):  # older forms lack them
-        if request.form and name in form and name not in request.form:
-            del form[name]
     return form
 
 
@@ -92,17 +75,6 @@ def emblem(request: PageRequest) -> Response:
         if digest
         else request.redirect(LOOK_PAGE)
     )
-
-
-def change_emblem(request: PageRequest) -> Response:
-    """Save or remove only the emblem. No page posts here now, but programs may."""
-    try:
-        chosen = _chosen_emblem(request)
-    except UserError as error:
-        return _render_page(request, LookForm, refusal=error)
-    with change(request.site.office, request.acting_user, request.now) as tx:
-        save(tx, **chosen)
-    return request.redirect(f"{LOOK_PAGE}?saved")
 
 
 def _chosen_emblem(request: PageRequest) -> dict[str, str | None]:

@@ -63,7 +63,7 @@ SLICE = Slice(
             )
         ),
         Page(f"{OPEN}/clip/{{speech}}", RECORD_READERS, views.clip),
-        Page(f"{OPEN}/submit", RECORD_KEEPERS, views.to_minutes, views.submit, fields=500),
+        Page(f"{OPEN}/submit", RECORD_KEEPERS, post=views.submit, fields=500),
         Page(f"{OPEN}/carry", RECORD_KEEPERS, post=next_session.carry),
         Page(settings_views.PATH, RECORD_KEEPERS, settings_views.index, settings_views.save),
     ],

@@ -122,10 +122,6 @@ def _jobs(request: PageRequest, session: int) -> list[JobSummary]:
     return [job for job in (*minutes_jobs, *resolution_jobs) if job.state != "done"]
 
 
-def to_minutes(request: PageRequest) -> Response:
-    return request.redirect(OPEN.format(session=get_session(request).number))
-
-
 def submit(request: PageRequest) -> Response:
     """Queue the submission, and return to the minutes, which show its progress."""
     context = get_context(request)

@@ -93,7 +93,8 @@ def today(request: PageRequest) -> Iterator[Todo]:
     if count:
         t = partial(text, request.user.language)
         title = t("transcripts.todo", count=count)
-        yield Todo(title=title, path=path_of(session), act=t("transcripts.check"))
+        path = f"/office/sessions/{session}/recordings"
+        yield Todo(title=title, path=path, act=t("transcripts.check"))
 
 
 # Marking an item secret calls `follow_mark`, so its words leave the search at once.

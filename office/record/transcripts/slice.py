@@ -1,7 +1,6 @@
 """Registers the texts of speeches, and the job that writes them."""
 
 from office.kit.roles import RECORD_KEEPERS, RECORD_READERS
-from office.kit.shortcuts import redirect_to
 from office.kit.slice import SESSION, Page, Slice
 from office.record.transcripts import search, views
 from office.record.transcripts.erasure import OVERWRITE
@@ -12,7 +11,6 @@ PATH = f"{SESSION}/transcripts"
 
 SLICE = Slice(
     pages=[
-        Page(PATH, RECORD_READERS, get=redirect_to(f"{SESSION}/recordings")),
         Page(f"{PATH}/progress", RECORD_READERS, get=views.progress),
         Page(f"{PATH}/{{speech}}", RECORD_READERS, get=views.show_speech),
         Page(f"{PATH}/{{speech}}/sound", RECORD_READERS, get=views.sound),

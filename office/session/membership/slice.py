@@ -1,8 +1,8 @@
 """Registers the import of a list, the proposed roster, and warnings about differing lists."""
 
 from office.kit.hooks import Section, Slot
-from office.kit.slice import SESSION, Area, Entry, Page, Slice
-from office.roster.permissions import KEEPERS, READERS
+from office.kit.slice import Area, Entry, Page, Slice
+from office.roster.permissions import KEEPERS
 from office.session.importing.views import FIELDS
 from office.session.membership import import_views, proposal, views
 from office.session.membership.import_views import PATH
@@ -13,7 +13,6 @@ SLICE = Slice(
         Page(PATH, KEEPERS, import_views.index, import_views.hand_in, file=True),
         Page(f"{PATH}/{{upload}}", KEEPERS, import_views.preview, import_views.send, fields=FIELDS),
         Page("/office/roster/proposal", KEEPERS, proposal.show, proposal.confirm),
-        Page(f"{SESSION}/roster", READERS, views.to_people, views.to_people),
     ],
     entries=[Entry(Area.SETTINGS, "roster.import", PATH, action=True, keywords="membership.files")],
     sections=[

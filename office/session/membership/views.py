@@ -10,7 +10,6 @@ from collections.abc import Iterable, Iterator
 from datetime import timedelta
 
 from sqlalchemy.exc import SQLAlchemyError
-from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.meeting.rules.day_count import day_of
@@ -20,17 +19,11 @@ from office.kit.subjects import Subject
 from office.kit.today import Todo
 from office.roster.permissions import KEEPERS, READERS
 from office.roster.tables import mandates
-from office.session.access import get_session
 from office.session.importing.operations import roster_days
 from office.session.membership import following, proposal
 from office.session.membership.plans import off_roster, plan_of_meeting
 
 log = logging.getLogger(__name__)
-
-
-def to_people(request: PageRequest) -> Response:
-    """Redirect to a session's people from the former page for accepting the roster's changes."""
-    return request.redirect(f"{get_session(request).path}/people")
 
 
 def _warnings(request: PageRequest, numbers: Iterable[int]) -> Iterator[Todo]:

@@ -55,7 +55,7 @@ def checklist(request: PageRequest, context: SessionContext) -> Iterator[Checkli
             title=t(NOTICE, session=meeting.session.name),
             detail=" ".join([t("paper.misjudged_detail"), *people]),
             act=t("paper.misjudged_act"),
-            path=f"{SESSION.format(session=context.number)}/what-if",
+            path=f"{SESSION.format(session=context.number)}/settings?votes=1#votes",
             done=False,
             optional=True,
         )

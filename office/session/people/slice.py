@@ -15,6 +15,7 @@ SLICE = Slice(
         Page(f"{SESSION}/people/{{person}}/chair", ORGANIZERS, post=views.appoint_chair),
         Page(f"{SESSION}/remote-rooms", ORGANIZERS, remote_rooms.index, remote_rooms.change),
         Page(f"{SESSION}/clerks", CARD_ISSUERS, post=views.add_clerk),
+        # The protocol guide names this address.
         Page(f"{SESSION}/cards", CARD_ISSUERS, get=redirect_to(f"{SESSION}/people")),
         Page(
             f"{SESSION}/cards/issue", CARD_ISSUERS, post=card_views.issue, fields=card_views.FIELDS

@@ -75,7 +75,7 @@ def checklist(
         Step("seats", seated, len(delegates), f"{path}/seats"),
         *_groups(meeting, path),
         Step("cards", carded, len(attending), f"{path}/cards"),
-        Step("displays", displays, max(displays, 1), "/office/displays"),
+        Step("displays", displays, max(displays, 1), "/office/devices#displays"),
     )
 
 
@@ -100,7 +100,9 @@ def desk_step(
         how = "no_card"
     else:
         how = "waiting" if desks or account.has_password else "no_machine"
-    return Step("desk", int(bool(opened_on)), 1, "/office/desks", how, chair.name, opened_on)
+    return Step(
+        "desk", int(bool(opened_on)), 1, "/office/devices#desks", how, chair.name, opened_on
+    )
 
 
 def _groups(meeting: Meeting, path: str) -> tuple[Step, ...]:

@@ -1,19 +1,14 @@
-"""Registers the vote calculator's addresses."""
+"""Lets the search box find the vote calculator."""
 
-from office.kit.roles import OFFICE_AND_DESK
-from office.kit.slice import SESSION, Area, Entry, Page, Slice
-from office.session.what_if import views
+from office.kit.slice import Area, Entry, Slice
+from office.session.settings.scopes import COUNCIL_PATH
 
 SLICE = Slice(
-    pages=[
-        Page("/office/what-if", OFFICE_AND_DESK, get=views.for_next_session),
-        Page(f"{SESSION}/what-if", OFFICE_AND_DESK, get=views.for_session),
-    ],
     entries=[
         Entry(
             Area.SETTINGS,
             "settings.votes",
-            "/office/what-if",
+            f"{COUNCIL_PATH}?votes=1#votes",
             action=True,
             keywords="settings.votes_keywords",
         )

@@ -50,9 +50,6 @@ def resolution(request: PageRequest) -> Response:
         stored = _stored_values(connection, entered, id=life.id) if life else None
         form = EnteredForm(request.user.language, request.form or None, stored)
         form.has_text = bool(stored and stored["file_name"])
-        for name in ("kind", "issuer", "period_end"):
-            if request.form and name not in request.form:  # the released form lacks these
-                del form[name]
         marks = course_of(connection, life, reader_of(request)) if life else {}
         form.today, form.days = request.today, {entry: mark.day for entry, mark in marks.items()}
         return form

@@ -27,10 +27,9 @@ PAGES = [
     Page(f"{ONE}/stages/{{stage}}", KEEP.allowed, edit_views.stage, edit_views.stage),
     Page(f"{ONE}/relations/{{link}}", KEEP.allowed, edit_views.relation, edit_views.relation),
 ]
+# Tasks and papers store these addresses of their resolution.
 MOVED = [
-    Page(LIFE, READ.allowed, views.moved_list),
     Page(ONE, READ.allowed, redirect_to(ACT)),
-    Page(ISSUED, READERS, views.moved_list),
     Page(f"{ISSUED}/{{id}}", READERS, redirect_to(ACT)),
 ]
 

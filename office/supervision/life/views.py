@@ -10,7 +10,6 @@ from collections import defaultdict
 from collections.abc import Mapping
 from datetime import date
 from typing import Any
-from urllib.parse import urlencode
 
 from msgspec import convert
 from sqlalchemy import ColumnElement, Connection, func, select
@@ -24,9 +23,9 @@ from office.kit.acts import ActionSummary, get_action_summary
 from office.kit.council.profile import module_on
 from office.kit.database.records import Record, fetch_all, fetch_first
 from office.kit.files.content import send_file
-from office.kit.formats import parse_id, to_iso_date
+from office.kit.formats import to_iso_date
 from office.kit.hooks import Slot
-from office.kit.paging import PAGE_SIZE, Paginator
+from office.kit.paging import Paginator
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
@@ -47,7 +46,6 @@ from office.record.life.queries import KEEP, Life, life_of, lives_of
 from office.record.life.rules import (
     ACT_KINDS,
     LIBRARY,
-    LIFE,
     STAGES,
     STATUSES,
     Stage,
@@ -158,19 +156,6 @@ def every(request: PageRequest) -> Response:
     values["asked_day"] = day != request.today
     values["may_publish"] = bool(keys) and request.user.may(RECORD_KEEPERS)
     return render(request, "life/every.html", list_link=list_link, **values)
-
-
-def moved_list(request: PageRequest) -> Response:
-    """Redirect the address of an earlier release's list to the same page of the library.
-
-    Those lists paged by a row offset (`from`), or by a `page` that began at 0.
-    """
-    query = dict(request.query)
-    if "from" in query:
-        query["page"] = str(parse_id(query.pop("from")) // PAGE_SIZE + 1)
-    elif "page" in query and request.user.path == LIFE:
-        query["page"] = str(parse_id(query["page"]) + 1)
-    return request.redirect(f"{LIBRARY}?{urlencode(query)}".rstrip("?"))
 
 
 def load_life(connection: Connection, key: str) -> tuple[Effects, Life]:

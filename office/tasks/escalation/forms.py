@@ -20,13 +20,6 @@ class PastForm(Form):
             raise Invalid(field, "escalation.day_outside", "", **span)
 
 
-class LetterForm(Form):
-    """A step's letter, as the form of an earlier release submits it."""
-
-    to = TextField("escalation.field_to", required=True, width=6)
-    text = LongTextField("escalation.field_text", required=True, longest=12000)
-
-
 class EnteredForm(PastForm):
     """A step whose paper was written elsewhere."""
 

@@ -7,7 +7,6 @@ from sqlalchemy import Row
 
 from office.kit.live.sockets import changes_page
 from office.kit.search.sources import Hit, TableSearch, joined
-from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 from office.tasks.importing.importer import IMPORTER
 from office.tasks.permissions import READ
@@ -34,7 +33,6 @@ SLICE = Slice(
         *IMPORTER.pages,
         Page(BOARD, READ.allowed, board.board),
         Page(unreported.CALENDAR, READ.allowed, calendar.calendar),
-        Page(f"{PATH}/bodies", READ.allowed, redirect_to(BY_BODY)),
         Page(f"{PATH}/bodies/record", READ.allowed, bodies.record),
         changes_page(f"{PATH}/changes", READ.allowed, tables=tasks.name),
     ],
