@@ -8,10 +8,9 @@ the staff roles of an account.
 from collections.abc import Iterator
 from contextlib import suppress
 from functools import partial
-from typing import Any
 from urllib.parse import quote
 
-from sqlalchemy import Connection, Row, literal, select
+from sqlalchemy import Connection, literal, select
 
 from hub.auth import accounts, devices, links, sessions
 from hub.catalogue import text
@@ -26,9 +25,8 @@ from office.kit.notices.tables import Notice
 from office.kit.rights.departures import has_left
 
 
-def notice_outdated(connection: Connection, row: Row[Any], now: int) -> bool:
+def notice_outdated(connection: Connection, notice: Notice, now: int) -> bool:
     """Return whether a notice is about office work, and its person has left their last post."""
-    notice = Notice.from_row(row)
     left = has_left(literal(notice.person), localtime(notice.at).date(), localtime(now).date())
     is_work = notice.link.startswith("/office") and not notice.key.startswith("units.")
     return bool(is_work and connection.scalar(select(left)))

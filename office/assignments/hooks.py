@@ -3,17 +3,16 @@
 An item is one piece of that work, such as a task or a petition. Each kind has a `Worklist`.
 """
 
-from typing import Any
-
-from sqlalchemy import Connection, Engine, Row, select
+from sqlalchemy import Connection, Engine, select
 
 from hub.meeting.people import Role
 from office.assignments.kinds import assignment_kinds
 from office.kit.formats import parse_id
+from office.kit.notices.tables import Notice
 from office.kit.rights.actors import actor
 
 
-def notice_outdated(connection: Connection, notice: Row[Any], now: int) -> bool:
+def notice_outdated(connection: Connection, notice: Notice, now: int) -> bool:
     """Return whether a notice asks for work that its reader no longer owes."""
     kinds = (kind.worklist for kind in assignment_kinds() if notice.key in kind.requests)
     if (worklist := next(kinds, None)) is None:

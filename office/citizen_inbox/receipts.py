@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from functools import partial
 
 from msgspec.structs import replace
-from sqlalchemy import Connection, result_tuple
+from sqlalchemy import Connection
 
 from hub.settings import Settings
 from office.citizen_inbox.matters import reader_of
@@ -28,9 +28,7 @@ def status_of(
 ) -> Status:
     """Return what the holder of a submission's code reads."""
     track = or_404(tracks().get(submission.track))
-    fields = Submission.__struct_fields__  # `Track.status` is a released hook, and takes a row
-    row = result_tuple(fields)([getattr(submission, field) for field in fields])
-    status = track.status(connection, settings, row, language, now)
+    status = track.status(connection, settings, submission, language, now)
     return checked_status(reader_of(connection, settings, SUBMISSION, submission.id), status)
 
 

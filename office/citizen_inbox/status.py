@@ -7,10 +7,9 @@ matter. A text is `cleared` if it is public or was written to this sender.
 """
 
 from datetime import date
-from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import Connection, Row, Table
+from sqlalchemy import Connection, Table
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -36,11 +35,12 @@ from office.letters.tables import Letter, letters
 from office.petitions import store as petitions
 from office.petitions.tables import petitions as petition_table
 from office.submissions.petition_status import PetitionStatus, combine
+from office.submissions.tables import Submission
 from office.submissions.tracks import Status, Step
 
 
 def status(
-    connection: Connection, settings: Settings, submission: Row[Any], language: str, now: int
+    connection: Connection, settings: Settings, submission: Submission, language: str, now: int
 ) -> Status:
     """Return the status of a submission in the inbox, or of what it has become."""
     item = or_404(queries.find(connection, submission.id))

@@ -6,10 +6,8 @@ and answers. A piece is a paragraph or table of the text, and a part is an artic
 
 from collections.abc import Sequence
 from datetime import date
-from typing import Any
 
 from msgspec import Struct, to_builtins
-from sqlalchemy import Row
 
 from hub.clock import localtime
 from hub.errors import UserError
@@ -127,9 +125,8 @@ def withdraw_session(tx: Change, session: int) -> None:
         withdraw(tx, consultation)
 
 
-def hand_over(tx: Change, merged: Row[Any], successor: Row[Any]) -> dict[str, int]:
+def hand_over(tx: Change, old: Unit, new: Unit) -> dict[str, int]:
     """Let a merged unit's successor answer. The drafter's name stays as it was published."""
-    old, new = Unit.from_row(merged), Unit.from_row(successor)
     of_old = consultations.c.unit == old.id
     return {"consultations.moved": reassign_rows(tx, consultations, {"unit": new.id}, of_old)}
 

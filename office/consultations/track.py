@@ -8,9 +8,8 @@ of all comments and answers.
 from collections.abc import Iterator
 from datetime import date
 from functools import partial
-from typing import Any
 
-from sqlalchemy import Connection, Row
+from sqlalchemy import Connection
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -30,10 +29,9 @@ from office.submissions.tracks import Status, Step, Track
 
 
 def _status(
-    connection: Connection, settings: Settings, row: Row[Any], language: str, now: int
+    connection: Connection, settings: Settings, submission: Submission, language: str, now: int
 ) -> Status:
     """Return the state and the steps that a commenter reads under their code."""
-    submission = Submission.from_row(row)
     t = partial(text, language)
     comment = queries.find_comment_by_submission(connection, submission.id)
     consultation = queries.get(connection, comment.consultation, SHOWN) if comment else None

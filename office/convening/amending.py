@@ -8,10 +8,9 @@ is the key of what it is about, such as `convening:12`.
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import date, timedelta
-from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import Connection, Engine, Row
+from sqlalchemy import Connection, Engine
 
 from hub.catalogue import text
 from hub.errors import UserError
@@ -170,9 +169,8 @@ def check_signing(office: Engine, settings: Settings, paper: int) -> None:
         check_requests(office, settings, paper, SESSION)
 
 
-def issued(tx: Change, row: Row[Any]) -> None:
+def issued(tx: Change, paper: OutgoingPaper) -> None:
     """Store an issued notice's number, mail the signed file, and queue its changes."""
-    paper = OutgoingPaper.from_row(row)
     mail.on_issued(tx, paper)
     if paper.session and _is_notice(tx.connection, paper.subject):
         queue_update(tx, paper, SESSION.name)

@@ -9,7 +9,7 @@ from datetime import date
 from functools import partial
 from typing import Any, NamedTuple
 
-from sqlalchemy import Connection, Row
+from sqlalchemy import Connection
 from starlette.responses import Response
 
 from db.engine import write
@@ -80,12 +80,11 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     return render(request, "convening/front.html", held=context, refusal=refusal, **values)
 
 
-def paper_page(request: PageRequest, row: Row[Any]) -> str | None:
+def paper_page(request: PageRequest, paper: OutgoingPaper) -> str | None:
     """Return the page of a notice that is in the register only to get its number.
 
     Return None for any other paper: `paperwork` shows a notice that is signed here.
     """
-    paper = OutgoingPaper.from_row(row)
     if not (paper.subject.startswith(queries.SUBJECT) and is_entered(paper)):
         return None
     session = Subject.parse(paper.subject).id

@@ -5,10 +5,9 @@ procedure that handles a submission, and the code is the look-up number on the v
 """
 
 from functools import partial
-from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import Connection, Row
+from sqlalchemy import Connection
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -22,11 +21,12 @@ from office.kit.tables.cells import format_value
 from office.publishing.sessions import public
 from office.submissions import store
 from office.submissions.petition_status import PetitionStatus, combine
+from office.submissions.tables import Submission
 from office.submissions.tracks import Status, Step, Track
 
 
 def status(
-    connection: Connection, settings: Settings, submission: Row[Any], language: str, now: int
+    connection: Connection, settings: Settings, submission: Submission, language: str, now: int
 ) -> Status:
     """Return a message's status. For one that became a petition, it is that petition's."""
     message = or_404(queries.find(connection, submission.id))

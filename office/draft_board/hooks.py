@@ -8,9 +8,8 @@ Committee's paper that assigns a committee to each draft.
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from functools import partial
-from typing import Any
 
-from sqlalchemy import Row, select
+from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.meeting.conditions import has_begun
@@ -57,9 +56,8 @@ def changed(tx: Change) -> None:
         follow_soon(tx.connection)
 
 
-def issued(tx: Change, row: Row[Any]) -> None:
+def issued(tx: Change, paper: OutgoingPaper) -> None:
     """Record the assignments of an issued notice, or link an issued resolution to its proposal."""
-    paper = OutgoingPaper.from_row(row)
     if paper.subject.startswith(f"{notice.PAPER}:"):
         notice.note_issue(tx, paper)
     elif paper.subject.startswith("resolution:"):
@@ -82,17 +80,16 @@ def _replace_proposal(tx: Change, paper: OutgoingPaper) -> None:
         hand_over(tx, life_of(tx.connection, Effects(tx.connection, [key]), key), str(resolution))
 
 
-def annulled(tx: Change, row: Row[Any]) -> None:
+def annulled(tx: Change, paper: OutgoingPaper) -> None:
     """Unassign the drafts of a notice that has been annulled. Other papers change nothing."""
-    notice.note_annulment(tx, OutgoingPaper.from_row(row))
+    notice.note_annulment(tx, paper)
 
 
-def merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
+def merged(tx: Change, old: Unit, heir: Unit) -> dict[str, int]:
     """Hand a merged body's open drafts to its successor.
 
     Return their count under the translation key of its label, or `{}` if there were none.
     """
-    old, heir = Unit.from_row(old_row), Unit.from_row(heir_row)
     count = sum(
         reassign_rows(tx, drafts, {name: heir.name}, IS_OPEN, drafts.c[name] == old.name)
         for name in ("submitter", "committee")

@@ -6,9 +6,8 @@ paper at one body.
 """
 
 from collections.abc import Iterator
-from typing import Any
 
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 
 from hub.meeting.base import HUB_ACTOR
 from office.exchange.edxml.messages import Document, Purpose
@@ -19,9 +18,8 @@ from office.kit.register.history import HistoryEvent
 from office.outgoing.tables import OutgoingPaper
 
 
-def exchange_events(connection: Connection, row: Row[Any]) -> list[HistoryEvent]:
+def exchange_events(connection: Connection, paper: OutgoingPaper) -> list[HistoryEvent]:
     """Return what was done with a paper on the axis, the oldest event first."""
-    paper = OutgoingPaper.from_row(row)
     if not (sent := copies_of(connection, paper.id)):
         return []
     packages = select(outbox).order_by(outbox.c.id)

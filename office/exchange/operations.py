@@ -8,11 +8,10 @@ to ask for it back; a later paper may also revoke it.
 
 from collections.abc import Collection, Sequence
 from datetime import date
-from typing import Any
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -119,10 +118,10 @@ def reachable_organs(connection: Connection, settings: Settings) -> set[str] | N
 
 
 def reached_lines(
-    connection: Connection, settings: Settings, row: Row[Any], lines: Sequence[str], now: int
+    connection: Connection, settings: Settings, paper: OutgoingPaper, lines: Sequence[str], now: int
 ) -> list[str]:
     """Return the lines of "Nơi nhận" to which a paper can be sent once it is issued."""
-    if not settings.exchanges or _secrecy_refusal(connection, OutgoingPaper.from_row(row)):
+    if not settings.exchanges or _secrecy_refusal(connection, paper):
         return []
     directory = Directory(connection, localtime(now).date())
     own = directory.codes_of(settings.exchange_organ_id)
@@ -133,9 +132,8 @@ def reached_lines(
     ]
 
 
-def send_at_issue(tx: Change, settings: Settings, row: Row[Any]) -> None:
+def send_at_issue(tx: Change, settings: Settings, paper: OutgoingPaper) -> None:
     """Send a paper that has just been issued: only its signed file, and on the default terms."""
-    paper = OutgoingPaper.from_row(row)
     if not settings.exchanges:
         raise UserError("exchange.not_set_up")
     us = Organ(settings.exchange_organ_id, current_profile().name or settings.exchange_organ_id)
@@ -326,8 +324,8 @@ def _restore_replaced(tx: Change, paper: int) -> None:
         tx.connection.execute(copies.update().filter_by(replaced_by=paper).values(replaced_by=None))
 
 
-def on_annulled(tx: Change, row: Row[Any]) -> None:
-    recall(tx, OutgoingPaper.from_row(row))
+def on_annulled(tx: Change, paper: OutgoingPaper) -> None:
+    recall(tx, paper)
 
 
 def recall(tx: Change, paper: OutgoingPaper, reason: str = "") -> None:

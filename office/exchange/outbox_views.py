@@ -10,7 +10,7 @@ from datetime import date
 from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import Connection, Row, func, select
+from sqlalchemy import Connection, func, select
 from starlette.responses import Response
 
 from hub.clock import localtime
@@ -58,11 +58,6 @@ from office.outgoing.tables import OutgoingPaper, outgoing
 
 OFFERED = 200  # of the latest documents, as the one that is answered, replaced or revoked
 _DELAY = select(outbox.c.last_failure).where(DELAYED).order_by(outbox.c.id).limit(1)
-
-
-def load_offer(connection: Connection, request: PageRequest, row: Row[Any]) -> dict[str, Any]:
-    """Return the values of `offer` for a paper's raw row. The outgoing register calls this."""
-    return offer(connection, request, OutgoingPaper.from_row(row))
 
 
 def offer(connection: Connection, request: PageRequest, paper: OutgoingPaper) -> dict[str, Any]:

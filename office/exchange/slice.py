@@ -5,7 +5,7 @@ from office.exchange.ends.connection import CONNECTION
 from office.exchange.erasure import erase_papers
 from office.exchange.history import exchange_events
 from office.exchange.rounds import ROUND
-from office.exchange.status import delivery_statuses
+from office.exchange.status import statuses_of
 from office.exchange.tables import PATH, WITHDRAWN
 from office.kit.files.attachments import MAX_ATTACHMENTS
 from office.kit.hooks import DeliveryChannel, Section, Slot
@@ -54,9 +54,9 @@ SLICE = Slice(
     ],
     delivery_channel=DeliveryChannel(
         template="exchange/parts.html",
-        load=outbox_views.load_offer,
+        load=outbox_views.offer,
         history=exchange_events,
-        statuses=delivery_statuses,
+        statuses=statuses_of,
         withdrawn=WITHDRAWN,
         reaches=operations.reached_lines,
         send=operations.send_at_issue,

@@ -8,9 +8,8 @@ and "16" if it refused.
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
 
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -23,14 +22,6 @@ from office.outgoing.recipients import Delivery
 from office.outgoing.tables import PaperRecipient, outgoing
 
 SHAPES = {"13": "wait", "15": "stop", "16": "late"}
-
-
-def delivery_statuses(
-    connection: Connection, rows: Mapping[int, Sequence[Row[Any]]], language: str
-) -> dict[int, DeliveryStatus]:
-    """Return `statuses_of` for the raw rows that the register passes to its channel."""
-    lines = {paper: [PaperRecipient.from_row(row) for row in rows[paper]] for paper in rows}
-    return statuses_of(connection, lines, language)
 
 
 def statuses_of(

@@ -1,16 +1,15 @@
 """Register the guest pages. The office manages all guests; a committee or group, its own."""
 
 from pathlib import Path
-from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import Row
 
 from office.guests.forms import GuestForm
 from office.guests.tables import guests
 from office.kit.changes import Change
 from office.kit.register import Register, register_slice
 from office.kit.rights import HEADS, INSIDE, Policy
+from office.kit.rights.tables import Unit
 from office.kit.roles import ORGANIZERS
 from office.kit.slice import Area
 from office.kit.unit_merge import reassign_rows
@@ -41,7 +40,7 @@ GUESTS = Register(
 )
 
 
-def move_guests(tx: Change, old_unit: Row[Any], new_unit: Row[Any]) -> dict[str, int]:
+def move_guests(tx: Change, old_unit: Unit, new_unit: Unit) -> dict[str, int]:
     """Move a unit's guests to the unit that it is merged into."""
     count = reassign_rows(tx, guests, {"unit": new_unit.id}, guests.c.unit == old_unit.id)
     return {"units.moved_guests": count}

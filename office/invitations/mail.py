@@ -29,6 +29,7 @@ from office.kit.notices.mail import receiving_mailbox
 from office.kit.notices.outbox import Outbox
 from office.kit.notices.readers import can_follow_links
 from office.kit.notices.sender import Enclosure, deliver_mail
+from office.kit.notices.tables import Notice
 from office.kit.rendering import format_iso_date, hours
 from office.kit.zalo.outbox import announce_mail
 
@@ -87,7 +88,7 @@ def post(connection: Connection, key: str, rows: Sequence[InvitationDetails], no
             OUTBOX.post(connection, row.invitation, NEW, facts, now, not_before=due)
 
 
-def has_own_mail(connection: Connection, notice: Row[Any], now: int) -> bool:
+def has_own_mail(connection: Connection, notice: Notice, now: int) -> bool:
     """Return whether a notice is mailed by this module, and so stays out of the daily mail."""
     return notice.key in (NEW, CHANGED, *ENDED)
 

@@ -10,7 +10,7 @@ from enum import Enum, IntEnum, StrEnum, auto
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from msgspec import Struct
-from sqlalchemy import Connection, Row, Select
+from sqlalchemy import Connection, Select
 
 from hub.settings import Settings
 from hub.web.requests import PageRequest
@@ -221,18 +221,19 @@ class DeliveryStatus(Struct):
 
 
 class DeliveryChannel(NamedTuple):
-    """Sends outgoing papers electronically, and reports on them to the register."""
+    """Sends outgoing papers electronically, and reports on them to the register.
+
+    A paper is an `OutgoingPaper` of `office.outgoing.tables`, which is above the kit.
+    """
 
     template: str  # has the macros `on_paper`, `is_offered` and `send_strip`
     # Returns the value that these macros get for a paper.
-    load: Callable[[Connection, PageRequest, Row[Any]], Mapping[str, object]]
+    load: Callable[[Connection, PageRequest, Any], Mapping[str, object]]
     # Returns further entries for a paper's history, oldest first.
-    history: Callable[[Connection, Row[Any]], list[HistoryEvent]]
-    # Gets the recipients by paper, and a language.
-    statuses: Callable[
-        [Connection, Mapping[int, Sequence[Row[Any]]], str], dict[int, DeliveryStatus]
-    ]
+    history: Callable[[Connection, Any], list[HistoryEvent]]
+    # Gets the `PaperRecipient`s by paper, and a language.
+    statuses: Callable[[Connection, Mapping[int, Sequence[Any]], str], dict[int, DeliveryStatus]]
     withdrawn: Select[Any]  # the ids of recalled and replaced papers
     # Returns those of a paper's recipients to whom `send` would send it at the given time.
-    reaches: Callable[[Connection, Settings, Row[Any], Sequence[str], int], list[str]]
-    send: Callable[[Change, Settings, Row[Any]], None]  # the signed file alone, on the usual terms
+    reaches: Callable[[Connection, Settings, Any, Sequence[str], int], list[str]]
+    send: Callable[[Change, Settings, Any], None]  # the signed file alone, on the usual terms

@@ -14,7 +14,7 @@ from enum import StrEnum, auto
 from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import Connection, Engine, Row, Select
+from sqlalchemy import Connection, Engine, Select
 from starlette.responses import Response
 from starlette.websockets import WebSocket
 
@@ -42,7 +42,9 @@ from office.kit.hooks import (
     Tab,
 )
 from office.kit.jobs import JobKind
+from office.kit.notices.tables import Notice
 from office.kit.rights.rules import Actor
+from office.kit.rights.tables import Unit
 from office.kit.search.sources import Source
 from office.kit.today import Panel, Todo
 
@@ -143,17 +145,18 @@ class Slice(Struct, frozen=True, kw_only=True):
     before_signing: Callable[[Engine, Settings, int], None] | None = None
     # Called with the same id by the pages on which it is signed.
     signing_notes: Callable[[PageRequest, int], Iterable[SigningNote]] | None = None
+    # The next four get an `OutgoingPaper` of `office.outgoing.tables`, which is above the kit.
     # Called with a paper on its way or issued. Returns the slice's page that shows it to this user.
-    paper_page: Callable[[PageRequest, Row[Any]], str | None] | None = None
-    # Called with the row of an outgoing paper, inside the change that issues it.
-    issued: Callable[[Change, Row[Any]], None] | None = None
+    paper_page: Callable[[PageRequest, Any], str | None] | None = None
+    # Called with an outgoing paper, inside the change that issues it.
+    issued: Callable[[Change, Any], None] | None = None
     # The same, inside the change that annuls its number.
-    annulled: Callable[[Change, Row[Any]], None] | None = None
+    annulled: Callable[[Change, Any], None] | None = None
     # The same, inside the change that withdraws or returns it before it has a number.
-    withdrawn: Callable[[Change, Row[Any]], None] | None = None
+    withdrawn: Callable[[Change, Any], None] | None = None
     # Called with a unit and its successor, inside the change that merges them, which may be undone.
     # Transfers the unit's open work, and returns the counts by catalogue key.
-    merged: Callable[[Change, Row[Any], Row[Any]], Mapping[str, int]] | None = None
+    merged: Callable[[Change, Unit, Unit], Mapping[str, int]] | None = None
     holdings: Sequence[Holding] = ()  # what a person can hold, and hands over on leaving
     # Yields the bodies of a day that can meet although they are no unit.
     teams: Callable[[Connection, date], Iterable[Body]] | None = None
@@ -187,10 +190,10 @@ class Slice(Struct, frozen=True, kw_only=True):
     # Selects `notation` and `day` of the council's papers whose number was typed into the slice.
     typed_numbers: Select[*tuple[Any, ...]] | None = None
     # Called with a notice and the time before it is mailed. True keeps it out of the mail.
-    notice_outdated: Callable[[Connection, Row[Any], int], bool] | None = None
+    notice_outdated: Callable[[Connection, Notice, int], bool] | None = None
     # Called with a notice whose reader has no password, whether they have a PIN, and the time.
     # True keeps it out of the mail: the slice sends it with a link that needs no account.
-    mail_with_link: Callable[[Connection, Row[Any], bool, int], bool] | None = None
+    mail_with_link: Callable[[Connection, Notice, bool, int], bool] | None = None
     # Yields the slice's events on some days, for the calendars and the weekly schedule.
     calendar: Callable[[Connection, CalendarQuery], Iterable[CalendarEntry]] | None = None
     own_page: OwnPage | None = None

@@ -13,7 +13,7 @@ from office.kit.derived_columns import derived_values
 from office.kit.rights.tables import Unit
 
 
-def belongs_to_body(table: Table, body: Unit | Row[Any]) -> ColumnElement[bool]:
+def belongs_to_body(table: Table, body: Unit) -> ColumnElement[bool]:
     """Return the condition that a row belongs to a unit.
 
     This includes rows that named the unit before it was registered as one.

@@ -4,10 +4,8 @@ A promise is one that a body (agency) made during questioning. A passage is a pi
 which a clerk can give tasks.
 """
 
-from typing import Any
-
 from msgspec.structs import replace
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 
 from hub.meeting.agenda.purposes import plain
 from office.kit.changes import Change
@@ -47,9 +45,9 @@ def resolution_passages(connection: Connection, key: str, actor: Actor | None) -
     return result
 
 
-def link_articles(tx: Change, row: Row[Any]) -> None:
+def link_articles(tx: Change, paper: OutgoingPaper) -> None:
     """Link an issued resolution to the promises that it repeats, unless a person has decided."""
-    issued = OPEN.where(resolutions.c.paper == OutgoingPaper.from_row(row).id)
+    issued = OPEN.where(resolutions.c.paper == paper.id)
     resolution = fetch_first(tx.connection, SubmittedResolution, issued)
     if resolution is None:
         return

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
@@ -126,9 +126,8 @@ def refuse_removal(tx: Change) -> None:
             raise UserError("legal_review.act_in_review")
 
 
-def hand_over(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
+def hand_over(tx: Change, old: Unit, heir: Unit) -> dict[str, int]:
     """Hand a merged unit's findings in progress to its heir. A submitted paper keeps its issuer."""
-    old, heir = Unit.from_row(old_row), Unit.from_row(heir_row)
     keys = {body.id: key for key, body in issuing_units(tx.connection).items()}
     rows = select_rows(tx, findings, findings.c.unit == old.id, IN_PROGRESS)
     for row in rows:

@@ -6,9 +6,6 @@ the key of what it is about, such as `legal-finding:12`.
 """
 
 from collections.abc import Collection
-from typing import Any
-
-from sqlalchemy import Row
 
 from hub.web.requests import PageRequest
 from office.agenda.links import linked_subjects
@@ -134,18 +131,16 @@ def _history_sentences(finding: Finding) -> list[str]:
     return [asked, answered, verdict]
 
 
-def issued(tx: Change, row: Row[Any]) -> None:
+def issued(tx: Change, paper: OutgoingPaper) -> None:
     """Ask for the answer to an issued finding, or file an issued submission."""
-    paper = OutgoingPaper.from_row(row)
     if paper.subject.startswith(f"{FINDING}:"):
         operations.request_answer(tx, paper)
     elif paper.subject.startswith(f"{SUBMISSION}:"):
         agenda.file_submission(tx, paper)
 
 
-def annulled(tx: Change, row: Row[Any]) -> None:
+def annulled(tx: Change, paper: OutgoingPaper) -> None:
     """Withdraw the task of an annulled finding, or the filed copies of an annulled submission."""
-    paper = OutgoingPaper.from_row(row)
     if paper.subject.startswith(f"{FINDING}:"):
         withdraw_requests(tx, [request_key(paper)], paper.reason)
     elif paper.subject.startswith(f"{SUBMISSION}:"):

@@ -8,10 +8,9 @@ behind any corrections of its paper.
 
 from collections.abc import Mapping, Sequence
 from datetime import date
-from typing import Any
 
 from msgspec import structs
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 
 from hub.errors import UserError
 from office.kit.changes import Change
@@ -21,6 +20,7 @@ from office.letters import papers, store
 from office.letters.papers import StepWithPaper
 from office.letters.rules import Act
 from office.letters.tables import LetterStep, steps
+from office.outgoing.tables import OutgoingPaper
 from office.paperwork.answers import take_requests
 from office.paperwork.drafts import RecordField
 from office.petitions.directory import Directory
@@ -61,7 +61,7 @@ def amended(
     return step
 
 
-def issued(tx: Change, paper: Row[Any]) -> None:
+def issued(tx: Change, paper: OutgoingPaper) -> None:
     """Apply the changes of body or deadline that were requested in a newly issued paper."""
     stored = fetch_first(tx.connection, LetterStep, select(steps).filter_by(paper=paper.id))
     if not (stored and (requests := take_requests(tx.connection, papers.subject_of(stored.id)))):

@@ -8,10 +8,9 @@ step.
 
 from collections.abc import Collection, Iterator
 from datetime import timedelta
-from typing import Any
 
 from msgspec import structs
-from sqlalchemy import Row, select
+from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import LANGUAGES, text
@@ -29,10 +28,10 @@ from office.letters.rules import Act, State
 from office.letters.tables import letters, steps
 from office.outgoing.operations import CORRECTION, give_back
 from office.outgoing.operations import State as PaperState
-from office.outgoing.tables import outgoing
+from office.outgoing.tables import OutgoingPaper, outgoing
 
 
-def paper_voided(tx: Change, paper: Row[Any]) -> None:
+def paper_voided(tx: Change, paper: OutgoingPaper) -> None:
     """Withdraw the waiting corrections of a void paper, and return its letter to the clerk."""
     if letter := tx.connection.scalar(select(steps.c.letter).filter_by(paper=paper.id)):
         subject = f"{CORRECTION}:{paper.id}"

@@ -5,9 +5,7 @@ usually because they denounce somebody. A step is one recorded action on a citiz
 a transfer or a reminder. Some steps have a paper, an outgoing document that the clerk must number.
 """
 
-from typing import Any
-
-from sqlalchemy import Connection, Row, func, select
+from sqlalchemy import Connection, func, select
 from starlette.responses import Response
 
 from hub.auth import accounts
@@ -40,7 +38,7 @@ from office.letters.rules import (
 from office.letters.scans import scans_of
 from office.letters.tables import Letter, letters, looks, steps
 from office.outgoing.operations import State as PaperState
-from office.outgoing.tables import outgoing
+from office.outgoing.tables import OutgoingPaper, outgoing
 from office.signing.issuing import chosen_path, load_chosen
 
 NAMESAKES = 200  # the latest letters under the same name, among which the same person is sought
@@ -84,7 +82,7 @@ def page(request: PageRequest) -> Response:
     return render(request, "letters/letter.html", 200, **values)
 
 
-def paper_page(request: PageRequest, paper: Row[Any]) -> str | None:
+def paper_page(request: PageRequest, paper: OutgoingPaper) -> str | None:
     """Return the URL of a letter's outgoing paper, if the user may read that letter."""
     with request.site.office.connect() as connection:
         letter = store.find_by_step(connection, steps.c.paper == paper.id)

@@ -1,9 +1,8 @@
 """Registers the pages of citizens' letters."""
 
 from collections.abc import Iterator
-from typing import Any
 
-from sqlalchemy import Connection, Row
+from sqlalchemy import Connection
 
 from hub.auth.posts import DELEGATION_POSTS
 from hub.catalogue import text
@@ -55,12 +54,11 @@ FIGURES = f"{PATH}?show=figures"
 UNSETTLED = letters.c.state.in_((State.MONITORING, State.ANSWERED))
 
 
-def merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
+def merged(tx: Change, old: Unit, heir: Unit) -> dict[str, int]:
     """When an authority is merged into another, reassign its unsettled letters to that one.
 
     Return their count under the catalogue key that reports it.
     """
-    old, heir = Unit.from_row(old_row), Unit.from_row(heir_row)
     rows = select_rows(tx, letters, letters.c.body == old.name, UNSETTLED)
     for letter in map(Letter.from_row, rows):
         store.amend(tx, letter.id, body=heir.name)

@@ -8,11 +8,10 @@ adopted at a session here.
 from collections.abc import Iterable
 from contextlib import suppress
 from datetime import timedelta
-from typing import Any
 
 from msgspec import convert
 from msgspec.structs import replace
-from sqlalchemy import Connection, Engine, Row, Text, cast, exists, literal, select
+from sqlalchemy import Connection, Engine, Text, cast, exists, literal, select
 
 from db.engine import write
 from hub.vote_signal import should_wait_for_vote
@@ -63,9 +62,8 @@ def index_resolution(connection: Connection, id: object) -> None:
         store_text(connection, str(id), sections)
 
 
-def store_issued_dates(tx: Change, row: Row[Any]) -> None:
+def store_issued_dates(tx: Change, paper: OutgoingPaper) -> None:
     """Store the dates that a session's resolution sets for its parts, when it is issued."""
-    paper = OutgoingPaper.from_row(row)
     query = _ISSUED.add_columns(texts.c.locked).where(resolutions.c.paper == paper.id)
     id, locked = tx.connection.execute(query).first() or (0, None)
     if not locked:

@@ -10,8 +10,8 @@ from hub.clock import localtime
 from hub.errors import UserError
 from hub.web.download import safe_name
 from office.kit.changes import Change
+from office.kit.files.tables import StoredUpload
 from office.kit.files.upload_jobs import ReceivedFile, upload_job
-from office.kit.files.uploads import UploadRow
 from office.kit.jobs import Job, JobKind, Outcome
 from office.kit.jobs.args import UploadArgs
 from office.maps.geojson import Rings, read_outlines
@@ -36,7 +36,7 @@ class Arrival:
         self._facts: dict[str, Any] = {}
         self._rows: list[dict[str, Any]] = []
 
-    def screen(self, job: Job, upload: UploadRow, file: IO[bytes], type: str) -> None:
+    def screen(self, job: Job, upload: StoredUpload, file: IO[bytes], type: str) -> None:
         """Check and read a finished upload. `upload_job` calls this before it stores the file."""
         self.read(job, safe_name(upload.name), file, type)
 

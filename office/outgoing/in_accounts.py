@@ -6,9 +6,9 @@ An addressee is the set of people of one body, or one person alone.
 
 import re
 from collections.abc import Iterable
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 from starlette.responses import Response
 
 from db.summaries import read_outline_rows
@@ -110,8 +110,8 @@ def _allowed_readers(settings: Settings, session: int, people: set[str]) -> set[
     return people & outline.roles.keys() if outline.host else people
 
 
-def on_issued(tx: Change, row: Row[Any]) -> None:
-    queue_delivery(tx, OutgoingPaper.from_row(row))
+def on_issued(tx: Change, paper: OutgoingPaper) -> None:
+    queue_delivery(tx, paper)
 
 
 def queue_delivery(tx: Change, paper: OutgoingPaper) -> None:

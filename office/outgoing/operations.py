@@ -20,7 +20,7 @@ from office.kit.changes import Change
 from office.kit.council.workspace import (
     call_in_workspace,
 )
-from office.kit.database.records import fetch_all, fetch_first
+from office.kit.database.records import fetch_all, fetch_first, get_or_404
 from office.kit.database.rows import Values
 from office.kit.derived_columns import derived_values
 from office.kit.notices import notify
@@ -38,7 +38,7 @@ from office.outgoing.series import (
     title_of,
     workspace_of,
 )
-from office.outgoing.store import find_paper, paper_row
+from office.outgoing.store import find_paper
 from office.outgoing.tables import OutgoingPaper, PaperSigner, outgoing, signers
 
 
@@ -178,8 +178,7 @@ def give_back(tx: Change, paper: int, reason: str) -> None:
     _require_state(tx, paper, State.SIGNING, State.SIGNED, State.ENTERED)
     tx.update(outgoing, paper, state=State.RETURNED, reason=_require_reason(reason))
     _clear_turn_notices(tx, paper)
-    row = paper_row(tx.connection, paper)
-    withdrawn = OutgoingPaper.from_row(row)
+    withdrawn = get_or_404(tx.connection, OutgoingPaper, paper)
     # Its page gives the reason, unless a state secret has taken its file.
     link = f"/office/signing/{paper}" if withdrawn.pdf else "/office"
     title = title_of(withdrawn.series, withdrawn.title)
@@ -187,7 +186,7 @@ def give_back(tx: Change, paper: int, reason: str) -> None:
         notify(tx.connection, person, VOID_NOTICE, tx.now, link=link, title=title)
     for office_slice in slices():
         if office_slice.withdrawn:
-            call_in_workspace(workspace_of(withdrawn.series), office_slice.withdrawn, tx, row)
+            call_in_workspace(workspace_of(withdrawn.series), office_slice.withdrawn, tx, withdrawn)
 
 
 def issue(tx: Change, paper_id: int, allotment: Allotment, sealed: str | None) -> None:
@@ -229,7 +228,7 @@ def annul(tx: Change, paper: int, reason: str) -> None:
     """Annul a paper's number, which stays taken, and call each slice's `annulled`."""
     series = _require_state(tx, paper, State.ISSUED, State.NUMBERED).series
     tx.update(outgoing, paper, state=State.ANNULLED, reason=_require_reason(reason))
-    annulled = paper_row(tx.connection, paper)
+    annulled = get_or_404(tx.connection, OutgoingPaper, paper)
     for office_slice in slices():
         if office_slice.annulled:
             call_in_workspace(workspace_of(series), office_slice.annulled, tx, annulled)
@@ -265,7 +264,7 @@ def _issue(tx: Change, paper: OutgoingPaper, **values: Any) -> None:
     names, kept_by = addressees(paper.recipients)
     amend(tx, paper, state=State.ISSUED, kept_by=paper.kept_by or kept_by, **values)
     add_recipients(tx, paper.id, names)
-    issued = paper_row(tx.connection, paper.id)
+    issued = get_or_404(tx.connection, OutgoingPaper, paper.id)
     for office_slice in slices():
         if office_slice.issued:
             call_in_workspace(workspace_of(paper.series), office_slice.issued, tx, issued)

@@ -27,7 +27,7 @@ from office.kit.tables.cells import format_value
 from office.kit.tables.words import normalize_text
 from office.outgoing.errata import NEEDLESS_ERRATA
 from office.outgoing.operations import CORRECTION, IN_BOOK, STANDING, State
-from office.outgoing.recipients import Delivery, addressees, recipient_rows
+from office.outgoing.recipients import Delivery, addressees, deliveries_of
 from office.outgoing.series import DELEGATION, LETTER, kind_of
 from office.outgoing.store import find_paper
 from office.outgoing.tables import OutgoingPaper, PaperRecipient, outgoing
@@ -167,18 +167,18 @@ def lines_of(
     connection: Connection, papers: Sequence[OutgoingPaper], withheld: set[int], language: str
 ) -> list[RegisterLine]:
     """Return the register's line for each paper. Those with an id in `withheld` lack their text."""
-    rows = recipient_rows(connection, [paper.id for paper in papers])
+    recipients = deliveries_of(connection, [paper.id for paper in papers])
     if channel := delivery_channel():
-        statuses = channel.statuses(connection, rows, language)
+        statuses = channel.statuses(connection, recipients, language)
     else:
-        statuses = {id: DeliveryStatus() for id in rows}
+        statuses = {id: DeliveryStatus() for id in recipients}
     corrected = {id for query in corrected_papers() for id in connection.scalars(query)}
     for id in statuses.keys() & corrected:
         statuses[id].replaced = statuses[id].replaced or text(language, "outgoing.superseded")
     if any(paper.kind == LETTER for paper in papers):
         for id in statuses.keys() & set(connection.scalars(NEEDLESS_ERRATA)):
             statuses[id].needless = text(language, "outgoing.erratum_needless")
-    copies = {id: [PaperRecipient.from_row(row) for row in rows[id]] for id in rows}
+    copies = {id: [PaperRecipient.from_row(row) for row in recipients[id]] for id in recipients}
     return [
         _withheld_line(paper, language)
         if paper.id in withheld

@@ -8,12 +8,12 @@ import re
 from collections.abc import Collection, Iterable
 from datetime import date
 from enum import StrEnum, auto
-from typing import Any
 
-from sqlalchemy import ColumnElement, Connection, Row, select
+from sqlalchemy import ColumnElement, Connection, select
 
 from hub.errors import UserError
 from office.kit.changes import Change
+from office.kit.database.records import fetch_all
 from office.kit.doubles import wording
 from office.kit.formats import parse_list
 from office.kit.registry import corrected_papers, delivery_channel
@@ -72,16 +72,10 @@ def deliveries_of(
     connection: Connection, papers: Collection[int]
 ) -> dict[int, list[PaperRecipient]]:
     """Return the recipients of each of these papers, by the paper's id."""
-    rows = recipient_rows(connection, papers)
-    return {paper: [PaperRecipient.from_row(row) for row in rows[paper]] for paper in rows}
-
-
-def recipient_rows(connection: Connection, papers: Collection[int]) -> dict[int, list[Row[Any]]]:
-    """Return the recipients of each paper as the raw rows that `DeliveryChannel.statuses` takes."""
-    by_paper: dict[int, list[Row[Any]]] = {paper: [] for paper in papers}
+    by_paper: dict[int, list[PaperRecipient]] = {paper: [] for paper in papers}
     query = select(deliveries).where(deliveries.c.outgoing.in_(papers)).order_by(deliveries.c.id)
-    for row in connection.execute(query):
-        by_paper[row.outgoing].append(row)
+    for recipient in fetch_all(connection, PaperRecipient, query):
+        by_paper[recipient.outgoing].append(recipient)
     return by_paper
 
 

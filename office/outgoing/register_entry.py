@@ -134,7 +134,7 @@ def load_entry(
         return None
     query = select(outgoing).filter_by(id=paper_id).where(~hidden(request))
     with request.site.office.connect() as connection:
-        row = connection.execute(query).first()  # raw, for the kit and the channel's hooks
+        row = connection.execute(query).first()  # raw, for `FILES.panel`
     if row is None:
         return None
     paper = OutgoingPaper.from_row(row)
@@ -142,11 +142,11 @@ def load_entry(
     in_ink = files.may_change and needs_ink(request, paper)
     by_hand = in_ink or (files.may_change and (paper.by_hand or paper.state == State.NUMBERED))
     others = _other_papers(request, paper) if by_hand else []
-    routes = find_routes(request, row) if by_hand and paper.state == State.NUMBERED else None
+    routes = find_routes(request, paper) if by_hand and paper.state == State.NUMBERED else None
     unnumbered = paper.state in (State.SIGNING, State.SIGNED, State.ENTERED)
     series = [paper.series, *(other.row.series for other in others)] if unnumbered else []
     with request.site.office.connect() as connection:
-        sendings = channel.history(connection, row) if channel else []
+        sendings = channel.history(connection, paper) if channel else []
         return RegisterEntry(
             row=paper,
             line=lines_of(connection, [paper], set(), request.user.language)[0],
@@ -155,7 +155,7 @@ def load_entry(
                 connection, request, outgoing, paper.id, HISTORY_COLUMNS, _history_verb, sendings
             ),
             channel=channel,
-            sending=channel.load(connection, request, row) if channel else None,
+            sending=channel.load(connection, request, paper) if channel else None,
             in_ink=in_ink,
             routes=routes,
             held=_attached_scan(request, paper, files),
@@ -186,7 +186,7 @@ def _other_paper(request: PageRequest, row: Row[Any]) -> OtherPaper:
         heading_of(paper.series, paper.title),
         files,
         signing_notes(request, paper.id),
-        find_routes(request, row) if paper.state == State.NUMBERED else None,
+        find_routes(request, paper) if paper.state == State.NUMBERED else None,
         _attached_scan(request, paper, files),
     )
 

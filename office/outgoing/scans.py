@@ -26,9 +26,8 @@ from office.documents.tables import documents, renditions, versions
 from office.kit.changes import Change, change
 from office.kit.files.attachments import attach_upload
 from office.kit.files.content import read_stored_file
-from office.kit.files.tables import attachments, files
+from office.kit.files.tables import StoredUpload, attachments, files
 from office.kit.files.upload_jobs import ReceivedFile, upload_job
-from office.kit.files.uploads import UploadRow
 from office.kit.hooks import Hook
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
 from office.kit.jobs.args import PaperArgs
@@ -80,7 +79,7 @@ def issue_attached(tx: Change, settings: Settings, paper: int, notation: str) ->
     issue_scan(tx, paper, scan.digest)
 
 
-def _screen(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> object:
+def _screen(job: Job, upload: StoredUpload, whole: IO[bytes], type: str) -> object:
     """Examine an upload before it is stored.
 
     Return the step that takes its digital signatures, or the UserError that says why it is only

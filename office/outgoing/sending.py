@@ -5,19 +5,17 @@ foot of a paper. The channel is the electronic exchange of documents with other 
 """
 
 from collections.abc import Collection
-from typing import Any, NamedTuple
-
-from sqlalchemy import Row
+from typing import NamedTuple
 
 from hub.settings import Settings
 from hub.web.requests import PageRequest
 from office.kit.changes import Change
+from office.kit.database.records import get_or_404
 from office.kit.registry import delivery_channel
 from office.outgoing.in_accounts import find_reach, may_send_automatically
 from office.outgoing.ink import is_trial
 from office.outgoing.reached import note_sent
 from office.outgoing.recipients import Delivery, addressees, recipients_of
-from office.outgoing.store import paper_row
 from office.outgoing.tables import OutgoingPaper
 
 BY_CHANNEL = "channel"
@@ -32,15 +30,14 @@ class Routes(NamedTuple):
     channel_ticked: bool
 
 
-def find_routes(request: PageRequest, row: Row[Any]) -> Routes:
+def find_routes(request: PageRequest, paper: OutgoingPaper) -> Routes:
     """Sort a paper's recipients by route, and decide whether the channel is ticked by default."""
-    paper = OutgoingPaper.from_row(row)
     settings, channel = request.site.auth.settings, delivery_channel()
     lines = addressees(paper.recipients)[0]
     with request.site.office.connect() as connection:
         in_accounts = find_reach(connection, settings, paper.id, lines, request.now).lines
         by_channel = (
-            channel.reaches(connection, settings, row, lines, request.now) if channel else []
+            channel.reaches(connection, settings, paper, lines, request.now) if channel else []
         )
         is_unrestricted = may_send_automatically(connection, paper.id)
     is_private = paper.session in request.site.sessions.schedule().private
@@ -56,10 +53,10 @@ def send_as_ticked(tx: Change, settings: Settings, id: int, ticks: Collection[st
 
     `ticks` has places in the list of recipients, and `BY_CHANNEL` if the channel is to send.
     """
-    row = paper_row(tx.connection, id)
-    lines = addressees(OutgoingPaper.from_row(row).recipients)[0]
+    paper = get_or_404(tx.connection, OutgoingPaper, id)
+    lines = addressees(paper.recipients)[0]
     by_hand = {line for place, line in enumerate(lines) if str(place) in ticks}
     unsent = (copy for copy in recipients_of(tx.connection, id) if copy.state == Delivery.UNSENT)
     note_sent(tx, [copy.id for copy in unsent if copy.name in by_hand], "outgoing.sent_by_hand")
     if BY_CHANNEL in ticks and (channel := delivery_channel()):
-        channel.send(tx, settings, row)
+        channel.send(tx, settings, paper)

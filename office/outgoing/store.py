@@ -1,8 +1,6 @@
 """Loads outgoing papers. The caller adds the conditions that keep to the user's rights."""
 
-from typing import Any
-
-from sqlalchemy import ColumnElement, Connection, Row, select
+from sqlalchemy import ColumnElement, Connection, select
 
 from office.kit.database.records import fetch_all, fetch_first
 from office.outgoing.tables import OutgoingPaper, outgoing
@@ -20,8 +18,3 @@ def list_papers(connection: Connection, *conditions: ColumnElement[bool]) -> lis
     """Return the papers that meet all conditions, the oldest first."""
     query = select(outgoing).where(*conditions).order_by(outgoing.c.id)
     return fetch_all(connection, OutgoingPaper, query)
-
-
-def paper_row(connection: Connection, id: int) -> Row[Any]:
-    """Return a paper as the raw row that the hooks of `Slice` and `DeliveryChannel` take."""
-    return connection.execute(select(outgoing).filter_by(id=id)).one()

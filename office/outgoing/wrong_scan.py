@@ -11,7 +11,7 @@ from hub.errors import UserError
 from office.documents.pipeline import parts
 from office.documents.rendering.messages import RenderedPage
 from office.kit.files.content import read_stored_file
-from office.kit.files.uploads import UploadRow
+from office.kit.files.tables import StoredUpload
 from office.kit.jobs import Job
 from office.kit.tables.words import normalize_text
 from office.official.files import is_own_pdf
@@ -25,7 +25,7 @@ LEAST_SHARED = 0.4  # letterhead and stock phrases are common to all papers
 _NUMBER = re.compile(r"\bS[ốôo] ?:[ .…]*(\d+)[ .…]*/ ?(\S+)")
 
 
-def screen_scan(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> UserError | None:
+def screen_scan(job: Job, upload: StoredUpload, whole: IO[bytes], type: str) -> UserError | None:
     """Return an error if an upload is plainly the scan of another paper, or else None.
 
     It is compared by the number in its letterhead and by its words; one with too little legible

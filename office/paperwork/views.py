@@ -8,10 +8,8 @@ if it names a protected person, so that no file is kept.
 
 from collections.abc import Iterator
 from contextlib import suppress
-from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import Row
 from starlette.responses import Response
 
 from hub.catalogue import text
@@ -246,9 +244,8 @@ def correct(request: PageRequest) -> Response:
         return show(request, error)
 
 
-def paper_page(request: PageRequest, row: Row[Any]) -> str | None:
+def paper_page(request: PageRequest, edition: OutgoingPaper) -> str | None:
     """Return the page of an edition's paper, if that shows this edition to the user."""
-    edition = OutgoingPaper.from_row(row)
     paper = load_paper(request, edition.subject)
     if paper is None or paper.edition is None or paper.draft.obsolete:
         return None

@@ -8,10 +8,9 @@ that must do the task.
 
 from collections.abc import Collection, Container, Iterator
 from datetime import date
-from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import ColumnElement, Connection, Row, select
+from sqlalchemy import ColumnElement, Connection, select
 
 from hub.catalogue import text
 from hub.web.requests import PageRequest
@@ -24,7 +23,7 @@ from office.kit.rights import Actor
 from office.kit.rights.bodies import Body
 from office.ledger.tables import promises
 from office.outgoing.operations import State
-from office.outgoing.tables import outgoing
+from office.outgoing.tables import OutgoingPaper, outgoing
 from office.paperwork.journal_queue import queue_update, requests_of
 from office.petitions.directory import Directory
 from office.proceedings.amending import NOTES, by_note
@@ -114,12 +113,12 @@ def conclusion_passages(connection: Connection, key: str, actor: Actor | None) -
     return [passage]
 
 
-def follow_edition(tx: Change, row: Row[Any]) -> None:
+def follow_edition(tx: Change, paper: OutgoingPaper) -> None:
     """Make tasks, promises and the dossier's copy agree with a paper's edition in force.
 
     It is called whenever a row of the outgoing register is issued or annulled.
     """
-    changed = find_edition(tx.connection, outgoing.c.id == row.id)
+    changed = find_edition(tx.connection, outgoing.c.id == paper.id)
     if changed is None:
         return
     history = editions_of(tx.connection, changed.paper)

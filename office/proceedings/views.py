@@ -7,10 +7,10 @@ paper that was submitted for signature. A manager is somebody who may run the me
 
 import dataclasses
 from collections.abc import Iterator
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from msgspec.structs import replace
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 from starlette.responses import Response
 
 from hub.catalogue import text
@@ -256,12 +256,11 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
     )
 
 
-def paper_page(request: PageRequest, row: Row[Any]) -> str | None:
+def paper_page(request: PageRequest, paper: OutgoingPaper) -> str | None:
     """Return the page that shows this edition to the user, or None if there is none.
 
     A paper's page shows only its last edition, and only to those who manage the meeting.
     """
-    paper = OutgoingPaper.from_row(row)
     if not paper.subject.startswith("proceedings:"):
         return None
     if paper.session is None or not may_manage(request, paper.session):

@@ -22,8 +22,8 @@ from office.documents.pipeline.traces import NO_NAME, forget_name
 from office.documents.rendering.messages import RenderedPage
 from office.kit.changes import Change
 from office.kit.files.store import open_store, store_errors
-from office.kit.files.tables import attachments, uploads
-from office.kit.files.uploads import UploadRow, part_key
+from office.kit.files.tables import StoredUpload, attachments, uploads
+from office.kit.files.uploads import part_key
 from office.kit.jobs import Job, enqueue
 from office.kit.jobs.args import UploadArgs
 from office.kit.jobs.queue import replace_args
@@ -33,7 +33,7 @@ PDF_END = 1024  # the last bytes, among which a PDF says that it ends
 PADDING = 64 * 1024  # some scanners fill the last block of a file
 
 
-def refuse_unfit(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> RenderedPage:
+def refuse_unfit(job: Job, upload: StoredUpload, whole: IO[bytes], type: str) -> RenderedPage:
     """Return a file's first page. Refuse it if it is stamped as secret, or is a cut-off PDF.
 
     PDF readers silently repair such a file, and show what is left of it.
@@ -45,7 +45,7 @@ def refuse_unfit(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> Re
     return page
 
 
-def refuse_stamped(job: Job, upload: UploadRow, whole: IO[bytes], type: str) -> RenderedPage:
+def refuse_stamped(job: Job, upload: StoredUpload, whole: IO[bytes], type: str) -> RenderedPage:
     """Return the first page. If it bears a stamp of secrecy, refuse the file and drop its name."""
     if not (page := read_first_page(job, whole, type)).stamped:
         return page

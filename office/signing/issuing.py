@@ -6,9 +6,8 @@ signed digitally, or in ink on a printed copy. Each submission of the same matte
 
 from dataclasses import dataclass
 from functools import lru_cache
-from typing import Any
 
-from sqlalchemy import ColumnElement, Row, func, select
+from sqlalchemy import ColumnElement, func, select
 
 from hub.errors import UserError
 from hub.meeting.base import SECOND
@@ -112,7 +111,7 @@ def load_chosen(
     return load_issuing(request, paper_id) if paper_id else None
 
 
-def chosen_path(paper: OutgoingPaper | Row[Any]) -> str:
+def chosen_path(paper: OutgoingPaper) -> str:
     """Return the address at which `load_chosen` finds this paper."""
     return f"{paper.link.partition('#')[0]}?paper={paper.id}"
 

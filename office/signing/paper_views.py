@@ -5,11 +5,9 @@ matter it is about. An edition is one submitted version of it.
 """
 
 from contextlib import suppress
-from typing import Any
 from urllib.parse import urlsplit
 
 from msgspec.structs import asdict
-from sqlalchemy import Row
 from starlette.responses import Response
 
 from hub.errors import UserError
@@ -24,7 +22,6 @@ from office.outgoing.operations import STANDING, State
 from office.outgoing.paper import run_step
 from office.outgoing.queries import get_paper
 from office.outgoing.series import workspace_of
-from office.outgoing.store import paper_row
 from office.outgoing.tables import OutgoingPaper
 from office.registers.books import OUT
 from office.signing.issuing import RefusedRequest, load_issuing
@@ -57,9 +54,7 @@ def _show(request: PageRequest, paper: OutgoingPaper) -> Response:
 
     A refusal is shown on the drafting page directly, without a redirect.
     """
-    with request.site.office.connect() as connection:
-        row = paper_row(connection, paper.id)  # for the hook `paper_page`
-    if path := _drafting_page(request, paper, row):
+    if path := _drafting_page(request, paper):
         if not isinstance(request, RefusedRequest):
             return request.redirect(path)
         with suppress(UserError):  # that page's own trouble must not hide the refusal
@@ -68,28 +63,28 @@ def _show(request: PageRequest, paper: OutgoingPaper) -> Response:
                 response.status_code = error_status(request.refusal)
                 return response
     issuing = or_404(load_issuing(request, paper.id))
-    values = {"issuing": issuing, "source_link": _source_link(request, paper, row)}
+    values = {"issuing": issuing, "source_link": _source_link(request, paper)}
     return render(request, "signing/paper.html", refusal=issuing.refusal, **values)
 
 
-def _source_link(request: PageRequest, paper: OutgoingPaper, row: Row[Any]) -> str:
+def _source_link(request: PageRequest, paper: OutgoingPaper) -> str:
     """Return the link to the paper's matter, or "" if the user may not open that any more."""
     rule = request.site.pages.rule_for(urlsplit(paper.link).path)
     if rule is None or not may_see(request.site, request.user, paper.link):
         return ""
     for entry in active_slices():
         if entry.paper_page and any(page.path == rule.path for page in entry.pages):
-            path = call_in_workspace(workspace_of(paper.series), entry.paper_page, request, row)
+            path = call_in_workspace(workspace_of(paper.series), entry.paper_page, request, paper)
             return paper.link if path else ""
     return paper.link
 
 
-def _drafting_page(request: PageRequest, paper: OutgoingPaper, row: Row[Any]) -> str | None:
+def _drafting_page(request: PageRequest, paper: OutgoingPaper) -> str | None:
     """Return the address of the slice's page that shows this paper to the user, or None."""
     if paper.state not in (State.ENTERED, *STANDING):  # that page has gone on to the next edition
         return None
     hooks = (entry.paper_page for entry in active_slices() if entry.paper_page)
-    paths = (call_in_workspace(workspace_of(paper.series), hook, request, row) for hook in hooks)
+    paths = (call_in_workspace(workspace_of(paper.series), hook, request, paper) for hook in hooks)
     return next(
         (path for path in paths if path and may_see(request.site, request.user, path)), None
     )

@@ -3,14 +3,14 @@
 from collections.abc import Callable, Sequence
 from datetime import date
 from functools import cache
-from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import Connection, Row
+from sqlalchemy import Connection
 
 from hub.settings import Settings
 from office.kit.changes import Change
 from office.kit.registry import slices
+from office.submissions.tables import Submission
 
 
 class AnswerFile(Struct, frozen=True):
@@ -62,7 +62,7 @@ class Track(Struct, frozen=True, kw_only=True):
     name: str
     words: str
     # Called with a row of `submissions`, a language and the time.
-    status: Callable[[Connection, Settings, Row[Any], str, int], Status]
+    status: Callable[[Connection, Settings, Submission, str, int], Status]
     # Called with a submission's id, inside the change that erases it on request. It ends the
     # track's work, and returns the catalogue keys that explain what must be kept. Columns that are
     # declared with `citizen_words` are erased without it.

@@ -8,10 +8,9 @@ draft of either may carry requests to change these fields; they take effect at i
 
 from collections.abc import Mapping
 from datetime import date
-from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import Connection, Row
+from sqlalchemy import Connection
 
 from hub.errors import UserError
 from office.kit.changes import Change
@@ -85,9 +84,8 @@ def _days_in(values: Mapping[str, str]) -> dict[str, date]:
     return {name: date.fromisoformat(values[name]) for name in PRINTED_DAYS if name in values}
 
 
-def issued(tx: Change, paper_row: Row[Any]) -> None:
+def issued(tx: Change, paper: OutgoingPaper) -> None:
     """Make the changes that an issued paper asks for, and then what follows from the paper."""
-    paper = OutgoingPaper.from_row(paper_row)
     subject = Subject.parse(first_subject(tx.connection, paper.subject))
     if subject.kind == "supervision" and (requests := take_requests(tx.connection, paper.subject)):
         id = subject.part_key.id

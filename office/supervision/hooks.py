@@ -10,7 +10,7 @@ from datetime import date
 from typing import Any
 
 from msgspec.structs import asdict
-from sqlalchemy import Row, select
+from sqlalchemy import select
 
 from hub.clock import localtime
 from office.deadlines.calculator import Deadlines
@@ -176,9 +176,8 @@ def ask_again(tx: Change, id: int, reason: str) -> bool:
     return bool(cancelled)
 
 
-def annulled(tx: Change, row: Row[Any]) -> None:
+def annulled(tx: Change, paper: OutgoingPaper) -> None:
     """Record the annulment of an outgoing paper, if it is one of a supervision's."""
-    paper = OutgoingPaper.from_row(row)
     if stored := store.find_paper(tx.connection, paper.id):
         note_annulment(tx, stored.supervision, Kind(stored.kind), paper.notation)
 

@@ -1,8 +1,6 @@
 """Registers the programme of supervision and the pages of each."""
 
-from typing import Any
-
-from sqlalchemy import Row, select
+from sqlalchemy import select
 
 from hub.web.access import ANYBODY
 from office.kit.changes import Change
@@ -41,9 +39,8 @@ SHOWN = ("supervision", "field_visit", "task")  # how the names of their tables 
 IS_OPEN = supervisions.c.closed_on.is_(None)
 
 
-def merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
+def merged(tx: Change, old: Unit, heir: Unit) -> dict[str, int]:
     """Put a merged unit's heir in its place in all open supervisions, and return their count."""
-    old, heir = Unit.from_row(old_row), Unit.from_row(heir_row)
     overseer = {"unit": heir.id, "overseer": heir.name}
     led = reassign_rows(tx, supervisions, overseer, supervisions.c.unit == old.id, IS_OPEN)
     lasting = bodies.c.supervision.in_(select(supervisions.c.id).where(IS_OPEN))

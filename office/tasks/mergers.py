@@ -4,9 +4,7 @@ Tasks that have ended and reports that were judged keep the old body's name. A t
 body (an agency or committee) that answers for it; helpers are bodies that co-operate.
 """
 
-from typing import Any
-
-from sqlalchemy import ColumnElement, Row, select
+from sqlalchemy import ColumnElement, select
 
 from office.kit.changes import Change
 from office.kit.database.records import Record
@@ -26,12 +24,11 @@ WAITING = {extensions: UNDECIDED, explanations: (ExplanationStatus.ASKED, Explan
 GIVEN = "tasks.notice_given"
 
 
-def on_unit_merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
+def on_unit_merged(tx: Change, old: Unit, heir: Unit) -> dict[str, int]:
     """Move a merged unit's open work to its heir, and return how many tasks were moved.
 
     Unlike a reassignment, this keeps requests for time, deadlines and escalation steps.
     """
-    old, heir = Unit.from_row(old_row), Unit.from_row(heir_row)
     _pass_reports(tx, old, heir)
     _pass_drafts(tx, old.name, heir.name)
     people = people_in_units(tx.connection, unit.c.id == heir.id, tx.now)

@@ -11,7 +11,7 @@ from sqlalchemy import Connection, func, select
 
 from hub.clock import localtime
 from office.kit.changes import Change
-from office.kit.database.records import fetch_all
+from office.kit.database.records import fetch_all, get_or_404
 from office.kit.notices import notify
 from office.kit.registry import slices
 from office.kit.rights.actors import people_in_units, post_is_held
@@ -60,14 +60,12 @@ def merge(tx: Change, id: int, into: int, day: date, *, with_people: bool) -> No
     With `with_people`, its people get posts in the heir. The caller checks that the heir is allowed
     and that `day` is not in the future.
     """
-    old_row = tx.connection.execute(select(unit).filter_by(id=id)).one()
-    heir_row = tx.connection.execute(select(unit).filter_by(id=into)).one()
-    old = Unit.from_row(old_row)
+    old, heir = (get_or_404(tx.connection, Unit, each) for each in (id, into))
     eve = min(day - timedelta(days=1), old.last_day or day)
     moved = Counter({"units.moved_people": _carry_over(tx, old, into) if with_people else 0})
     tx.update(unit, id, last_day=eve)
     for entry in slices():
-        moved.update(entry.merged(tx, old_row, heir_row) if entry.merged else {})
+        moved.update(entry.merged(tx, old, heir) if entry.merged else {})
     tx.insert(mergers, unit=id, heir=into, day=day, moved=json.dumps(+moved))
     notify_successor(tx, "units.notice_merged", old.name, into)
 

@@ -6,9 +6,8 @@ for the voter to read.
 """
 
 from functools import partial
-from typing import Any
 
-from sqlalchemy import Connection, Row
+from sqlalchemy import Connection
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -27,10 +26,10 @@ from office.voter_questions.tables import questions
 
 
 def status(
-    connection: Connection, settings: Settings, row: Row[Any], language: str, now: int
+    connection: Connection, settings: Settings, submission: Submission, language: str, now: int
 ) -> Status:
     """Return a question's steps for its voter, with the reply once there is one."""
-    t, submission = partial(text, language), Submission.from_row(row)
+    t = partial(text, language)
     question = fetch_one(
         connection, QueuedQuestion, queries.QUESTIONS.where(questions.c.id == submission.id)
     )

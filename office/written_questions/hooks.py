@@ -7,9 +7,8 @@ that it went into.
 """
 
 from collections.abc import Collection
-from typing import Any
 
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 
 from office.kit.changes import Change
 from office.kit.registry import erase_subjects
@@ -61,9 +60,8 @@ def _is_latest(question: Question, subject: str) -> bool:
     return subject == last
 
 
-def issued(tx: Change, row: Row[Any]) -> None:
+def issued(tx: Change, paper: OutgoingPaper) -> None:
     """Move a question on when its letter or ruling is issued, and ask for any answer owed."""
-    paper = OutgoingPaper.from_row(row)
     question = question_of(tx.connection, paper.subject)
     if question is None or not _is_latest(question, paper.subject):
         return
@@ -79,9 +77,8 @@ def issued(tx: Change, row: Row[Any]) -> None:
         operations.ask_for_answer(tx, question, paper)
 
 
-def annulled(tx: Change, row: Row[Any]) -> None:
+def annulled(tx: Change, paper: OutgoingPaper) -> None:
     """Move a question back when its letter or ruling is annulled, and withdraw its task."""
-    paper = OutgoingPaper.from_row(row)
     question = question_of(tx.connection, paper.subject)
     if question is None or not _is_latest(question, paper.subject):
         return
@@ -113,12 +110,11 @@ def changed(tx: Change) -> None:
                 operations.add_answer(tx, question, report=report.id)
 
 
-def merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
+def merged(tx: Change, old: Unit, heir: Unit) -> dict[str, int]:
     """Readdress a merged body's open questions to the head of its heir.
 
     Their tasks are handed over by the tasks' own slice.
     """
-    old, heir = Unit.from_row(old_row), Unit.from_row(heir_row)
     is_open = questions.c.stage.in_((Stage.SUBMITTED, Stage.OWED, Stage.ANSWERED, Stage.OBJECTED))
     values = dict(zip(("body", "respondent"), addressee(heir.name, ""), strict=True))
     count = reassign_rows(tx, questions, values, questions.c.body == old.name, is_open)

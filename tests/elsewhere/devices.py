@@ -69,7 +69,7 @@ class Devices:
     async def wall(self, office: Page) -> Page:
         """Let the office type the digits that a display shows."""
         page = await self.opened("/pair")
-        await office.goto("/office/displays")
+        await office.goto("/office/devices#displays")
         digits = await page.inner_text(".six")
         await sent(office, "#pair button", digits=digits, name="Màn hình chính")
         await page.wait_for_url("**/display*")

@@ -18,7 +18,7 @@ from tests.office.maps.province import add_communes, collection, square
 
 @pytest.mark.slow
 async def test_accounts_a_clerk_is_added(backoffice, user):
-    await user.open(backoffice.signed_in(ADMIN, Door.DESK), "/office/people")
+    await user.open(backoffice.signed_in(ADMIN, Door.DESK), "/office/roster")
     await user.page.get_by_role("heading", name="Thêm tài khoản cán bộ").click()
     await user.fill("Họ và tên", "Hồ Thị Mai")
     await user.fill("Tên đăng nhập", "mai")

@@ -34,7 +34,7 @@ JOBS = {
     "đăng tin": "/office/news",
     "tôi muốn thêm đại biểu": "/office/roster",
     "quên mã PIN": "/office/roster",
-    "ghép màn hình": "/office/displays",
+    "ghép màn hình": "/office/devices#displays",
     "kế hoạch chất vấn": "/office/written-questions",
     "soạn phiếu xin ý kiến": "/office/decisions",
     "xin vắng": f"{SESSION}/convening/answers",

@@ -68,7 +68,7 @@ def test_at_a_desk_a_pin_gives_each_their_place_and_no_more(office: Secretariat)
     more = frozenset({Role.ADMINISTRATOR, Role.CLERK})
     accounts.set_standing(office.hub.doors, CHAIR, more, ActingUser("admin", ""), 1)
     assert signs_in(machine, CHAIR, office.pin_of(CHAIR)) == "/desk"
-    for path in ("/office/people", f"{ONE}/cards", DESKS):
+    for path in ("/office/roster", f"{ONE}/cards", "/office/devices"):
         assert machine.open(path).status_code == 403
 
 

@@ -10,19 +10,22 @@ from db.engine import write
 from hub.errors import UserError
 from office.documents.intake.archives import MOST_FILES, Piece
 from office.documents.intake.operations import Delivery, admit, take
+from office.kit.database.records import fetch_first
 from office.kit.files.store import open_store, store_errors
-from office.kit.files.tables import uploads
+from office.kit.files.tables import StoredUpload, uploads
 from office.kit.files.upload_jobs import open_upload
-from office.kit.files.uploads import UploadRow, part_key
+from office.kit.files.uploads import part_key
 from office.kit.jobs import Job, JobKind, Outcome
 from office.kit.jobs.args import UploadArgs
 from office.kit.jobs.queue import replace_args
 
 
-def receive_upload(keep: Callable[[Job, UploadRow, Piece], None], job: Job[UploadArgs]) -> None:
+def receive_upload(keep: Callable[[Job, StoredUpload, Piece], None], job: Job[UploadArgs]) -> None:
     """Hand a finished upload to `keep`, and then delete its name and its parts."""
     with job.office.connect() as connection:
-        upload = connection.execute(select(uploads).filter_by(id=job.args.upload)).first()
+        upload = fetch_first(
+            connection, StoredUpload, select(uploads).filter_by(id=job.args.upload)
+        )
     if upload is None:
         raise UserError("files.upload_gone")
     if upload.name:  # else an earlier attempt has taken all of it
@@ -37,7 +40,7 @@ def receive_upload(keep: Callable[[Job, UploadRow, Piece], None], job: Job[Uploa
             open_store(job.settings).delete(part_key(upload.id, part))
 
 
-def _take(job: Job, upload: UploadRow, whole: Piece) -> None:
+def _take(job: Job, upload: StoredUpload, whole: Piece) -> None:
     """Unpack a finished upload, and add each of its files to the session's intake."""
 
     def progress(done: int) -> None:

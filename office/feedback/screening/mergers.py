@@ -4,20 +4,18 @@ A body is an agency that answers citizens' reports (cases). A link is a secret U
 case without an account.
 """
 
-from typing import Any
-
-from sqlalchemy import Row, select
+from sqlalchemy import select
 
 from office.feedback import notifications, store
 from office.feedback.rules import AnswerState, Step
 from office.feedback.tables import FeedbackCase, answers, cases, limits, steps
 from office.kit.changes import Change
 from office.kit.rights.actors import people_in_units
-from office.kit.rights.tables import unit
+from office.kit.rights.tables import Unit, unit
 from office.kit.unit_merge import belongs_to_body, reassign_rows, select_rows
 
 
-def on_unit_merged(tx: Change, old: Row[Any], heir: Row[Any]) -> dict[str, int]:
+def on_unit_merged(tx: Change, old: Unit, heir: Unit) -> dict[str, int]:
     """Move the open cases of `old` to `heir`, and return their number by catalogue key.
 
     Ended cases keep the old name.

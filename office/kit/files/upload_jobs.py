@@ -17,13 +17,14 @@ from hub.errors import UserError
 from hub.settings import Settings
 from hub.web.download import safe_name
 from office.kit.changes import Change, change
+from office.kit.database.records import fetch_first
 from office.kit.files import viruses
 from office.kit.files.content import save_file
 from office.kit.files.encryption import SEALED, encrypt_file, key_for
 from office.kit.files.file_types import detect_type, with_extension
 from office.kit.files.store import open_store, require_disk_space, store_errors
-from office.kit.files.tables import uploads
-from office.kit.files.uploads import UploadRow, part_key
+from office.kit.files.tables import StoredUpload, uploads
+from office.kit.files.uploads import part_key
 from office.kit.jobs import Job, JobKind, Outcome
 from office.kit.jobs.args import UploadArgs
 
@@ -41,7 +42,7 @@ class ReceivedFile(Struct, frozen=True):
 
 UploadHandler = Callable[[Change, ReceivedFile], Outcome | None]
 UploadSequel = Callable[[Change, Settings, ReceivedFile], None]
-UploadValidator = Callable[[Job, "UploadRow", IO[bytes], str], object]  # the last is the file type
+UploadValidator = Callable[[Job, StoredUpload, IO[bytes], str], object]  # the last is the file type
 
 
 def upload_job(
@@ -66,7 +67,9 @@ def _receive(
 ) -> Outcome | None:
     """Check and store a completed upload, then call `keep` and `then` with it."""
     with job.office.connect() as connection:
-        upload = connection.execute(select(uploads).filter_by(id=job.args.upload)).first()
+        upload = fetch_first(
+            connection, StoredUpload, select(uploads).filter_by(id=job.args.upload)
+        )
     if upload is None:
         raise UserError("files.upload_gone")
     if not upload.parts:  # an earlier attempt stored the file but died before reporting success
@@ -92,14 +95,14 @@ def _receive(
     return outcome
 
 
-def delete_parts(job: Job, upload: UploadRow) -> None:
+def delete_parts(job: Job, upload: StoredUpload) -> None:
     """Delete an upload's parts from the store, ignoring errors."""
     with suppress(OSError):  # the clean-up job deletes any that remain
         for part in upload.parts:
             open_store(job.settings).delete(part_key(upload.id, part))
 
 
-def _save(job: Job, upload: UploadRow, content: IO[bytes]) -> str:
+def _save(job: Job, upload: StoredUpload, content: IO[bytes]) -> str:
     """Store an upload's content, encrypted if its arguments ask for that. Return its digest."""
     if SEALED not in upload.args:
         return save_file(job.office, job.settings, content, job.now)
@@ -109,7 +112,7 @@ def _save(job: Job, upload: UploadRow, content: IO[bytes]) -> str:
         return save_file(job.office, job.settings, encrypted, job.now)
 
 
-def _decrypt_part(job: Job, upload: UploadRow, part: Iterator[bytes]) -> Iterator[bytes]:
+def _decrypt_part(job: Job, upload: StoredUpload, part: Iterator[bytes]) -> Iterator[bytes]:
     """Return the chunks of one part, decrypted if the upload is an encrypted one."""
     if SEALED not in upload.args:
         return part
@@ -120,7 +123,7 @@ def _decrypt_part(job: Job, upload: UploadRow, part: Iterator[bytes]) -> Iterato
 
 
 @contextmanager
-def open_upload(job: Job, upload: UploadRow, *, scan: bool = True) -> Iterator[IO[bytes]]:
+def open_upload(job: Job, upload: StoredUpload, *, scan: bool = True) -> Iterator[IO[bytes]]:
     """Yield an upload's parts joined in an anonymous temporary file, after the virus scan.
 
     `scan=False` is for a caller that unpacks the upload and has each of its files scanned.
@@ -139,7 +142,7 @@ def open_upload(job: Job, upload: UploadRow, *, scan: bool = True) -> Iterator[I
         yield content
 
 
-def _scan(job: Job, upload: UploadRow, content: IO[bytes]) -> None:
+def _scan(job: Job, upload: StoredUpload, content: IO[bytes]) -> None:
     """Scan an upload for viruses. If it is infected, delete its parts before raising the error."""
     try:
         viruses.scan(job.settings, content)

@@ -5,8 +5,7 @@ from collections.abc import Mapping
 from io import BytesIO
 from typing import Any
 
-from msgspec.structs import asdict
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 from starlette.responses import JSONResponse, PlainTextResponse, Response
 
 from db.engine import write
@@ -23,8 +22,6 @@ from office.kit.files.tables import StoredUpload, uploads
 from office.kit.jobs import JobKind, enqueue
 from office.kit.jobs.args import UploadArgs
 from office.kit.registry import job_kinds
-
-type UploadRow = Row[*tuple[Any, ...]]  # the released `open_upload` and `screen` take raw rows
 
 PATH = "/office/uploads/{upload}"
 MAX_OPEN_UPLOADS = 200  # per user
@@ -106,8 +103,7 @@ def append(request: PageRequest, offset: int, content: bytes) -> int:
         statement = uploads.update().filter_by(id=upload.id, received=upload.received)
         with write(request.site.office) as connection:
             if end == upload.size:
-                # As a dictionary, because a module for release 0.3 has kinds without a record.
-                args = asdict(UploadArgs(upload.id, upload.name))
+                args = UploadArgs(upload.id, upload.name)
                 values["job"] = enqueue(
                     connection, job_kinds()[upload.kind], args, owner=upload.owner
                 )

@@ -23,7 +23,7 @@ class JobKind[Args = Any](Struct, frozen=True):
     other exception is tried again later. With `every` it runs by itself, on one worker at a time.
 
     `args` is the frozen record that `enqueue` takes and `job.args` returns. A kind without one gets
-    a dictionary, as modules for release 0.3 expect.
+    `None`.
     """
 
     name: str
@@ -45,7 +45,7 @@ class JobKind[Args = Any](Struct, frozen=True):
 
     def load_args(self, stored: dict[str, Any]) -> Args:
         """Return a job's stored arguments as this kind's record."""
-        return convert(stored, self.args) if self.args else cast("Args", stored)
+        return convert(stored, self.args) if self.args else cast("Args", None)
 
 
 class Outcome(Struct, frozen=True):

@@ -6,10 +6,10 @@ notices that are due at the same time. A trial is a test message. A slice is a f
 
 from collections.abc import Iterator, Sequence
 from datetime import date
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from msgspec import Struct
-from sqlalchemy import ColumnElement, Connection, Row, func, select, update
+from sqlalchemy import ColumnElement, Connection, func, select, update
 
 from db.engine import write
 from hub.catalogue import text
@@ -18,7 +18,7 @@ from hub.errors import UserError
 from hub.meeting.base import SECOND
 from office.kit.council.modules import is_link_off, topics_off
 from office.kit.council.workspace import COUNCIL_WORK, DELEGATION_WORK, call_in_workspace
-from office.kit.database.records import fetch_first
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
 from office.kit.jobs.tables import jobs
 from office.kit.notices.formatting import format_notice
@@ -126,15 +126,18 @@ def _digests(job: Job[DigestArgs], faults: dict[int, Retry]) -> Iterator[Digest]
     query = select(notice).where(_waiting(job.args.person, job.args.at)).order_by(notice.c.id)
     while True:
         with job.office.connect() as connection:
-            rows = connection.execute(query.where(notice.c.id.not_in(faults))).all()
-            if not rows:
+            waiting = fetch_all(connection, Notice, query.where(notice.c.id.not_in(faults)))
+            if not waiting:
                 return
-            digest = _prepare_digest(connection, job, rows, faults)
+            digest = _prepare_digest(connection, job, waiting, faults)
         yield digest
 
 
 def _prepare_digest(
-    connection: Connection, job: Job[DigestArgs], rows: Sequence[Row[Any]], faults: dict[int, Retry]
+    connection: Connection,
+    job: Job[DigestArgs],
+    waiting: Sequence[Notice],
+    faults: dict[int, Retry],
 ) -> Digest:
     """Translate the notices that are still worth mailing. Add those that fail to `faults`."""
     # Notices are also shown in the office, so they do not wait for a server to be configured.
@@ -142,23 +145,25 @@ def _prepare_digest(
     sign_in = sign_in_of(job.settings, box.person) if box else SignIn.STAFF
     has_pages = box and can_follow_links(connection, job.settings, box.person, job.now)
     entries = []
-    for row in rows:
-        pending = Notice.from_row(row)  # the slices' hooks get the row itself
+    for pending in waiting:
         if box is None or pending.read_at is not None or topic_of(pending.key) in box.muted.split():
             continue
         if not (has_pages or pending.link.startswith("/account")):
             continue
         try:
-            if not (is_outdated(connection, row, job.now) or _mailed_with_link(job, row, sign_in)):
+            if not (
+                is_outdated(connection, pending, job.now)
+                or _mailed_with_link(job, pending, sign_in)
+            ):
                 headline, detail = format_notice(pending, box.language)
                 entries.append(DigestEntry(headline, detail, pending.link, pending.id))
         except Exception as error:
             faults[pending.id] = report_fault(job, error)
-    settled = [row.id for row in rows if row.id not in faults]
+    settled = [pending.id for pending in waiting if pending.id not in faults]
     return Digest(box, entries, settled, sign_in is SignIn.PIN)
 
 
-def _mailed_with_link(job: Job, row: Row[Any], sign_in: SignIn) -> bool:
+def _mailed_with_link(job: Job, pending: Notice, sign_in: SignIn) -> bool:
     """Let a slice mail a notice itself, with a link that needs no sign-in. Return if one does.
 
     Only a notice for somebody without a password is offered to the slices.
@@ -167,9 +172,9 @@ def _mailed_with_link(job: Job, row: Row[Any], sign_in: SignIn) -> bool:
         return False
     hooks = [entry.mail_with_link for entry in slices() if entry.mail_with_link]
     with write(job.office) as connection:
-        is_taken = any(hook(connection, row, sign_in is SignIn.PIN, job.now) for hook in hooks)
+        is_taken = any(hook(connection, pending, sign_in is SignIn.PIN, job.now) for hook in hooks)
         if is_taken:  # at once, or it would be taken again if the digest fails
-            connection.execute(update(notice).filter_by(id=row.id).values(mail_at=None))
+            connection.execute(update(notice).filter_by(id=pending.id).values(mail_at=None))
     return is_taken
 
 
@@ -182,14 +187,14 @@ def _send_digest(job: Job, digest: Digest) -> None:
         connection.execute(update(notice).where(done).values(mail_at=None))
 
 
-def is_outdated(connection: Connection, row: Row[Any], now: int) -> bool:
+def is_outdated(connection: Connection, pending: Notice, now: int) -> bool:
     """Return whether a notice is no longer worth sending."""
     hooks = [entry.notice_outdated for entry in slices() if entry.notice_outdated]
-    if row.key.startswith(topics_off()) or is_link_off(row.link):
+    if pending.key.startswith(topics_off()) or is_link_off(pending.link):
         return True
     # A person's notices come from both workspaces, and each hides the other's work.
     return all(
-        any(call_in_workspace(workspace, hook, connection, row, now) for hook in hooks)
+        any(call_in_workspace(workspace, hook, connection, pending, now) for hook in hooks)
         for workspace in (COUNCIL_WORK, DELEGATION_WORK)
     )
 

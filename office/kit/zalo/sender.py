@@ -12,12 +12,12 @@ from sqlalchemy import Connection, func, literal, select
 from db.engine import write
 from hub.auth.service import DAY, MINUTE
 from office.kit.connections import ServiceError, record_error, record_success
-from office.kit.database.records import fetch_first
+from office.kit.database.records import fetch_all, fetch_first
 from office.kit.jobs import Job
 from office.kit.notices.mail import PATH, get_mailbox, is_outdated
 from office.kit.notices.readers import can_follow_links
 from office.kit.notices.rules import topic_of
-from office.kit.notices.tables import notice
+from office.kit.notices.tables import Notice, notice
 from office.kit.rights.closed_accounts import account_is_open
 from office.kit.zalo import client, parameters, tokens
 from office.kit.zalo.consent import PERSON, get_consent, has_account, read_name, read_phone
@@ -165,9 +165,9 @@ def _merge_notices(connection: Connection, job: Job, message: ZaloMessage) -> st
     box = get_mailbox(connection, message.recipient.removeprefix(PERSON))
     muted = box.muted.split() if box else []
     paths: list[str] = [
-        row.link
-        for row in connection.execute(unread.order_by(notice.c.id)).all()
-        if topic_of(row.key) not in muted and not is_outdated(connection, row, job.now)
+        pending.link
+        for pending in fetch_all(connection, Notice, unread.order_by(notice.c.id))
+        if topic_of(pending.key) not in muted and not is_outdated(connection, pending, job.now)
     ]
     if len(set(paths)) > 1 and any(path.startswith("/office") for path in paths):
         return PATH

@@ -28,8 +28,7 @@ from office.kit.database.records import fetch_first
 from office.kit.database.rows import Values
 from office.kit.files.content import save_file, storage_key
 from office.kit.files.store import open_store, store_errors
-from office.kit.files.tables import uploads
-from office.kit.files.uploads import UploadRow
+from office.kit.files.tables import StoredUpload, uploads
 from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
 from office.kit.jobs.args import FilesArgs, UploadArgs
 from office.kit.jobs.queue import give_way, latest_job, run_again
@@ -90,7 +89,7 @@ def _failure(error: UserError) -> Values:
     return {"state": FAILED, "error": {"key": error.reason, "values": error.values}}
 
 
-def _unpack(job: Job, upload: UploadRow, whole: Piece) -> None:
+def _unpack(job: Job, upload: StoredUpload, whole: Piece) -> None:
     """Store each file of an upload and queue it, skipping those that an earlier run queued."""
     user = ActingUser(upload.owner, upload.address)
     began = monotonic()

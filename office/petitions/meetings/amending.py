@@ -10,7 +10,6 @@ from datetime import date
 from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import Row
 
 from hub.errors import UserError
 from hub.web.requests import PageRequest
@@ -72,9 +71,8 @@ def _columns(meeting: VoterMeeting, values: Mapping[str, str]) -> dict[str, Any]
     }
 
 
-def issued(tx: Change, row: Row[Any]) -> None:
+def issued(tx: Change, paper: OutgoingPaper) -> None:
     """Apply the changes that an issued invitation asks for, and tell the commune of a new time."""
-    paper = OutgoingPaper.from_row(row)
     subject = Subject.parse(first_subject(tx.connection, paper.subject))
     if subject.kind != papers.SUBJECT:
         return

@@ -4,9 +4,7 @@ A body is an agency that answers petitions. Its heir is the unit that it was mer
 is unsettled until it is evaluated with a result that leaves no work to do.
 """
 
-from typing import Any
-
-from sqlalchemy import Row, select
+from sqlalchemy import select
 
 from hub.clock import localtime
 from office.kit.changes import Change
@@ -26,9 +24,8 @@ P = petitions.c
 UNSETTLED = P.state.not_in(UNCOUNTED) & ((P.state != State.EVALUATED) | P.result.in_(UNFINISHED))
 
 
-def merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
+def merged(tx: Change, old: Unit, heir: Unit) -> dict[str, int]:
     """Move a unit's open petitions, links, fields and meetings to its heir, and count them."""
-    old, heir = Unit.from_row(old_row), Unit.from_row(heir_row)
     theirs = belongs_to_body(petitions, old) & UNSETTLED
     to_heir = {"unit": heir.id, "body": heir.name}
     unjudged = answers.c.body == old.name, answers.c.state.in_(("draft", "sent"))

@@ -7,9 +7,8 @@ letter says about a petition.
 
 from collections.abc import Sequence
 from datetime import date
-from typing import Any
 
-from sqlalchemy import Row, exists, select
+from sqlalchemy import exists, select
 
 from hub.clock import localtime
 from hub.errors import UserError
@@ -61,12 +60,11 @@ def note_letter(tx: Change, paper: int, kind: Kind, rows: Sequence[Petition]) ->
         tx.insert(lines, transfer=paper, petition=petition.id, mark=batches.mark(petition))
 
 
-def issued(tx: Change, paper_row: Row[Any]) -> None:
+def issued(tx: Change, paper: OutgoingPaper) -> None:
     """Send an issued letter's petitions and notify the body.
 
     Raise UserError, which stops the issue, if a petition has changed since the letter was made.
     """
-    paper = OutgoingPaper.from_row(paper_row)
     if (letter := batches.find_letter(tx.connection, paper.id)) is None:
         return
     rows = batches.petitions_in_letter(tx.connection, paper.id)
@@ -112,9 +110,8 @@ def note_delivery(tx: Change, letter: SubmittedLetter, day: date | None, today: 
         store.amend(tx, petition.id, due=deadlines.due(deadline_code(petition.level), day).day)
 
 
-def annulled(tx: Change, paper_row: Row[Any]) -> None:
+def annulled(tx: Change, paper: OutgoingPaper) -> None:
     """Take back an annulled letter's unanswered petitions and tell the body. Answers stay."""
-    paper = OutgoingPaper.from_row(paper_row)
     sent = petitions.c.transfer == paper.id, petitions.c.state == State.SENT
     rows = store.list_petitions(tx.connection, *sent)
     for petition in rows:

@@ -5,9 +5,8 @@ item. A paper's subject is the key of what it is about, such as `minutes:3`.
 """
 
 import re
-from typing import Any
 
-from sqlalchemy import Row, select
+from sqlalchemy import select
 
 from hub.catalogue import text
 from office.documents.access import select_versions
@@ -28,9 +27,8 @@ from office.record.annexes.tables import extracts
 _MINUTES = re.compile(r"minutes:(\d+)(:correction:\d+)?")
 
 
-def on_issue(tx: Change, row: Row[Any]) -> None:
+def on_issue(tx: Change, paper: OutgoingPaper) -> None:
     """Queue the filing of an issued extract. Issued minutes send back the unissued extracts."""
-    paper = OutgoingPaper.from_row(row)
     if match := _MINUTES.fullmatch(paper.subject):
         take_back(tx, int(match[1]))
     elif paper.subject.startswith(SUBJECT):

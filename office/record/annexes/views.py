@@ -6,7 +6,7 @@ doors.
 
 from typing import Any
 
-from sqlalchemy import Row, select
+from sqlalchemy import select
 from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
@@ -63,9 +63,8 @@ def index(request: PageRequest) -> Response:
     )
 
 
-def paper_page(request: PageRequest, row: Row[Any]) -> str | None:
+def paper_page(request: PageRequest, paper: OutgoingPaper) -> str | None:
     """Return this page's address for an extract, if the user may read the session's record."""
-    paper = OutgoingPaper.from_row(row)
     may_read = request.user.roles_in(paper.session) & RECORD_READERS
     return chosen_path(paper) if may_read and paper.subject.startswith(SUBJECT) else None
 

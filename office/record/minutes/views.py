@@ -6,11 +6,11 @@ or a correction of issued minutes.
 """
 
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 from urllib.parse import quote
 
 from msgspec.structs import replace
-from sqlalchemy import Row, func, select
+from sqlalchemy import func, select
 from starlette.responses import PlainTextResponse, Response
 
 from hub.errors import NotFound, UserError
@@ -131,9 +131,8 @@ def submit(request: PageRequest) -> Response:
         return index(request, error)
 
 
-def paper_page(request: PageRequest, row: Row[Any]) -> str | None:
+def paper_page(request: PageRequest, paper: OutgoingPaper) -> str | None:
     """Return the minutes' page if it shows this paper: the minutes, or their last correction."""
-    paper = OutgoingPaper.from_row(row)
     if paper.session is None or paper.link != OPEN.format(session=paper.session):
         return None
     with request.site.office.connect() as connection:

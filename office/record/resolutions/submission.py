@@ -5,11 +5,10 @@ the set of documents for an agenda item. A `withheld` resolution was adopted in 
 """
 
 from collections.abc import Sequence
-from typing import Any
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
@@ -143,9 +142,8 @@ def _submit_all(job: Job[SubmitArgs]) -> Outcome:
     return Outcome(key, {"count": count, "left": len(items) - count}, link=list_path(session))
 
 
-def on_issued(tx: Change, paper_row: Row[Any]) -> None:
+def on_issued(tx: Change, paper: OutgoingPaper) -> None:
     """Add an issued resolution to the search, and queue its filing."""
-    paper = OutgoingPaper.from_row(paper_row)
     for row in list_resolutions(tx.connection, resolutions.c.paper == paper.id):
         store_text(tx.connection, row.id, notation=paper.notation, day=paper.day)
         if row.withheld:
@@ -155,12 +153,11 @@ def on_issued(tx: Change, paper_row: Row[Any]) -> None:
         enqueue(tx.connection, FILE, FileArgs(row.id))
 
 
-def on_annulled(tx: Change, paper_row: Row[Any]) -> None:
+def on_annulled(tx: Change, paper: OutgoingPaper) -> None:
     """Withdraw an annulled resolution's waiting correction.
 
     If the council has voted on it again since it was submitted, queue the job that updates it.
     """
-    paper = OutgoingPaper.from_row(paper_row)
     for row in list_resolutions(tx.connection, resolutions.c.paper == paper.id):
         withdraw_paper(tx, erratum_subject(paper.id), text("vi", "resolutions.erratum_needless"))
         if row.submitted_on != row.basis:

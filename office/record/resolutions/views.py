@@ -5,10 +5,8 @@ is `closed` if it rests on a closed sitting.
 """
 
 from functools import partial
-from typing import Any
 
 import msgspec
-from sqlalchemy import Row
 from starlette.responses import Response
 
 from db.engine import write
@@ -69,12 +67,11 @@ def submit_ready(request: PageRequest) -> Response:
     return request.redirect(list_path(context.held.number))
 
 
-def paper_page(request: PageRequest, paper_row: Row[Any]) -> str | None:
+def paper_page(request: PageRequest, paper: OutgoingPaper) -> str | None:
     """Return the page of a paper's resolution, or None if the user cannot open it.
 
     Not everybody who issues a closed sitting's resolution may, and a fallen one has no page.
     """
-    paper = OutgoingPaper.from_row(paper_row)
     with request.site.office.connect() as connection:
         rows = list_resolutions(connection, resolutions.c.paper == paper.id)
     may_read_closed = request.user.roles_in(paper.session) & CLOSED_RECORD_READERS

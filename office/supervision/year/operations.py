@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, select
 
 from hub.clock import localtime
 from hub.errors import UserError
@@ -244,9 +244,8 @@ def names_programme(title: str, year: int) -> bool:
     return bool(named) and not re.search("to trinh|bao cao|dieu chinh", words)
 
 
-def issued(tx: Change, row: Row[Any]) -> None:
+def issued(tx: Change, paper: OutgoingPaper) -> None:
     """Adopt the round of a programme for which this paper, or this resolution, was issued."""
-    paper = OutgoingPaper.from_row(row)
     subject = Subject.parse(paper.subject)
     if subject.kind == "programme" and (found := store.find_round(tx.connection, subject.key)):
         programme, number = found
@@ -268,16 +267,15 @@ def _adopt_by(tx: Change, programme: Programme, number: int, paper: OutgoingPape
     adopt(tx, programme, number, paper.notation, paper.day, paper)
 
 
-def annulled(tx: Change, row: Row[Any]) -> None:
+def annulled(tx: Change, paper: OutgoingPaper) -> None:
     """Take back each decision that this paper adopted."""
-    query = select(decisions).filter_by(outgoing=OutgoingPaper.from_row(row).id)
+    query = select(decisions).filter_by(outgoing=paper.id)
     for decision in fetch_all(tx.connection, ProgrammeDecision, query):
         take_back(tx, decision)
 
 
-def merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
+def merged(tx: Change, old: Unit, heir: Unit) -> dict[str, int]:
     """Hand a merged unit's proposals to its heir. An adopted programme keeps its body's name."""
-    old, heir = Unit.from_row(old_row), Unit.from_row(heir_row)
     lead = {"unit": heir.id, "overseer": heir.name}
     unopened = proposals.c.unit == old.id, proposals.c.supervision.is_(None)
     count = reassign_rows(tx, proposals, lead, *unopened)

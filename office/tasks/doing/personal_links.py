@@ -4,9 +4,7 @@ The link is a secret web address that opens the task without signing in. "My wor
 pages that delegates open with a card and PIN.
 """
 
-from typing import Any
-
-from sqlalchemy import Connection, Row
+from sqlalchemy import Connection
 
 from hub.auth.posts import DELEGATION_POSTS
 from hub.clock import localtime
@@ -24,13 +22,12 @@ from office.tasks.store import COUNTED, WORK, find_task, helpers_of
 from office.tasks.tables import Task, TaskHelper
 
 
-def mail_with_link(connection: Connection, row: Row[Any], has_pin: bool, now: int) -> bool:
+def mail_with_link(connection: Connection, notice: Notice, has_pin: bool, now: int) -> bool:
     """Queue a mail with a personal link in place of a notice, and return whether it is handled.
 
     Return False if the notice is not about a task, or if its reader has no mailbox or can open the
     task with a PIN. Otherwise return True, even if they may get no link and nothing is mailed.
     """
-    notice = Notice.from_row(row)
     task, person = parse_id(notice.link.removeprefix(f"{WORK}/")), notice.person
     box = get_mailbox(connection, person)
     if not task or box is None or (has_pin and has_my_work(connection, person, now)):

@@ -8,7 +8,7 @@ that was written elsewhere. A task's lead is the body (an agency or committee) t
 from datetime import date
 from typing import Any
 
-from sqlalchemy import Row, select
+from sqlalchemy import select
 
 from hub.clock import localtime
 from hub.errors import UserError
@@ -70,14 +70,13 @@ def _issued_columns(tx: Change, rung: str, day: date, notation: str) -> dict[str
     return {"day": day, "notation": notation, "wait_until": last}
 
 
-def issued(tx: Change, row: Row[Any]) -> None:
+def issued(tx: Change, paper: OutgoingPaper) -> None:
     """Date the step of an issued paper, and notify the lead.
 
     Refuse a paper that has become untrue.
 
     It has if the task is no longer failing, or has another lead. Papers of no step are ignored.
     """
-    paper = OutgoingPaper.from_row(row)
     if step := _find_step(tx, paper):
         assert paper.day is not None  # an issued paper is dated
         escalation = load_escalation_in(tx, step.task)
@@ -92,9 +91,8 @@ def issued(tx: Change, row: Row[Any]) -> None:
         note_shown_to_lead(tx, escalation.task, paper.id)
 
 
-def annulled(tx: Change, row: Row[Any]) -> None:
+def annulled(tx: Change, paper: OutgoingPaper) -> None:
     """Notify the lead that a step's paper is annulled, if it was told of that paper."""
-    paper = OutgoingPaper.from_row(row)
     step = _find_step(tx, paper)
     if step and step.day and (task := store.get_task(tx.connection, step.task)).body == step.body:
         key = "escalation.notice_annulled"

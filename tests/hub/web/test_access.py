@@ -17,6 +17,7 @@ from hub.web.access import ANYBODY, FILES
 from office.accounts.slice import SLICE as ACCOUNTS
 from tests.failures import expects_error
 from tests.hub.auth.hall import HA
+from tests.hub.web.guests import PEOPLE
 from tests.hub.web.guests import PAGES, PLAIN, ROUTES, TABLE, House, every_path, with_x
 from tests.office import access
 
@@ -27,7 +28,6 @@ SOMEBODY = tuple(role for role in Role if role is not Role.HUB)
 CREDENTIALS = {"/account/password", "/account/phone"}
 OWN = {"/account", "/account/session", "/account/others", "/sign-out"} | CREDENTIALS
 WATCH = {"/metrics", "/watch", "/watch/now"}
-MERGED = {"/office/desks", "/office/displays", "/office/people"}
 BOX = {"/box/x/ballots/x", "/box/x/envelopes/x"}
 MEETINGS = {"/meetings", "/meetings/x", "/call/x", "/call/x/link"}
 OF_THE_HUB: dict[Role, set[str]] = {
@@ -84,8 +84,6 @@ def same_rule() -> list[list[str]]:
 def _sees(response, path: str) -> bool:
     """A page behind the guard answers by itself: found, refused (400), or no such row (404)."""
     status = response.status_code
-    if status == 303 and path in MERGED:  # the guard would redirect to a sign-in instead
-        return response.headers["location"].startswith("/office/")
     if status == 404 and (path in BOX or "{" in TABLE.rule_for(path).path):
         return True
     assert status in (200, 303, 400, 403), (path, status)
@@ -105,7 +103,7 @@ def everybodys(path: str) -> bool:
 
 @cache
 def answers_get(path: str) -> bool:
-    if any(with_x(page.path) == path and not page.get for page in ACCOUNTS.pages):
+    if any(with_x(page.path) == path and not page.get for page in (*ACCOUNTS.pages, *PEOPLE)):
         return False
     found = [route.methods or set() for route in ROUTES if route.path_regex.match(path)]
     return found == [] or any("GET" in methods for methods in found)

@@ -103,7 +103,7 @@ def test_an_authority_is_trusted_after_its_fingerprint_and_removed_from_every_fi
     admin.send(AUTHORITIES, remove=first.fingerprint)
     admin.follow(admin.send(AUTHORITIES))
     assert trusted() == [second.fingerprint]
-    assert admin.open("/office/audit?view=admin").text.count(first.fingerprint) == 2
+    assert admin.open("/office/audit?action=changes").text.count(first.fingerprint) == 2
 
 
 def test_a_server_certificate_is_checked(tmp_path):

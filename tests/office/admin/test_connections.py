@@ -158,7 +158,10 @@ def test_a_test_uses_the_saved_secret_and_only_at_its_address(backoffice, monkey
     admin.open(EXCHANGE)
     admin.follow(admin.fill_in(EXCHANGE, exchange_url="https://b.test", exchange_token="new"))
     assert 'data-state="untested"' in admin.page
-    assert text("vi", "admin.connection_test_failed") in admin.open("/office/audit?view=admin").text
+    assert (
+        text("vi", "admin.connection_test_failed")
+        in admin.open("/office/audit?action=changes").text
+    )
 
 
 def test_a_lasting_failure_is_a_health_problem(backoffice):

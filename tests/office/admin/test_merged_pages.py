@@ -3,26 +3,16 @@
 from lxml import html
 
 from hub.auth.service import Door
-from hub.catalogue import text
 from tests.hub.auth.hall import ADMIN
-from tests.hub.web.guests import forms_of
 
 
 def test_former_tabs_are_found_by_name_and_address(backoffice):
     admin = backoffice.signed_in(ADMIN, Door.DESK)
     page = html.fromstring(admin.open("/office/admin/settings").text)
     assert len(page.xpath("//nav[@id='areas']/a[@class='entry tab']")) == 5
-    tokens = forms_of(admin.open("/office/admin/backups").text)["/office/admin/recovery"]
-    response = admin.browser.post(
-        "/office/admin/connections",
-        data=tokens | {"test": "mail"},
-        headers={"origin": admin.origin},
-    )
-    assert text("vi", "admin.connection_incomplete") in response.text
     for old, new in {
         "recovery": "/office/admin/backups#recovery",
         "connections?tested=mail": "/office/admin/settings?tested=mail#connections",
-        "log?before=9": "/office/audit?view=admin&before=9",
     }.items():
         assert admin.open(f"/office/admin/{old}").headers["location"] == new
     for name, path in {
@@ -34,6 +24,6 @@ def test_former_tabs_are_found_by_name_and_address(backoffice):
         "Mô hình": "admin/models",
         "Nhật ký quản trị": "audit",
         "Nhật ký truy cập": "audit",
-        "Thêm tài khoản cán bộ": "roster/staff",
+        "Thêm tài khoản cán bộ": "roster?add=staff",
     }.items():
         assert f'href="/office/{path}"' in admin.open(f"/office/search?q={name}").text, name

@@ -115,7 +115,9 @@ def test_a_secret_is_never_shown_and_follows_no_changed_server(backoffice):
         effective(backoffice, data_dir=backoffice.doors.settings.data_dir / "no-key").smtp_password
         == ""
     )
-    pages = [admin.open(path).text for path in ("/office/audit?view=admin", "/office/audit", MAIL)]
+    pages = [
+        admin.open(path).text for path in ("/office/audit?action=changes", "/office/audit", MAIL)
+    ]
     assert "other@example.test" in pages[0]
     assert "spaces-zq" not in "".join([*pages, *rows(backoffice).values()])
     admin.follow(admin.fill_in(MAIL, smtp_host=""))

@@ -76,12 +76,6 @@ def test_impossible_times_are_refused(backoffice) -> None:
         assert backoffice.clerk.open(f"{PATH}?day={day}").status_code == 200
 
 
-def test_the_old_pages_lead_to_the_same_days(backoffice) -> None:
-    for old in ("council", "week"):
-        response = backoffice.clerk.open(f"{PATH}/{old}?day=2090-01-02&body=Ban")
-        assert response.headers["location"] == f"{PATH}?day=2090-01-02&body=Ban&show=all"
-
-
 def test_two_editors_of_a_line_keep_each_others_people(backoffice) -> None:
     backoffice.committee(*(people := (CLERK, HA)))
     submit(backoffice, NEW, title="Giao ban", day="3/1/2090", people=[people[0]])

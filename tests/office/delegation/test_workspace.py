@@ -158,7 +158,9 @@ def test_a_petition_goes_straight_to_the_ministry_and_is_never_the_councils(hous
     clerk = house.clerk
     clerk.open(path := "/office/petitions/sending/new/transfer/1")
     clerk.fill_in(path)
-    words = words_of(clerk.open("/office/petitions/sending/1/file/docx"))
+    words = words_of(
+        clerk.browser.get("/office/papers/petitions/1/file?as=docx", follow_redirects=True)
+    )
     assert words.startswith("ĐOÀN ĐẠI BIỂU QUỐC HỘI TỈNH NGHỆ AN")
     assert "Kính gửi: Bộ Y tế" in words
     assert "60 ngày" in words

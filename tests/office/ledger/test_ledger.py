@@ -127,7 +127,7 @@ def test_what_the_voters_deny_comes_first_and_is_given_back(backoffice):
 
 
 def a_member_reads_and_cannot_act(member, bridge):
-    member.follow(member.open(f"{LEDGER}?view=list&from={SIZE}"))
+    member.open(f"{LEDGER}?view=list&page=2")
     assert "21–21 trong 21" in member.text()
     member.open(f"{LEDGER}?field=Thủy lợi&order=newest")
     assert "20 việc xong thật" in member.text()

@@ -54,7 +54,7 @@ def test_title_and_recipients_are_edited_and_the_rest_follows_the_record(backoff
     assert "Lời mới" in read_pdf(clerk.open(f"{PATH}/file").content)
 
 
-def test_the_released_form_with_only_a_text_is_saved(backoffice, record):
+def test_fields_that_a_form_did_not_send_keep_their_values(backoffice, record):
     clerk = backoffice.clerk
     sent = forms_of(clerk.open(f"{PATH}/text").text)[f"{PATH}/text"]
     sent = {

@@ -165,16 +165,9 @@ def test_a_typed_number_keeps_the_words_of_its_day(shop):
     assert "Cả trạm y tế" in said(clerk, NOTICE)
 
 
-def test_the_released_addresses_still_work(shop):
+def test_the_address_that_a_release_stored_leads_to_the_paper(shop):
     clerk, former = shop.house.clerk, f"{ONE}/papers/report"
     assert clerk.follow(clerk.open(former)) == f"{PAPERS}:report"
-    clerk.open(f"{PAPERS}:report/text")
-    clerk.page = clerk.page.replace(f"{PAPERS}:report", former)
-    clerk.follow(clerk.fill_in(f"{former}/text", text="Còn thiếu thuốc."))
-    clerk.page = clerk.page.replace(f"{PAPERS}:report", former)
-    assert clerk.fill_in(f"{former}/submit").is_redirect
-    assert "Còn thiếu thuốc" in read_pdf(clerk.open(f"{former}/file").content)
-    assert shop.house.rows(outgoing, "subject", "series")[1] == ("supervision:1:report", "report")
     for key in ("1:minutes", "01:report", "2:report"):
         assert clerk.open(f"/office/papers/supervision/{key}").status_code == 404
 

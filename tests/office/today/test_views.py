@@ -29,7 +29,7 @@ def test_open_steps_are_due_before_the_opening_and_go_when_done(office: Secretar
     sittings = tuple(Sitting(id=id, title=id, starts=day, ends=day) for id in ("B1", "B2"))
     office.opens(plan(session=Session(name="Kỳ họp", starts=day, ends=day), sittings=sittings))
     clerk, technician = office.visitor("C1"), office.visitor("T1")
-    assert (gold(clerk), gold(technician)) == (f"{ONE}/seats", "/office/displays")
+    assert (gold(clerk), gold(technician)) == (f"{ONE}/seats", "/office/devices#displays")
     assert "Enter the venue" not in technician.text()
     assert re.search("[89] days to go.*Most urgent.*Enter the venue.*sitting: B2", clerk.text())
     assert "/office" not in clerk.browser.get("/office/counts").json()  # nothing is due yet

@@ -7,7 +7,6 @@ from lxml import html
 from PIL import Image, PngImagePlugin
 
 from office.kit.council.profile import LOOK_PAGE as PATH
-from office.publishing.look.views import STATEMENT
 from tests.office.forms import filled
 
 
@@ -37,9 +36,6 @@ def test_names_address_and_statement_are_shown_as_typed(public, backoffice) -> N
 def test_the_portal_names_who_is_responsible_and_carries_dublin_core(public, backoffice) -> None:
     clerk, citizen = backoffice.clerk, public.guest()
     save(clerk, PATH, name='HĐND "xã"', responsible="Bà <Thu>", data_protection="Phòng Hành chính")
-    clerk.open(PATH)
-    older_form = {"responsible": None, "data_protection": None}
-    clerk.follow(clerk.fill_in(PATH, phone="1022", **older_form))
     assert "Bà <Thu>" in found(citizen, "/", "//footer//span/text()")
     assert "Phòng Hành chính" in found(citizen, "/privacy", "//main//span/text()")
     tags = found(citizen, "/resolutions", "//meta[starts-with(@name, 'DC.')]")
@@ -86,29 +82,6 @@ def test_a_commune_has_a_shorter_menu_and_loses_no_page(public, backoffice) -> N
     save(clerk, PATH, name="HĐND xã Ưu Lộc", size="commune")
     assert len(found(citizen, "/", "//header//nav//a")) == 4 < len(menu)
     assert set(menu) < set(found(citizen, "/", "//footer//a/@href"))
-
-
-def test_the_released_forms_each_save_their_own_half(backoffice):
-    clerk = backoffice.clerk
-    save(clerk, PATH, name="HĐND xã Một", works="Đọc bằng giọng nói")
-    statement = ("works", "lacks", "help", "tested_on", "tested_by")
-    clerk.follow(clerk.fill_in(PATH, name="HĐND xã Hai", **dict.fromkeys(statement)))
-    fields = filled(clerk.page, PATH)
-    old_form = {
-        name: value
-        for name, value in fields.items()
-        if name.removeprefix("was:") in ("token", "ask", *statement)
-    }
-    headers = {"origin": clerk.origin}
-    clerk.follow(
-        clerk.browser.post(STATEMENT, data=old_form | {"help": "Gọi 1022"}, headers=headers)
-    )
-    saved = filled(clerk.page, PATH)
-    assert [saved[name].strip() for name in ("name", "works", "help")] == [
-        "HĐND xã Hai",
-        "Đọc bằng giọng nói",
-        "Gọi 1022",
-    ]
 
 
 @pytest.mark.both_databases

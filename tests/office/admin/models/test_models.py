@@ -67,7 +67,7 @@ def test_download_export_remove_and_upload(backoffice, admin, server, work):
     upload(admin, "Mô hình.ZIP", carried)
     work()
     assert installed(backoffice) == folder
-    log = admin.open("/office/audit?view=admin").text
+    log = admin.open("/office/audit?action=changes").text
     assert all(subject in log for subject in ("tests/tiny", folder.name, "Mô hình.ZIP"))
 
 

@@ -78,9 +78,8 @@ def signed_once(street, code: str) -> None:
     assert clerk.fill_in(f"{page}/submit", signer="").status_code == 400
     signer = re.search(r'<option value="([^"]+)', clerk.open(page).text)
     sent |= {"signer": signer[1] if signer else "Hoàng Đức Thịnh"}
-    del sent["seen"]  # as the released form had it
     for _ in range(2):
-        answer = clerk.browser.post(f"{PATH}/1/submit", data=sent, headers={"origin": clerk.origin})
+        answer = clerk.browser.post(f"{page}/submit", data=sent, headers={"origin": clerk.origin})
         assert answer.is_redirect
     assert street.house.rows(outgoing, "state", "link") == [("signing", page)]
     assert f"{page}/submit" not in clerk.open(page).text

@@ -40,9 +40,9 @@ def test_comments_are_collected_summed_up_and_locked(house) -> None:
     member.follow(member.fill_in(BILL, article="3a", text="Bổ sung định nghĩa"))
     assert clerk.fill_in(f"{REPORT}/submit", signer="QH02").status_code == 400
     sent = forms_of(clerk.open(REPORT).text)[f"{REPORT}/submit"] | {"signer": "QH02"}
-    released = clerk.browser.post(f"{BILL}/submit", data=sent, headers={"origin": clerk.origin})
-    assert released.is_redirect
-    words = words_of(clerk.open(f"{BILL}/report?as=docx"))
+    submitted = clerk.browser.post(f"{REPORT}/submit", data=sent, headers={"origin": clerk.origin})
+    assert submitted.is_redirect
+    words = words_of(clerk.open(f"{REPORT}/file?as=docx"))
     assert "2. Về Điều 3a - Bổ sung định nghĩa (Tôn Thất Bảo Lân). 3. Về Điều 12" in words
     assert "tái định cư (Kăn Thị Hồng Nhạn; Hội Luật gia)." in words
     assert "KT. TRƯỞNG ĐOÀN" in words

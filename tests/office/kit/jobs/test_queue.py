@@ -88,16 +88,16 @@ def test_a_job_claimed_while_its_worker_stops_is_handed_back(q, monkeypatch):
 def test_four_workers_run_each_committed_job_once(office_db, monkeypatch):
     monkeypatch.setattr(queue, "MAX_WAITING", 30)
     ran = []
-    kind = JobKind("test", lambda job: ran.append(job.args["n"]))
+    kind = JobKind("test", lambda job: ran.append(job.args.session), args=SessionArgs)
     with office_db.connect() as rolled_back:
-        enqueue(rolled_back, kind, {"n": -1})
+        enqueue(rolled_back, kind, SessionArgs(-1))
     with write(office_db) as connection:
         enqueue(connection, JobKind("of a newer version", print))
-        enqueue(connection, kind, {"n": -2}, at=queue.queue_time(connection) + 3600 * SECOND)
+        enqueue(connection, kind, SessionArgs(-2), at=queue.queue_time(connection) + 3600 * SECOND)
         for n in range(29):
-            enqueue(connection, kind, {"n": n})
+            enqueue(connection, kind, SessionArgs(n))
         with pytest.raises(UserError, match="queue_full"):
-            enqueue(connection, kind)
+            enqueue(connection, kind, SessionArgs(29))
     with ThreadPoolExecutor(4) as pool:
         list(pool.map(lambda _: Worker(office_db, Settings(), [kind]).run_due(), range(4)))
     assert sorted(ran) == list(range(29))
@@ -205,7 +205,7 @@ def run_all(office, kind):
 
 @pytest.mark.both_databases
 @pytest.mark.parametrize("workspace", [COUNCIL_WORK, DELEGATION_WORK])
-@pytest.mark.parametrize(("record", "args"), [(Scans, SCANS), (None, {"workspace": "mine"})])
+@pytest.mark.parametrize(("record", "args"), [(Scans, SCANS), (None, None)])
 def test_a_job_gets_back_what_was_queued_in_its_workspace(office_db, workspace, record, args):
     seen = []
     kind = JobKind("test", lambda job: seen.append((job.args, current_workspace())), args=record)

@@ -53,7 +53,7 @@ def vote_and_declare(page, bodies):
     yield "result"
     press(page, ".gold")
     yield "resolution"
-    page.goto("/office/opinions")
+    page.goto("/office/decisions")
     press(page, ".gold")
     press(page, ".views a[href$='opinions/new']")
     yield "opinion-form"

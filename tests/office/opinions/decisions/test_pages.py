@@ -188,7 +188,7 @@ def test_a_commune_finds_it_and_a_head_starts_it_with_a_pin(bodies):
     clerk, head = bodies.clerk, bodies.phone(LAN)
     assert "Chủ tịch HĐND cấp xã" in said(clerk, NEW)
     save_profile(clerk)
-    assert clerk.open("/office/opinions").status_code == 404
+    assert clerk.open(POLL).status_code == 404
     assert POLL not in clerk.open(NEW).text
     assert "Chủ tịch HĐND cấp xã" not in said(clerk, NEW)
     for query in ("xin ý kiến bằng văn bản", "biểu quyết bằng văn bản"):
@@ -227,7 +227,6 @@ def test_votes_and_opinion_forms_share_one_list_and_one_start(bodies):
     bodies.draft(question="Việc muộn", day=bodies.day(6))
     bodies.draft(new=POLL, question="Họp ngày nào?", day=bodies.day(4))
 
-    assert clerk.open("/office/opinions").headers["location"] == "/office/decisions"
     shown = said(clerk, "/office/decisions")
     assert shown.index("Việc muộn") < shown.index("Họp ngày nào?") < shown.index("Việc sớm")
     assert 'href="/office/opinions/1"' in clerk.page

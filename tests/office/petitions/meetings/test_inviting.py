@@ -11,7 +11,10 @@ from office.kit.changes import change
 from office.kit.jobs.worker import Worker
 from office.outgoing import operations
 from office.outgoing.series import next_number
+from office.outgoing.store import find_paper
+from office.paperwork.drafts import paper_path
 from office.petitions.meetings.inviting import LETTERS
+from office.petitions.meetings.papers import subject_of
 from tests.days import day_ahead
 from tests.office.members.council import (
     BY,
@@ -31,6 +34,17 @@ def event(mail):
     found = invitation_in(mail)
     assert found["METHOD"] == ("CANCEL" if found["STATUS"] == "CANCELLED" else "REQUEST")
     return found["UID"], int(found["SEQUENCE"]), found["DTSTART"][-5:], found["STATUS"]
+
+
+def issue_invitation(office, clerk, edition):
+    """Submit the invitation, number it as signed in ink, and file its PDF as the scan."""
+    clerk.open(path := paper_path(subject_of(1)))
+    typed = {} if '<select id="signer"' in clerk.page else {"signer": "Lê An"}
+    assert clerk.fill_in(f"{path}/submit", **typed).is_redirect
+    with office.tables() as tables, change(tables, BY, now := office.hub.clock.now()) as tx:
+        number = next_number(tx.connection, "invitation", localtime(now).date())
+        operations.number_on_paper(tx, edition, number)
+        operations.issue_scan(tx, edition, find_paper(tx.connection, edition).pdf)
 
 
 @pytest.fixture
@@ -61,11 +75,7 @@ def act(office, postbox, clerk):
         add_communes(tables)
         give_addresses(tables, "A1")
         plan(clerk, day=day_ahead(3), venue="Nhà văn hóa thôn 3")
-        press("register", "register")
-        with change(tables, BY, now := office.hub.clock.now()) as tx:
-            operations.issue(
-                tx, 1, next_number(tx.connection, "invitation", localtime(now).date()), None
-            )
+        issue_invitation(office, clerk, 1)
         yield press
 
 
@@ -91,12 +101,10 @@ def test_the_group_is_invited_once_and_told_of_each_change(office, postbox, cler
     assert not postbox.take()
 
 
-def test_an_annulled_number_leaves_the_invitation(clerk, act):
+def test_an_annulled_number_leaves_the_invitation(office, clerk, act):
     clerk.open("/office/outgoing/1/annul")
     clerk.fill_in("/office/outgoing/1/annul", reason="Nhầm")
     copy = " ".join(read_pdf(clerk.open(f"{ONE}/files/giay-moi.pdf").content).split())
     assert copy.count("01/GM-HĐND") == copy.count("thay thế Giấy mời số 01/GM-HĐND") == 1
-    act("register")
-    clerk.follow(clerk.open("/office/outgoing/2"))
-    clerk.send("/office/outgoing/2/do/number")
+    issue_invitation(office, clerk, 2)
     assert "02/GM-HĐND" in clerk.open(ONE).text

@@ -161,13 +161,8 @@ def test_the_next_report_on_a_round_starts_from_the_issued_one(province):
 
 
 @pytest.mark.slow
-def test_the_form_and_the_job_of_release_0_3_still_work(province):
-    house, clerk = province.house, province.house.clerk
-    editor = clerk.follow(clerk.open(wording := f"{REPORT}/wording?{QUERY}")).partition("?")[0]
-    clerk.page = clerk.page.replace(f'action="{editor}"', f'action="{wording}"')
-    clerk.page = clerk.page.replace('name="text"', 'name="opening"')
-    clerk.follow(clerk.fill_in(wording, opening="Lời mở cũ."))
-    assert "Lời mở cũ. Số liệu tính đến" in clerk.text()
+def test_a_job_that_release_0_3_queued_asks_to_submit_again(province):
+    house = province.house
     with province.change() as tx:
         args = {"paper": {"round": ROUND, "council": "", "seen": "old", "now": 1}, "mark": ""}
         enqueue(tx.connection, JobKind("report.submitting", print), args, owner=CLERK)

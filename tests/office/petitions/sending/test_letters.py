@@ -15,6 +15,7 @@ from office.kit.notices.tables import notice
 from office.kit.rights.tables import deputy
 from office.kit.rights.tables import post as posts
 from office.outgoing.tables import outgoing, signers
+from office.paperwork.drafts import paper_path
 from office.petitions.answering.links import LINKS
 from office.petitions.answering.tables import links
 from office.petitions.sending.batches import PATH
@@ -31,7 +32,10 @@ WORDING = f"{PATH}/wording"
 
 
 def words_of(desk, paper: int) -> str:
-    document = docx.Document(io.BytesIO(desk.clerk.open(f"{PATH}/{paper}/file/docx").content))
+    page = paper_path(dict(desk.house.rows(outgoing, "id", "subject"))[paper])
+    document = docx.Document(
+        io.BytesIO(desk.clerk.browser.get(f"{page}/file?as=docx", follow_redirects=True).content)
+    )
     return " ".join(document.element.body.xpath(".//w:t/text()"))
 
 
@@ -196,7 +200,7 @@ def test_a_text_that_was_edited_for_other_petitions_is_not_submitted_unread(desk
 
 
 @pytest.mark.slow
-def test_the_office_names_the_signer_and_the_job_and_form_of_release_0_3_work(desk) -> None:
+def test_the_office_names_the_signer_and_the_job_of_release_0_3_works(desk) -> None:
     clerk, first = desk.clerk, desk.add("Thiếu bác sĩ.")
     clerk.open(WORDING)
     clerk.fill_in(WORDING, signer="Lê An", capacity="TL. CHỦ TỊCH")
@@ -207,8 +211,7 @@ def test_the_office_names_the_signer_and_the_job_and_form_of_release_0_3_work(de
         enqueue(tx.connection, released, args, owner=CLERK)
     desk.house.work()
     clerk.open(page := "/office/papers/petitions/1")
-    form = filled(clerk.page, f"{page}/take-back") | {"act": "withdraw", "seen": ""}
-    clerk.browser.post(f"{PATH}/1?withdraw", data=form, headers={"origin": clerk.origin})
+    clerk.fill_in(f"{page}/take-back")
     submit_paper(desk.house, "petitions:1")
     assert desk.house.rows(outgoing, "state") == [("returned",), ("signing",)]
     desk.submit(desk.add("Sửa cầu.", ROADS))

@@ -95,7 +95,7 @@ def test_without_a_model_speeches_are_typed(office: Secretariat) -> None:
     first, second = written(office)
     office.hub.start()
     clerk, save = office.visitor("C1"), f"{PAGE}/{second}/save"
-    clerk.follow(clerk.open(PAGE))
+    clerk.open("/office/sessions/1/recordings")
     assert "No speech model is installed. Ask an administrator" in clerk.page
     assert "/office/admin/models" not in clerk.page
     clerk.open(f"{PAGE}/{second}")
@@ -135,7 +135,7 @@ def test_an_administrator_is_led_to_the_models(office: Secretariat) -> None:
     roles = (Role.CLERK, Role.ADMINISTRATOR)
     staff = tuple(replace(one, roles=roles) if one.id == ADMIN else one for one in people())
     administrator = office.opens(plan(people=staff)).visitor(ADMIN)
-    administrator.follow(administrator.open(PAGE))
+    administrator.open("/office/sessions/1/recordings")
     assert 'href="/office/admin/models">Open the models page' in administrator.page
     assert "Ask an administrator" not in administrator.page
 

@@ -44,13 +44,12 @@ def clerk(office):
 
 def test_a_planned_session_takes_the_roster_of_its_day_and_follows_its_changes(office, clerk):
     assert by_hand(clerk, "01/01/2020").status_code == 400
-    path = clerk.follow(by_hand(clerk, "09/07/2077"))
+    clerk.follow(by_hand(clerk, "09/07/2077"))
     before = office.meeting(2)
     assert [one.seat for one in voters(before).values()] == ["CT1", "A01", "A02", "A03", "TK1"]
     assert (before.rooms["hall"].presiding, before.session.term) == ("DB001", "X (2021-2026)")
     import_list(clerk, SECOND, "2077-07-09")
     wait_until(lambda: "DB006" in office.meeting(2).people, PATIENCE)
-    assert clerk.follow(clerk.open(f"{path}/roster")) == f"{path}/people"
     after = voters(office.meeting(2))
     assert {id: one.seat for id, one in after.items()} == {
         "DB001": "CT1",

@@ -56,11 +56,10 @@ def test_it_begins_with_the_figures_of_this_moment_and_the_council_s_rules(
 
 
 @pytest.mark.slow
-def test_whoever_presides_is_led_to_the_session_at_hand(office: Secretariat) -> None:
+def test_whoever_presides_tries_a_vote_of_the_open_session(office: Secretariat) -> None:
     chair = office.opens().visitor(CHAIR)
-    for old in ("/office/what-if", f"{ONE}/what-if"):
-        assert chair.follow(chair.open(f"{old}?{urlencode(VOTE)}")).startswith(PAGE)
-        assert "71,76" in chair.text()
+    chair.open(f"{PAGE}?{urlencode(VOTE | {'votes': 1})}")
+    assert "71,76" in chair.text()
 
 
 def test_delegates_tablet_gives_no_such_page(office: Secretariat) -> None:
@@ -72,5 +71,5 @@ def test_delegates_tablet_gives_no_such_page(office: Secretariat) -> None:
 def test_without_a_session_the_law_is_tried(office: Secretariat) -> None:
     office.hub.start()
     admin = office.visitor("admin")
-    admin.follow(admin.open("/office/what-if"))
+    admin.open("/office/bodies/council?votes=1")
     assert "57/85" in admin.text()

@@ -236,8 +236,6 @@ def test_old_addresses_lead_to_the_library_with_modules_off(library):
     with library.change() as tx:
         profile.save(tx, modules_off="tasks supervision")
     for old, new in (
-        (f"{LIFE}?page=1", "?page=2"),
-        ("/office/resolutions?from=50", "?page=2"),
         ("/office/resolutions/1?day=2026-01-01", "/1?day=2026-01-01"),
         (f"{LIFE}/1", "/1"),
     ):

@@ -11,12 +11,11 @@ from sqlalchemy import select
 from hub.errors import UserError
 from nghitruong.demo.office.tasks_escalation import add_demo_steps
 from office.deadlines.calculator import Deadlines
-from office.kit.fingerprints import fingerprint_of
 from office.kit.rights.bodies import Body
 from office.kit.tables.cells import format_value
 from office.outgoing import operations as papers
 from office.outgoing.series import next_number
-from office.outgoing.tables import outgoing, signers
+from office.outgoing.tables import outgoing
 from office.paperwork.tables import texts
 from office.tasks import operations, store
 from office.tasks.doing.links import LINKS
@@ -29,7 +28,6 @@ from office.tasks.escalation.tables import explanations, steps
 from office.tasks.giving.secrecy import forget
 from office.tasks.tables import tasks
 from tests.hub.auth.hall import CLERK, SON
-from tests.office.forms import filled
 from tests.office.secretariat import read_pdf
 from tests.office.tasks.workshop import DAY
 
@@ -154,37 +152,6 @@ def test_the_letters_of_a_task_that_becomes_a_state_secret_are_withheld(shop):
     assert shop.house.rows(texts, "subject") == []
     assert "bác sĩ" not in clerk.open(page).text
     assert clerk.open(f"{page}/file").status_code == 400
-
-
-@pytest.mark.slow
-def test_the_released_form_submits_to_the_signer_of_the_templates(shop):
-    task, clerk = late(shop), shop.house.clerk
-    clerk.open(wording := f"{LIST}/wording")
-    clerk.fill_in(wording, signer="Lê Thị Hà", capacity="TL. CHỦ TỊCH\nCHÁNH VĂN PHÒNG")
-    seen = fingerprint_of(
-        [str(value) for value in shop.read(task, "body", "title", "due", "status")]
-    )
-    form = {"token": filled(clerk.open(wording).text, wording)["token"], "to": "Giám đốc Sở Y tế"}
-
-    def post(**fields):
-        data, headers = form | {"text": "Đề nghị báo cáo."} | fields, {"origin": clerk.origin}
-        assert clerk.browser.post(
-            f"{path_of(task)}/steps/urge", data=data, headers=headers
-        ).is_redirect
-        return shop.house.rows(outgoing, "recipients")
-
-    assert post(seen="stale") == post(seen=seen, preview="yes") == []
-    assert post(seen=seen) == post(seen=seen) == [(["Giám đốc Sở Y tế", "Sở Y tế", "Lưu: VT"],)]
-    assert shop.house.rows(signers, "name", "capacity") == [
-        ("Lê Thị Hà", "TL. CHỦ TỊCH\nCHÁNH VĂN PHÒNG")
-    ]
-    clerk.open(wording)
-    assert clerk.browser.post(
-        f"{path_of(task)}/papers/1", data=form, headers={"origin": clerk.origin}
-    ).is_redirect
-    assert shop.house.rows(outgoing, "state") == [("returned",)]
-    draft_of(clerk, task, "urge")
-    assert "Đề nghị báo cáo." in clerk.text()
 
 
 @pytest.mark.slow

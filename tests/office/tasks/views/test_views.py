@@ -16,6 +16,7 @@ from office.tasks import extensions, operations, store
 from office.tasks.links import body_link, list_link
 from office.tasks.rules import Status
 from office.tasks.views.calendar import monday_of
+from office.tasks.views.slice import BY_BODY
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.tasks.workshop import DAY, SAID
@@ -116,7 +117,7 @@ def test_every_figure_of_the_board_and_of_a_body_opens_that_many_tasks(eight):
     assert 'key gold" href="/office/tasks/2">Xem báo cáo' in clerk.page
     assert "Cơ quan chủ trì: Sở Y tế" in clerk.text()
     assert 'id="bodies"' not in clerk.page
-    clerk.follow(clerk.open("/office/tasks/bodies"))
+    clerk.open(BY_BODY)
     assert re.search(r"Sở Y tế 5 3 1 0 1 / 3 \(33\s%\) Phòng Công tác", clerk.text())
     assert listed(clerk, body_link("Sở Y tế")) == [1, 2, 8, 4, 5]
     figures += re.findall(r'href="(/office/tasks\?[^"]+)">(\d+)<', clerk.page)
