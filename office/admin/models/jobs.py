@@ -7,7 +7,8 @@ from db.engine import write
 from hub.errors import UserError
 from hub.meeting.base import SECOND
 from office.admin.models import install
-from office.kit.files.tables import uploads
+from office.kit.database.records import fetch_first
+from office.kit.files.tables import StoredUpload, uploads
 from office.kit.files.upload_jobs import delete_parts, open_upload
 from office.kit.jobs import Job, JobKind, Outcome, Retry
 from office.kit.jobs.args import UploadArgs
@@ -37,7 +38,9 @@ def download(job: Job[DownloadArgs]) -> Outcome:
 def receive(job: Job[UploadArgs]) -> Outcome | None:
     """Add an uploaded file to its model, and delete the upload's parts."""
     with job.office.connect() as connection:
-        upload = connection.execute(select(uploads).filter_by(id=job.args.upload)).first()
+        upload = fetch_first(
+            connection, StoredUpload, select(uploads).filter_by(id=job.args.upload)
+        )
     if upload is None:
         raise UserError("files.upload_gone")
     if not upload.parts:  # an earlier attempt took the file but died before reporting success

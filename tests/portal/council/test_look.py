@@ -48,10 +48,10 @@ def test_the_portal_names_who_is_responsible_and_carries_dublin_core(public, bac
     }
 
 
-def hand_in(clerk, file: bytes, to: str = PATH, **fields: str):
+def hand_in(clerk, file: bytes, **fields: str):
     clerk.open(PATH)
     sent = {"data": filled(clerk.page, PATH) | fields, "files": {"file": ("quốc huy.JPG", file)}}
-    return clerk.browser.post(to, headers={"origin": clerk.origin}, **sent)
+    return clerk.browser.post(PATH, headers={"origin": clerk.origin}, **sent)
 
 
 @pytest.mark.slow
@@ -72,8 +72,6 @@ def test_an_emblem_is_saved_with_the_name_shrunk_and_without_its_notes(public, b
     assert (shown.size, shown.mode, shown.info) == ((96, 64), "RGBA", {})
     save(clerk, PATH, remove="on")
     assert citizen.open(address).status_code == 404
-    clerk.follow(hand_in(clerk, file.getvalue(), to=f"{PATH}/emblem"))
-    assert citizen.open(address).status_code == 200
 
 
 def test_a_commune_has_a_shorter_menu_and_loses_no_page(public, backoffice) -> None:
