@@ -17,8 +17,7 @@ from hub.web.access import ANYBODY, FILES
 from office.accounts.slice import SLICE as ACCOUNTS
 from tests.failures import expects_error
 from tests.hub.auth.hall import HA
-from tests.hub.web.guests import PEOPLE
-from tests.hub.web.guests import PAGES, PLAIN, ROUTES, TABLE, House, every_path, with_x
+from tests.hub.web.guests import PAGES, PEOPLE, PLAIN, ROUTES, TABLE, House, every_path, with_x
 from tests.office import access
 
 pytestmark = pytest.mark.no_cover  # slow when traced, and other tests pass the same lines
