@@ -178,11 +178,10 @@ def lines_of(
     if any(paper.kind == LETTER for paper in papers):
         for id in statuses.keys() & set(connection.scalars(NEEDLESS_ERRATA)):
             statuses[id].needless = text(language, "outgoing.erratum_needless")
-    copies = {id: [PaperRecipient.from_row(row) for row in recipients[id]] for id in recipients}
     return [
         _withheld_line(paper, language)
         if paper.id in withheld
-        else _line(paper, copies[paper.id], statuses[paper.id], language)
+        else _line(paper, recipients[paper.id], statuses[paper.id], language)
         for paper in papers
     ]
 
