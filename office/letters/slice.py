@@ -1,9 +1,8 @@
 """Registers the pages of citizens' letters."""
 
 from collections.abc import Iterator
-from typing import Any
 
-from sqlalchemy import Connection, Row
+from sqlalchemy import Connection
 
 from hub.auth.posts import DELEGATION_POSTS
 from hub.catalogue import text
@@ -11,7 +10,6 @@ from office.kit.changes import Change
 from office.kit.holdings import Departure, Held, Holding
 from office.kit.rights.tables import Unit
 from office.kit.search.sources import OwnSearch, TableSearch
-from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 from office.kit.unit_merge import select_rows
 from office.letters import (
@@ -56,12 +54,11 @@ FIGURES = f"{PATH}?show=figures"
 UNSETTLED = letters.c.state.in_((State.MONITORING, State.ANSWERED))
 
 
-def merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
+def merged(tx: Change, old: Unit, heir: Unit) -> dict[str, int]:
     """When an authority is merged into another, reassign its unsettled letters to that one.
 
     Return their count under the catalogue key that reports it.
     """
-    old, heir = Unit.from_row(old_row), Unit.from_row(heir_row)
     rows = select_rows(tx, letters, letters.c.body == old.name, UNSETTLED)
     for letter in map(Letter.from_row, rows):
         store.amend(tx, letter.id, body=heir.name)
@@ -96,7 +93,6 @@ SLICE = Slice(
         Page(PATH, READERS, lists.list_page, lists.save_view),
         lists.EXPORTER.page,
         *IMPORTER.pages,
-        Page(f"{PATH}/figures", READERS, redirect_to(FIGURES)),
         Page(f"{PATH}/new", KEEPERS, entry_views.new, entry_views.new),
         Page(ONE, READERS, detail_views.page),
         Page(f"{ONE}/edit", KEEPERS, entry_views.edit, entry_views.edit),

@@ -1,9 +1,6 @@
 """Registers the programme of supervision and the pages of each."""
 
-from functools import partial
-from typing import Any
-
-from sqlalchemy import Row, select
+from sqlalchemy import select
 
 from hub.web.access import ANYBODY
 from office.kit.changes import Change
@@ -13,7 +10,6 @@ from office.kit.rights.groups import LEADERS, OFFICE
 from office.kit.rights.tables import Unit
 from office.kit.slice import Area, Entry, Page, Slice
 from office.kit.unit_merge import belongs_to_body, reassign_rows, select_rows
-from office.paperwork.moved import moved
 from office.supervision import (
     actions,
     amending,
@@ -39,14 +35,12 @@ ONE = f"{PATH}/{{id}}"
 PAPER = f"{ONE}/papers/{{kind}}"
 LINKED_NOTICE = f"{LINKS.keys.path}/{{key}}/notice"
 SHOWN = ("supervision", "field_visit", "task")  # how the names of their tables begin
-former = partial(moved, subject_of=paper_views.subject_of)
 
 IS_OPEN = supervisions.c.closed_on.is_(None)
 
 
-def merged(tx: Change, old_row: Row[Any], heir_row: Row[Any]) -> dict[str, int]:
+def merged(tx: Change, old: Unit, heir: Unit) -> dict[str, int]:
     """Put a merged unit's heir in its place in all open supervisions, and return their count."""
-    old, heir = Unit.from_row(old_row), Unit.from_row(heir_row)
     overseer = {"unit": heir.id, "overseer": heir.name}
     led = reassign_rows(tx, supervisions, overseer, supervisions.c.unit == old.id, IS_OPEN)
     lasting = bodies.c.supervision.in_(select(supervisions.c.id).where(IS_OPEN))
@@ -77,12 +71,8 @@ SLICE = Slice(
         Page(f"{ONE}/remind", KEEPERS, post=actions.remind),
         Page(f"{ONE}/replies", KEEPERS, post=replies.ask, fields=delegation.FIELDS),
         Page(f"{ONE}/undo", KEEPERS, post=actions.undo),
-        Page(PAPER, READERS, former("")),
-        Page(f"{PAPER}/file", READERS, former("file")),
-        Page(f"{PAPER}/submit", KEEPERS, post=former("submit")),
-        Page(f"{PAPER}/take-back", KEEPERS, post=former("take-back")),
-        Page(f"{PAPER}/text", KEEPERS, former("text"), former("text"), file=True),
-        Page(f"{PAPER}/word", KEEPERS, post=former("word"), file=True),
+        # Papers in the outgoing register store this address.
+        Page(PAPER, READERS, paper_views.redirect_to_paper),
         Page(f"{PAPER}/issued", KEEPERS, paper_views.record, paper_views.record),
         Page(f"{PAPER}/unrecord", KEEPERS, paper_views.unrecord, paper_views.unrecord),
         *work_pages("/notice", paper_views.notice_of_task),
