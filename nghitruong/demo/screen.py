@@ -8,7 +8,6 @@ from collections.abc import Callable
 from types import TracebackType
 from typing import Any, Self
 from urllib.parse import urlsplit
-from urllib.request import HTTPSHandler, ProxyHandler, Request, build_opener
 
 import msgspec
 from websockets.asyncio.client import ClientConnection, connect
@@ -129,18 +128,26 @@ class SocketScreen:
         return payload
 
     async def fetch(self, path: str) -> Any:
-        """Return the JSON at a path of the same hub, asked with the same cookies."""
+        """Return the JSON at a path of the same hub, asked with the same cookies.
+
+        Raise ConnectionError if the hub is away or refuses.
+        """
+        import httpx2  # slow to import
+
         at = urlsplit(self._url)
-        asked = Request(
-            f"{at.scheme.replace('ws', 'http')}://{at.netloc}{path}", None, self._headers
-        )
-
-        def read() -> Any:
-            direct = build_opener(ProxyHandler({}), HTTPSHandler(context=self._wire.get("ssl")))
-            with direct.open(asked, timeout=OPEN_SECONDS) as answer:
-                return json.load(answer)
-
-        return await asyncio.to_thread(read)
+        try:
+            answer = await asyncio.to_thread(
+                httpx2.get,
+                f"{at.scheme.replace('ws', 'http')}://{at.netloc}{path}",
+                headers=self._headers,
+                verify=self._wire.get("ssl") or True,
+                trust_env=False,
+                timeout=OPEN_SECONDS,
+            )
+            answer.raise_for_status()
+        except httpx2.HTTPError as failure:
+            raise ConnectionError(str(failure)) from failure
+        return await asyncio.to_thread(answer.json)
 
     async def until(self, true: Callable[[dict[str, Json]], bool], seconds: float = 10.0) -> None:
         """Wait until the parts are as wanted."""

@@ -9,11 +9,11 @@ from base64 import b64decode
 from codecs import BOM_UTF8
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from http.client import HTTPResponse, IncompleteRead
 from io import BytesIO
 from typing import Any
 
 import msgspec
+from httpx2 import Response
 from msgspec import Raw
 
 from office.exchange.edxml.faults import CHUNK
@@ -55,16 +55,14 @@ class Fields:
 class Answer(Fields):
     """An axis's answer to one call, with its HTTP status."""
 
-    def __init__(self, response: HTTPResponse, limit: int, secrets: Iterable[str]) -> None:
+    def __init__(self, response: Response, limit: int, secrets: Iterable[str]) -> None:
         """Read a response whatever its HTTP status. Raise Rejected if it exceeds the limit."""
         buffer = BytesIO()
         digest_of(read_chunks(response), limit, buffer)
-        if response.length:
-            raise IncompleteRead(b"")
         content = buffer.getvalue().removeprefix(BOM_UTF8)
         super().__init__(content)
-        self.http_status = response.status
-        self.is_empty = response.status < 300 and (not content or content.isspace())
+        self.http_status = response.status_code
+        self.is_empty = response.status_code < 300 and (not content or content.isspace())
         self._secrets = [secret for secret in secrets if len(secret) >= SHORTEST_SECRET]
 
     @property

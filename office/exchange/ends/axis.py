@@ -8,41 +8,21 @@ later", and `Rejected` that this one package will never pass.
 
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
-from http.client import HTTPResponse
 from io import BytesIO
 from typing import IO
 
 import msgspec
-from msgspec import Struct
+from httpx2 import Response, TransportError
 
 from office.exchange.edxml.faults import LIMIT
+from office.exchange.ends.axis_shapes import Answer, Delivery, Failure
 from office.exchange.ends.packages import chunks_of, digest_of
-from office.exchange.ends.port import LISTED, Agency, Away, Kind, Progress, Rejected
-from office.exchange.ends.transport import SILENT_SECONDS, Server, read_chunks
+from office.exchange.ends.port import LISTED, SILENT_SECONDS, Agency, Away, Kind, Progress, Rejected
+from office.exchange.ends.transport import Server, read_chunks
 
 LONGEST_ANSWER = 256 << 20  # the list of bodies
 LONGEST_REASON = 300
 FINAL = (410, 413, 422)  # about one package; any other failure may be the line's or a setting's
-
-
-class Answer[Data](Struct):
-    data: Data
-
-
-class Failure(Struct):
-    error: str
-
-
-class Delivery(
-    Struct, frozen=True, rename={"id": "docId", "sender": "from", "kind": "messagetype"}
-):
-    """The server's entry for one package and one recipient."""
-
-    id: str
-    sender: str = ""
-    to: str = ""
-    kind: str = ""
-    status: str = ""
 
 
 class AxisEnd:
@@ -85,7 +65,7 @@ class AxisEnd:
             # Without the digest, a proxy's page would be stored and the package settled.
             if (
                 digest_of(read_chunks(answer), self.limit, target)
-                != answer.getheader("sha256", "").lower()
+                != answer.headers.get("sha256", "").lower()
             ):
                 raise Away("ends.garbled")
 
@@ -118,21 +98,21 @@ class AxisEnd:
             return _decoded(answer, shape).data
 
     @contextmanager
-    def _posted(self, name: str, body: IO[bytes], more: dict[str, str]) -> Iterator[HTTPResponse]:
+    def _posted(self, name: str, body: IO[bytes], more: dict[str, str]) -> Iterator[Response]:
         """Post a body, and yield the response if it is a success."""
         with self._server.post(f"/{name}", self._headers | more, body) as answer:
             _raise_if_rejected(answer)
-            self._server.require_success(answer.status)
+            self._server.require_success(answer.status_code)
             yield answer
 
 
-def _raise_if_rejected(answer: HTTPResponse) -> None:
+def _raise_if_rejected(answer: Response) -> None:
     """Raise Rejected if the status says that this one package will never be taken or given."""
-    if answer.status in FINAL:
+    if answer.status_code in FINAL:
         try:
             reason = _decoded(answer, Failure).error[:LONGEST_REASON]
-        except Away, OSError:
-            reason = f"HTTP {answer.status}"
+        except Away, TimeoutError, TransportError:
+            reason = f"HTTP {answer.status_code}"
         raise Rejected("ends.rejected", why=reason)
 
 
@@ -140,7 +120,7 @@ def _json(asked: dict[str, str]) -> IO[bytes]:
     return BytesIO(msgspec.json.encode(asked))
 
 
-def _decoded[Data](answer: HTTPResponse, shape: type[Data]) -> Data:
+def _decoded[Data](answer: Response, shape: type[Data]) -> Data:
     """Read a response as JSON of this shape. Raise Away if it is anything else."""
     try:
         digest_of(read_chunks(answer), LONGEST_ANSWER, body := BytesIO())

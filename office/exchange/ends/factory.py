@@ -11,8 +11,8 @@ from office.exchange.ends.axis import AxisEnd
 from office.exchange.ends.folder import FolderEnd
 from office.exchange.ends.gateway import GatewayEnd
 from office.exchange.ends.oauth import OAuthClient
-from office.exchange.ends.port import End
-from office.exchange.ends.transport import SILENT_SECONDS, Server
+from office.exchange.ends.port import SILENT_SECONDS, End
+from office.exchange.ends.transport import Server
 from office.exchange.ends.vdxp import VdxpEnd
 
 

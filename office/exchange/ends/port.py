@@ -15,6 +15,7 @@ from hub.errors import UserError
 
 Kind = Literal["edoc", "status"]
 Progress = Literal["processing", "done", "fail"]
+SILENT_SECONDS = 30.0  # the longest wait for the other side
 LISTED = 200  # packages in one answer; the others follow once these are settled
 
 

@@ -8,24 +8,22 @@ import re
 import socket
 import ssl
 import time
-from collections.abc import Iterable, Iterator, Mapping
-from contextlib import closing, contextmanager, suppress
-from functools import partial
-from http.client import HTTPConnection, HTTPException, HTTPResponse, HTTPSConnection
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager, suppress
 from io import SEEK_END
 from itertools import chain
 from typing import IO
 from urllib.parse import SplitResult, quote, urlsplit
 
+import httpx2
 from msgspec import Struct
 
 from hub.settings import is_unencrypted
-from office.exchange.edxml.faults import CHUNK
 from office.exchange.ends.packages import chunks_of
-from office.exchange.ends.port import Away, Unanswered
-from office.kit.connections.tls import certificate_fault, tls_context
+from office.exchange.ends.port import SILENT_SECONDS, Away, Unanswered
+from office.kit.connections.http import post_directly
+from office.kit.connections.tls import certificate_fault
 
-SILENT_SECONDS = 30.0
 WHOLE_SECONDS = 600.0
 CAUSES = (  # the first that fits
     (ssl.SSLCertVerificationError, "ends.certificate_at"),
@@ -33,9 +31,10 @@ CAUSES = (  # the first that fits
     (ssl.SSLError, "ends.no_tls"),
     (socket.gaierror, "ends.no_host"),
     (ConnectionRefusedError, "ends.port_closed"),
-    (TimeoutError, "ends.silent"),
-    ((ConnectionError, HTTPException), "ends.cut_off"),
+    ((TimeoutError, httpx2.TimeoutException), "ends.silent"),
+    ((ConnectionError, httpx2.RemoteProtocolError), "ends.cut_off"),
 )
+NOT_SENT = (httpx2.ConnectError, httpx2.ConnectTimeout)
 
 
 class Server(Struct, frozen=True):
@@ -60,7 +59,7 @@ class Server(Struct, frozen=True):
         *,
         query: str = "",
         trailer: bytes = b"",
-    ) -> Iterator[HTTPResponse]:
+    ) -> Iterator[httpx2.Response]:
         """Post a body and yield the response. Raise Away or Unanswered if the connection fails.
 
         No redirect is followed: secrets and documents are for this address alone.
@@ -70,24 +69,20 @@ class Server(Struct, frozen=True):
             raise Away("ends.plain_http", address=self.address)
         path = quote(url.path.rstrip("/") + path, "/%:") or "/"
         query = "&".join(filter(None, (url.query, query)))
-        target = f"{path}?{query}" if query else path
+        target = url._replace(path=path, query=query, fragment="").geturl()
         headers = {**headers, "Content-Length": str(body.seek(0, SEEK_END) + len(trailer))}
-        secure = url.scheme == "https"
-        connect = partial(HTTPSConnection, context=tls_context()) if secure else HTTPConnection
-        error = Away
+        content = chain(chunks_of(body), [trailer])
         try:
-            with closing(connect(url.netloc, timeout=self.timeout)) as connection:
-                connection.connect()
-                error = Unanswered
-                _request(connection, target, headers, chain(chunks_of(body), [trailer]))
-                with connection.getresponse() as response:
-                    yield response
-        except (OSError, HTTPException, ValueError) as failure:
-            causes = (reason for kinds, reason in CAUSES if isinstance(failure, kinds))
+            with post_directly(target, headers, content, self.timeout) as response:
+                yield response
+        except httpx2.InvalidURL:
+            raise Away("ends.bad_address", address=self.address) from None
+        except (httpx2.HTTPError, OSError, ValueError) as failure:
+            error = Away if isinstance(failure, NOT_SENT) else Unanswered
             # Stored errors have only an address, so the text has no second placeholder.
             fault = certificate_fault(failure)
             address = f"{self.address} ({fault})" if fault else self.address
-            raise error(next(causes, "ends.unreachable_at"), address=address) from failure
+            raise error(_reason(failure), address=address) from failure
 
     def require_success(self, status: int) -> None:
         """Raise Away, with the likely cause, unless an HTTP status is a success."""
@@ -103,24 +98,26 @@ class Server(Struct, frozen=True):
         # The resolver would wrap a port above 65535 round, and call another one.
         with suppress(ValueError):
             parts = urlsplit(self.url)
-            if parts.port != 0 and parts.hostname and parts.username is None:
+            host = (parts.hostname or "").encode("idna")  # refuses an empty or overlong label
+            if parts.port != 0 and host and parts.username is None:
                 return parts
         raise Away("ends.bad_address", address=self.address)
 
 
-def read_chunks(response: HTTPResponse) -> Iterator[bytes]:
+def read_chunks(response: httpx2.Response) -> Iterator[bytes]:
     """Yield a response's body, and raise TimeoutError if that takes too long in all."""
     deadline = time.monotonic() + WHOLE_SECONDS
-    while chunk := response.read1(CHUNK):
+    for chunk in response.iter_raw():
         if time.monotonic() > deadline:
             raise TimeoutError
         yield chunk
 
 
-def _request(
-    connection: HTTPConnection, target: str, headers: Mapping[str, str], body: Iterable[bytes]
-) -> None:
-    encoded = {name: value.encode() for name, value in headers.items()}
-    # A server that refuses a large package hangs up early; its answer still says why.
-    with suppress(ConnectionError, ssl.SSLEOFError):
-        connection.request("POST", target, body, encoded)
+def _reason(failure: BaseException | None) -> str:
+    """Return the catalogue key for a failure, or for the error that httpx2 has wrapped in it."""
+    while failure:
+        for kinds, reason in CAUSES:
+            if isinstance(failure, kinds):
+                return reason
+        failure = failure.__cause__ or failure.__context__
+    return "ends.unreachable_at"

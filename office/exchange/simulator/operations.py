@@ -18,7 +18,7 @@ from office.exchange.edxml.faults import CHUNK, LIMIT
 from office.exchange.edxml.messages import Message, Status
 from office.exchange.edxml.validation import require_organs
 from office.exchange.edxml.writer import serialize_message
-from office.exchange.ends.axis import Delivery
+from office.exchange.ends.axis_shapes import Delivery
 from office.exchange.ends.packages import read_deliverable
 from office.exchange.ends.port import Agency, Progress, Rejected
 from office.exchange.simulator.directory import generated_body

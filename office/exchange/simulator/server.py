@@ -27,10 +27,9 @@ from hub.catalogue import text
 from hub.errors import UserError
 from office.exchange.edxml.faults import CHUNK, LIMIT, BadPackage, require_within
 from office.exchange.edxml.messages import ORGAN_ID
-from office.exchange.ends.axis import Answer, Failure
+from office.exchange.ends.axis_shapes import Answer, Failure
 from office.exchange.ends.packages import chunks_of, digest_of
-from office.exchange.ends.port import Rejected
-from office.exchange.ends.transport import SILENT_SECONDS
+from office.exchange.ends.port import SILENT_SECONDS, Rejected
 from office.exchange.simulator import vdxp, wire
 from office.exchange.simulator.faults import Faults, faults_in
 from office.exchange.simulator.gateway import TOKEN_PATH, Gateway

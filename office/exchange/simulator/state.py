@@ -19,7 +19,7 @@ from hub.clock import localtime, machine_time
 from office.exchange.edxml.faults import LIMIT
 from office.exchange.edxml.messages import Document, Message, Purpose
 from office.exchange.edxml.statuses import StatusCode
-from office.exchange.ends.axis import Delivery
+from office.exchange.ends.axis_shapes import Delivery
 from office.exchange.ends.packages import chunks_of, digest_of
 from office.exchange.ends.port import LISTED, Agency, Away, Kind, Rejected
 from office.exchange.simulator.bodies import DEMO_COUNCIL, PLAYED

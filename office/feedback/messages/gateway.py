@@ -2,14 +2,12 @@
 
 import json
 import re
-from contextlib import closing
-from functools import partial
+from collections.abc import Iterable
+from contextlib import suppress
 from http import HTTPStatus
-from http.client import HTTPConnection, HTTPException, HTTPSConnection
-from urllib.parse import quote_plus, urlsplit
+from urllib.parse import quote_plus
 
 from hub.settings import Settings
-from office.kit.connections.tls import tls_context
 from office.kit.jobs import Retry
 
 TIMEOUT, LONGEST_ANSWER = 20, 16_384
@@ -29,10 +27,7 @@ def send_text(settings: Settings, number: str, words: str, id: str) -> None:
 
     body = re.sub(r"\{(to|local|text|id)\}", filled, settings.sms_body)
     kind = "application/json" if as_json else "application/x-www-form-urlencoded"
-    try:
-        status, answer = _post(settings, body.encode(), kind)
-    except (OSError, HTTPException, ValueError) as error:
-        raise Retry(UNREACHABLE) from error
+    status, answer = _post(settings, body.encode(), kind)
     if status >= HTTPStatus.INTERNAL_SERVER_ERROR or status == HTTPStatus.TOO_MANY_REQUESTS:
         raise Retry(UNREACHABLE)
     if status >= HTTPStatus.MULTIPLE_CHOICES or settings.sms_accepted not in answer:
@@ -40,16 +35,30 @@ def send_text(settings: Settings, number: str, words: str, id: str) -> None:
 
 
 def _post(settings: Settings, body: bytes, kind: str) -> tuple[int, str]:
-    """Post to the gateway, and return the status and text of its response.
+    """Post to the gateway, and return the status and text of its response, or raise `Retry`.
 
     No redirect is followed, because the secret is for this address alone.
     """
-    url = urlsplit(settings.sms_url)
+    import httpx2  # slow to import
+
+    from office.kit.connections.http import post_directly
+
     name, _, secret = settings.sms_header.partition(":")
-    headers = {"Content-Type": kind} | ({name: secret.strip()} if name else {})
-    secure = url.scheme == "https"
-    connect = partial(HTTPSConnection, context=tls_context()) if secure else HTTPConnection
-    with closing(connect(url.netloc, timeout=TIMEOUT)) as gateway:
-        gateway.request("POST", f"{url.path or '/'}?{url.query}".removesuffix("?"), body, headers)
-        with gateway.getresponse() as answer:
-            return answer.status, answer.read(LONGEST_ANSWER).decode(errors="replace")
+    headers = {"Content-Type": kind} | ({name: secret} if name else {})
+    try:
+        with post_directly(settings.sms_url, headers, body, TIMEOUT) as answer:
+            return answer.status_code, _start_of(answer.iter_raw()).decode(errors="replace")
+    except (httpx2.HTTPError, httpx2.InvalidURL, OSError, ValueError) as error:
+        raise Retry(UNREACHABLE) from error
+
+
+def _start_of(chunks: Iterable[bytes]) -> bytes:
+    """Return the start of an answer, even one that is cut short: a retry would repeat the text."""
+    from httpx2 import RemoteProtocolError
+
+    start = b""
+    with suppress(RemoteProtocolError):
+        for chunk in chunks:
+            if len(start := start + chunk) >= LONGEST_ANSWER:
+                break
+    return start[:LONGEST_ANSWER]

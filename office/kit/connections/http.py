@@ -1,13 +1,13 @@
 """The HTTP client for outside services. It blocks, so call it from a page's or a job's thread.
 
-It never retries and follows no redirect. Every failure is a `ServiceError`.
+It never retries and follows no redirect. `request` and `stream` fail with a `ServiceError`.
 """
 
 import logging
 import socket
 import ssl
 from collections.abc import Iterable, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from functools import cache
 from io import BytesIO
 from time import monotonic
@@ -133,6 +133,29 @@ def stream(
         raise ServiceError("connections.bad_characters") from None
     except httpx2.HTTPError as error:
         raise _explain(error, host) from None
+
+
+@contextmanager
+def post_directly(
+    url: str, headers: Mapping[str, str], content: bytes | Iterable[bytes], timeout: float
+) -> Iterator[httpx2.Response]:
+    """Post without the environment's proxies, and yield a response whose body is unread.
+
+    The caller checks the address, limits the body's size and explains httpx2's errors.
+    """
+    # httpx2 refuses a value with spaces around it, as a pasted token may have.
+    encoded = [(name, value.strip(" \t").encode()) for name, value in headers.items()]
+    # A request that the client has not built gets none of its default headers.
+    posted = httpx2.Request(
+        "POST", url, headers=[("Accept-Encoding", b"identity"), *encoded], content=content
+    )
+    # An authority that was added to the machine is trusted without a restart.
+    context = tls_context() if posted.url.scheme == "https" else _tls_context()
+    with (
+        httpx2.Client(verify=context, trust_env=False, timeout=timeout) as client,
+        closing(client.send(posted, stream=True)) as response,
+    ):
+        yield response
 
 
 def join_url(base: str, path: str) -> str:
