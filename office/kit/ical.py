@@ -1,20 +1,20 @@
 """Write appointments as an iCalendar file (RFC 5545). A later file updates the same events."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from datetime import UTC, date, datetime, timedelta
+from typing import TYPE_CHECKING
 
 from msgspec import Struct
 
 from hub.clock import localtime
 from hub.meeting.rules.day_count import HALL_ZONE
 
-LINE_OCTETS = 75
+if TYPE_CHECKING:
+    from icalendar import Component
+
 USUAL_LENGTH = timedelta(hours=3)
-# A calendar needs one component (RFC 5545, 3.6), so one without events names its zone.
-_ZONE = (
-    "BEGIN:VTIMEZONE", "TZID:Asia/Ho_Chi_Minh", "BEGIN:STANDARD", "DTSTART:19750613T000000",
-    "TZOFFSETFROM:+0800", "TZOFFSETTO:+0700", "END:STANDARD", "END:VTIMEZONE",
-)  # fmt: skip
+# icalendar takes the "\N" of "P.201\Nhà A" for a line break, unless something stands between them.
+_SPACER = "\0"
 
 
 class Appointment(Struct, frozen=True, kw_only=True):
@@ -45,46 +45,68 @@ def build_calendar(
 
     With an `attendee`, it is an invitation to one event, or its cancellation (RFC 5546).
     """
+    from icalendar import Calendar, vText  # slow to import
+
     appointments = list(appointments)
-    lines = ["BEGIN:VCALENDAR", "VERSION:2.0", f"PRODID:-//Nghi Truong//{product}//VI"]
+    calendar = Calendar(version="2.0", prodid=f"-//Nghi Truong//{product}//VI")
     if attendee:
-        lines.append("METHOD:CANCEL" if appointments[0].cancelled else "METHOD:REQUEST")
+        calendar.add("method", "CANCEL" if appointments[0].cancelled else "REQUEST")
     elif organizer:  # required for publishing (RFC 5546, 3.2.1)
-        lines.append("METHOD:PUBLISH")
+        calendar.add("method", "PUBLISH")
     if name:
-        lines.append(f"X-WR-CALNAME:{_escape(name)}")  # names a subscription
-    # Nobody reads replies by mail.
-    invited = [f"ATTENDEE;RSVP=FALSE:mailto:{attendee}"] if attendee else []
-    events = []
-    for appointment in appointments:
-        events += ["BEGIN:VEVENT", *_event_lines(appointment, organizer), *invited, "END:VEVENT"]
-    return b"".join(map(_fold_line, [*lines, *(events or _ZONE), "END:VCALENDAR"]))
+        calendar.add("x-wr-calname", vText(_one_line(name)))  # names a subscription
+    events = [_event(appointment, organizer, attendee) for appointment in appointments]
+    # A calendar needs one component (RFC 5545, 3.6), so one without events names its zone.
+    for component in events or [_zone()]:
+        calendar.add_component(component)
+    content: bytes = calendar.to_ical(sorted=False)
+    return content.replace(_SPACER.encode(), b"")
 
 
-def _event_lines(appointment: Appointment, organizer: str) -> Iterator[str]:
-    yield f"UID:{appointment.uid}"
-    yield f"SEQUENCE:{appointment.sequence}"
-    yield f"DTSTAMP:{_format_utc(localtime(appointment.changed_at))}"
-    yield f"SUMMARY:{_escape(appointment.summary)}"
-    yield from _time_lines(appointment.starts, appointment.ends)
-    yield f"URL:{appointment.link}"
-    yield "DESCRIPTION:" + "\\n".join(map(_escape, (*appointment.details, appointment.link)))
-    yield f"LOCATION:{_escape(appointment.place)}"
+def _event(appointment: Appointment, organizer: str, attendee: str) -> Component:
+    """Return an appointment as an event."""
+    from icalendar import Event
+
+    event = Event()
+    event.add("uid", appointment.uid)
+    event.add("sequence", appointment.sequence)
+    event.add("dtstamp", _in_utc(localtime(appointment.changed_at)))
+    event.add("summary", _one_line(appointment.summary))
+    start, end = _span(appointment.starts, appointment.ends)
+    event.add("dtstart", start)
+    event.add("dtend", end)
+    event.add("url", appointment.link)
+    event.add("description", "\n".join(map(_one_line, (*appointment.details, appointment.link))))
+    event.add("location", _one_line(appointment.place))
     if organizer:
-        yield f"ORGANIZER:mailto:{organizer}"
+        event.add("organizer", f"mailto:{organizer}")
     status = "TENTATIVE" if appointment.tentative else "CONFIRMED"
-    yield f"STATUS:{'CANCELLED' if appointment.cancelled else status}"
+    event.add("status", "CANCELLED" if appointment.cancelled else status)
+    if attendee:  # nobody reads replies by mail
+        event.add("attendee", f"mailto:{attendee}", {"RSVP": "FALSE"})
+    return event
 
 
-def _time_lines(starts: str, ends: str) -> Iterator[str]:
-    """Yield an event's start and end: whole days if it has no hour, or else times in UTC."""
+def _zone() -> Component:
+    """Return Vietnam's time zone."""
+    from icalendar import Timezone, TimezoneStandard
+
+    standard = TimezoneStandard()
+    standard.add("dtstart", datetime.fromisoformat("1975-06-13T00:00"))
+    standard.add("tzoffsetfrom", timedelta(hours=8))
+    standard.add("tzoffsetto", timedelta(hours=7))
+    zone = Timezone(tzid="Asia/Ho_Chi_Minh")
+    zone.add_component(standard)
+    return zone
+
+
+def _span(starts: str, ends: str) -> tuple[date, date]:
+    """Return an event's start and end: whole days if it has no hour, or else times in UTC."""
     if "T" not in starts:
         last = date.fromisoformat(max(starts, ends)[:10])
-        yield f"DTSTART;VALUE=DATE:{date.fromisoformat(starts):%Y%m%d}"
-        yield f"DTEND;VALUE=DATE:{last + timedelta(days=1):%Y%m%d}"
-        return
-    yield f"DTSTART:{_format_utc(datetime.fromisoformat(starts))}"
-    yield f"DTEND:{_format_utc(datetime.fromisoformat(end_of(starts, ends)))}"
+        return date.fromisoformat(starts), last + timedelta(days=1)
+    end = end_of(starts, ends)
+    return _in_utc(datetime.fromisoformat(starts)), _in_utc(datetime.fromisoformat(end))
 
 
 def end_of(starts: str, ends: str) -> str:
@@ -99,21 +121,11 @@ def end_of(starts: str, ends: str) -> str:
     return (datetime.fromisoformat(starts) + USUAL_LENGTH).isoformat(timespec="minutes")
 
 
-def _format_utc(local: datetime) -> str:
-    return f"{local.replace(tzinfo=local.tzinfo or HALL_ZONE).astimezone(UTC):%Y%m%dT%H%M%SZ}"
+def _in_utc(local: datetime) -> datetime:
+    return local.replace(tzinfo=local.tzinfo or HALL_ZONE).astimezone(UTC)
 
 
-def _escape(value: str) -> str:
-    """Return a text as one iCalendar value, on a single line."""
-    escaped = value.replace("\\", "\\\\").replace(";", "\\;").replace(",", "\\,")
-    return "".join(filter(str.isprintable, " ".join(escaped.split())))
-
-
-def _fold_line(line: str) -> bytes:
-    """Fold a long line without splitting a multi-byte character."""
-    pieces = [b""]
-    for character in map(str.encode, line):
-        if len(pieces[-1] + character) > LINE_OCTETS:
-            pieces.append(b" ")
-        pieces[-1] += character
-    return b"\r\n".join(pieces) + b"\r\n"
+def _one_line(value: str) -> str:
+    """Return a text on a single line and without control characters, ready for icalendar."""
+    line = "".join(filter(str.isprintable, " ".join(value.split())))
+    return line.replace("\\N", f"\\{_SPACER}N")
