@@ -7,10 +7,8 @@ reads from a spreadsheet.
 import re
 from typing import Any
 
-import msgspec
-
-from office.kit.tables.formats import DAMAGED, is_json
-from office.kit.tables.formats.charsets import decode_start, unicode_text
+from office.kit.tables.formats import DAMAGED, is_json, parse_json
+from office.kit.tables.formats.charsets import decode_start
 from office.kit.tables.formats.markup import parse
 from office.kit.tables.grid import Grid, GridRow
 from office.kit.tables.limits import FILE_LIMIT
@@ -25,11 +23,11 @@ def sheet_of(content: bytes, name: str) -> Grid | None:
     """Return a dump as a sheet, or None if the file is not a dump."""
     try:
         if is_json(content):
-            return _sheet(_from_json(msgspec.json.decode(unicode_text(content))), name)
+            return _sheet(_from_json(parse_json(content)), name)
         if len(content) <= FILE_LIMIT and _XML.match(decode_start(content)):
             root = parse(content.lstrip())
             return _sheet([{entry.tag: entry.text for entry in element} for element in root], name)
-    except (*DAMAGED, msgspec.DecodeError) as broken:
+    except DAMAGED as broken:
         raise Unreadable("old_cases.dump_damaged") from broken
     return None
 

@@ -2,10 +2,8 @@
 
 from collections.abc import Mapping
 
-import msgspec
-
 from office.kit.tables.findings import Findings
-from office.kit.tables.formats.charsets import unicode_text
+from office.kit.tables.formats import parse_json
 from office.kit.tables.problems import Problem, Unreadable
 from office.kit.tables.review import SKIP
 from office.kit.tables.rows import Cell, Row
@@ -47,8 +45,8 @@ def read_json(data: bytes, findings: Findings) -> Tables:
 def _document(data: bytes) -> dict[str, object]:
     """Decode the file, and raise Unreadable unless it is a JSON object of the right schema."""
     try:
-        document: object = msgspec.json.decode(unicode_text(data))
-    except (UnicodeDecodeError, msgspec.DecodeError, RecursionError) as broken:
+        document: object = parse_json(data)
+    except (ValueError, RecursionError) as broken:
         raise Unreadable("office.import.file_not_json") from broken
     schema = document.get("schema") if isinstance(document, dict) else None
     if not isinstance(document, dict) or schema != SCHEMA:

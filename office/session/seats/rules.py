@@ -9,7 +9,7 @@ from hub.meeting.people import Person, Role
 from hub.meeting.sitting.membership import ChangePerson
 from hub.meeting.sitting.rooms import refuse_wrong_seats
 from hub.meeting.state.meeting import Meeting, SeatPlan
-from office.kit.tables.formats.charsets import unicode_text
+from office.kit.tables.formats import parse_json
 from office.session.reading.plan import DelegateRole, PlannedDelegate, RemoteRoom
 from office.session.reading.seat_plan import HallPlan, assign_seats, generate_plan
 
@@ -86,8 +86,8 @@ def _role(person: Person, meeting: Meeting) -> DelegateRole:
 def read_plan(data: bytes) -> SeatPlan:
     """Parse a file in the format of `hall_plan.json`, and refuse an invalid one."""
     try:
-        plan = msgspec.json.decode(unicode_text(data), type=SeatPlan)
-    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as wrong:
+        plan = msgspec.convert(parse_json(data), SeatPlan)
+    except (ValueError, msgspec.ValidationError, RecursionError) as wrong:
         raise UserError("office.plan_unreadable") from wrong
     if not plan.seats or any(not 0 < len(seat.id) <= LONGEST for seat in plan.seats):
         raise UserError("office.plan_unreadable")

@@ -4,10 +4,12 @@ A grid is one sheet as plain rows of values. A book is the form that the parsers
 still has the fonts.
 """
 
+import json
 import re
 import struct
 import zlib
 from pathlib import PureWindowsPath
+from typing import Any
 from xml.parsers.expat import ExpatError
 from zipfile import BadZipFile
 
@@ -47,6 +49,14 @@ _XML_WORKBOOK = re.compile(r"(<[?!][^>]*>\s*)*<((\w+:)?Workbook|(?P<ods>office:d
 def is_json(data: bytes) -> bool:
     """Return whether a file is meant as JSON and small enough; all others are for `open_file`."""
     return len(data) <= FILE_LIMIT and bool(_JSON.match(decode_start(data)))
+
+
+def parse_json(data: bytes) -> Any:
+    """Return a JSON file's value, or raise ValueError or RecursionError."""
+    value = json.loads(data)
+    # Python's parser lets NaN and half a surrogate pair through, and neither can be stored.
+    json.dumps(value, ensure_ascii=False, allow_nan=False).encode()
+    return value
 
 
 def open_file(data: bytes, name: str = "") -> tuple[Grid, ...]:
