@@ -1,6 +1,5 @@
 """Read the certificates in an uploaded file: PEM, DER, PKCS #7, or bare Base64."""
 
-import codecs
 import re
 from base64 import b64decode
 from contextlib import suppress
@@ -17,7 +16,7 @@ _MALFORMED = (ValueError, TypeError, KeyError, AttributeError, OverflowError, Re
 
 def read_certificates(content: bytes) -> list[bytes]:
     """Return each certificate as DER, and ignore anything else."""
-    content = without_bom(content)
+    content = in_utf8(content)
     found = _from_der(content)
     for block in [] if found else _BLOCK.findall(content) or [content]:
         with suppress(ValueError):
@@ -25,11 +24,12 @@ def read_certificates(content: bytes) -> list[bytes]:
     return found
 
 
-def without_bom(content: bytes) -> bytes:
-    """Remove the byte order mark that Windows' Notepad adds, and turn UTF-16 into UTF-8."""
-    if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        return content.decode("utf-16", "replace").encode()
-    return content.removeprefix(codecs.BOM_UTF8)
+def in_utf8(content: bytes) -> bytes:
+    """Return a Unicode text in UTF-8 without a byte order mark, and any other file as it is."""
+    from charset_normalizer import from_bytes  # slow to import
+
+    text = from_bytes(content, cp_isolation=["utf_8", "utf_16"]).best()
+    return content if text is None else str(text).encode()
 
 
 def _from_der(content: bytes) -> list[bytes]:

@@ -18,9 +18,9 @@ from hub.addresses import NAME, is_address
 from hub.errors import UserError
 from office.admin.certificate_files import (
     MAX_CERTIFICATES,
+    in_utf8,
     local_day,
     read_certificates,
-    without_bom,
 )
 
 MIN_RSA_BITS = 2048
@@ -83,7 +83,7 @@ def _read(
     key = None
     certificates = []
     for name, content in files:
-        found_key, found = _read_secret(without_bom(content), password)
+        found_key, found = _read_secret(in_utf8(content), password)
         found += map(x509.load_der_x509_certificate, read_certificates(content))
         if not (found_key or found):
             raise UserError("admin.no_certificate_in", name=name)

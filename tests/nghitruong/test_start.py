@@ -39,6 +39,7 @@ def test_each_step_of_a_start_loads_only_its_own_part(modules, unwanted):
 
 OFFICE = "from office.kit.registry import job_kinds; job_kinds()"
 HEAVY = SLOW | {"av", "numpy", "onnxruntime", "docx", "lxml", "redis", "holidays", "cryptography"}
+HEAVY |= {"httpx2", "icalendar", "charset_normalizer"}
 
 
 @pytest.mark.no_cover

@@ -70,7 +70,8 @@ def test_an_authority_is_read_from_every_usual_format(tmp_path):
         pkcs7.serialize_certificates(issued.chain, form) for form in (Encoding.DER, Encoding.PEM)
     ]
     notepad = issued.root.decode().encode("utf-16")
-    for content in (issued.key + issued.root, der, b64encode(der), notepad, *bundles):
+    marked = [b64encode(der).decode().encode(form) for form in ("utf-8-sig", "utf-16")]
+    for content in (issued.key + issued.root, der, b64encode(der), notepad, *marked, *bundles):
         assert [entry.fingerprint for entry in authorities.parse([("a", content)])] == [
             issued.fingerprint
         ]
