@@ -170,7 +170,10 @@ def _name_of(member: ZipInfo) -> str:
 
 
 def _unicode_path(extra: bytes) -> str:
-    """Return the second name that WinRAR and 7-Zip store, field 0x7075."""
+    """Return the second name that WinRAR and 7-Zip store, field 0x7075.
+
+    `zipfile` reads it too, but does not tell a name from there from one that needs a guess.
+    """
     while len(extra) >= 4:
         end = 4 + int.from_bytes(extra[2:4], "little")
         if extra.startswith(b"up"):

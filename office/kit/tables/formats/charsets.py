@@ -1,4 +1,7 @@
-"""Detects the character set of a text file."""
+"""Detects the character set of a text file.
+
+`charset_normalizer` garbles short Vietnamese texts and the old fonts (decision 30).
+"""
 
 import codecs
 import re

@@ -65,6 +65,17 @@ def test_winrars_second_name_replaces_question_marks(tmp_path: Path) -> None:
     assert unpacked(tmp_path, packed.getvalue()) == {"Tờ trình.pdf": PDF}
 
 
+def test_winrars_second_name_is_taken_even_if_it_repeats_the_first(tmp_path: Path) -> None:
+    first = "Xóm 3.pdf".encode("cp437")  # by itself, it reads as TCVN3's "XÂm 3.pdf"
+    field = b"\x01" + crc32(first).to_bytes(4, "little") + "Xóm 3.pdf".encode()
+    member = ZipInfo("Xom 3.pdf")
+    member.extra = b"up" + len(field).to_bytes(2, "little") + field
+    with ZipFile(packed := io.BytesIO(), "w") as archive:
+        archive.writestr(member, PDF)
+    content = packed.getvalue().replace(b"Xom 3.pdf", first)
+    assert unpacked(tmp_path, content) == {"Xóm 3.pdf": PDF}
+
+
 def test_what_cannot_be_unpacked_says_why_and_spares_its_neighbours(tmp_path: Path) -> None:
     plain = zipped({"a.pdf": b"spoilt", "b.pdf": PDF}, ZIP_STORED)
     flags = plain.index(b"PK\x01\x02") + 8

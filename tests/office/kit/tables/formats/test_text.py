@@ -36,6 +36,21 @@ def test_single_bytes_are_read_in_the_encoding_that_makes_words(name: bytes) -> 
 
 
 @pytest.mark.parametrize(
+    ("data", "name"),
+    [
+        ("Đỗ Bá Tuấn".encode(), "Đỗ Bá Tuấn"),
+        ("Đỗ Bá Tuấn".encode("utf-16-le"), "Đỗ Bá Tuấn"),
+        (b"Ly\xec Minh \xd0a\xf2t", "Lý Minh Đạt"),
+        (b"S\xabng C\xc7u", "Sông Cầu"),
+        (b"Le\xe2 An", "Lê An"),
+    ],
+    ids=["UTF-8", "UTF-16", "Windows-1258", "TCVN3", "VNI"],
+)
+def test_a_name_too_short_for_statistics_is_read(data: bytes, name: str) -> None:
+    assert values(data) == [(name,)]
+
+
+@pytest.mark.parametrize(
     "text",
     [
         "sep=#\nSTT#Họ tên\n1#Lê An",
