@@ -144,10 +144,10 @@ def post_directly(
     The caller checks the address, limits the body's size and explains httpx2's errors.
     """
     # httpx2 refuses a value with spaces around it, as a pasted token may have.
-    encoded = [(name, value.strip(" \t").encode()) for name, value in headers.items()]
+    encoded = [(name.encode(), value.strip(" \t").encode()) for name, value in headers.items()]
     # A request that the client has not built gets none of its default headers.
     posted = httpx2.Request(
-        "POST", url, headers=[("Accept-Encoding", b"identity"), *encoded], content=content
+        "POST", url, headers=[(b"Accept-Encoding", b"identity"), *encoded], content=content
     )
     # An authority that was added to the machine is trusted without a restart.
     context = tls_context() if posted.url.scheme == "https" else _tls_context()
