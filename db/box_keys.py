@@ -4,7 +4,6 @@ Several hubs share no folder. They keep the keys in a table, wrapped with a key 
 their configuration.
 """
 
-import os
 import re
 import secrets
 from collections.abc import Callable
@@ -26,6 +25,7 @@ from sqlalchemy import (
 )
 
 from db.tables import live
+from hub import atomic
 
 type Wrap = Callable[[bytes], bytes]
 
@@ -121,40 +121,23 @@ class KeyFolder:
         file = self._file(name)
         if not file.exists():
             return
-        _write_and_sync(file, secrets.token_bytes(KEY_BYTES), os.O_WRONLY)
+        with file.open("r+b") as stream:
+            stream.write(secrets.token_bytes(KEY_BYTES))
+            atomic.sync_stream(stream)
         file.unlink()
-        self._sync_folder()
+        atomic.sync_folder(self._folder)
 
     def _write(self, name: BoxName, key: bytes) -> bytes:
         self._folder.mkdir(mode=_FOLDER_MODE, parents=True, exist_ok=True)
         file = self._file(name)
-        temporary = file.with_suffix(".new")  # a crash must not leave a partial key file
-        _write_and_sync(temporary, key, os.O_WRONLY | os.O_CREAT | os.O_TRUNC)
-        temporary.rename(file)
-        self._sync_folder()
+        atomic.write(file, key, mode=_FILE_MODE, temporary=file.with_suffix(".new"))
+        atomic.sync_folder(self._folder)
         return key
 
     def _file(self, name: BoxName) -> Path:
         if not name.vote.isalnum():
             raise ValueError(f"a vote has no such name: {name.vote!r}")
         return self._folder / f"box-{name.meeting}-{name.vote}.key"
-
-    def _sync_folder(self) -> None:
-        descriptor = os.open(self._folder, os.O_RDONLY)
-        try:
-            os.fsync(descriptor)
-        finally:
-            os.close(descriptor)
-
-
-def _write_and_sync(file: Path, content: bytes, flags: int) -> None:
-    descriptor = os.open(file, flags, _FILE_MODE)
-    try:
-        os.fchmod(descriptor, _FILE_MODE)
-        os.write(descriptor, content)
-        os.fsync(descriptor)
-    finally:
-        os.close(descriptor)
 
 
 class KeyTable:

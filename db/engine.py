@@ -20,10 +20,10 @@ from sqlalchemy.exc import OperationalError
 
 from db import postgres
 from db.faults import is_busy
-from db.locks import folder_lock
 from db.long_writes import warn_if_long
 from db.waiting import in_turn, should_retry
 from db.wal import WalConnection, clear_wal
+from hub.locks import folder_lock
 
 LIVE_FILE = "live.sqlite3"
 OFFICE_FILE = "office.sqlite3"

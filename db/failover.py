@@ -5,7 +5,6 @@ timeline, which every copy inherits. A hub stores the latest timeline it has use
 folder, and refuses an old primary that comes back, even if that accepts writes.
 """
 
-import os
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, suppress
@@ -18,8 +17,9 @@ import psycopg
 from msgspec import Struct
 from psycopg.conninfo import conninfo_to_dict, make_conninfo
 
-from db.locks import folder_lock
 from db.postgres import CONNECT_SECONDS, abort_after
+from hub import atomic
+from hub.locks import folder_lock
 
 type Connect = Callable[[str], psycopg.Connection[Any]]
 
@@ -193,8 +193,4 @@ def _save_timeline(state_file: Path | None, timeline: Timeline) -> None:
         ):
             return
         temporary = state_file.with_suffix(".new")
-        with temporary.open("wb") as file:
-            file.write(msgspec.json.encode(timeline))
-            file.flush()
-            os.fsync(file.fileno())
-        temporary.replace(state_file)
+        atomic.write(state_file, msgspec.json.encode(timeline), temporary=temporary)

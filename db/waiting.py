@@ -5,11 +5,11 @@ at once would always be first. So a waiting writer holds a shared `flock` on the
 SQLite itself never locks, and a writer that arrives lets those go first. PostgreSQL has a queue.
 """
 
-import fcntl
 import os
-import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
+
+from hub.locks import wait_for_lock
 
 YIELD_SECONDS = 0.5  # at most, so that a suspended process stops nobody
 POLL_SECONDS = 0.002
@@ -37,18 +37,8 @@ def in_turn(database_file: str) -> Iterator[None]:
 
 
 def _join_waiting(wal: int) -> None:
-    for mode in (fcntl.LOCK_EX, fcntl.LOCK_SH):  # the first succeeds once nobody waits
-        deadline = time.monotonic() + YIELD_SECONDS
-        while not _try_lock(wal, mode) and time.monotonic() < deadline:
-            time.sleep(POLL_SECONDS)
-
-
-def _try_lock(descriptor: int, mode: int) -> bool:
-    try:
-        fcntl.flock(descriptor, mode | fcntl.LOCK_NB)
-    except BlockingIOError:
-        return False
-    return True
+    for shared in (False, True):  # the first succeeds once nobody waits
+        wait_for_lock(wal, YIELD_SECONDS, poll_seconds=POLL_SECONDS, shared=shared)
 
 
 @contextmanager

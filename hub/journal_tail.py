@@ -19,6 +19,7 @@ from typing import NamedTuple
 import msgspec
 
 from db.journal import Head, Row
+from hub import atomic
 
 log = logging.getLogger(__name__)
 
@@ -80,9 +81,8 @@ def read_tail(file: Path) -> SavedTail | None:
 def write_tail(file: Path, tail: SavedTail) -> None:
     """Replace a tail atomically."""
     file.parent.mkdir(mode=0o700, exist_ok=True)
-    temporary = file.with_suffix(".new")
-    _write(temporary, _frame(tail.header) + _frame(tail.rows), os.O_CREAT | os.O_TRUNC)
-    temporary.replace(file)
+    content = _frame(tail.header) + _frame(tail.rows)
+    atomic.write(file, content, mode=0o600, temporary=file.with_suffix(".new"))
 
 
 def _frame(value: object) -> bytes:
@@ -105,12 +105,11 @@ def _after_last_gap(rows: list[Row]) -> list[Row]:
     return rows[start:]
 
 
-def _write(file: Path, content: bytes, flags: int) -> int:
-    """Write to a private file and sync it. Return its size."""
-    with open(os.open(file, os.O_WRONLY | flags, 0o600), "wb") as opened:
+def _append(file: Path, content: bytes) -> int:
+    """Append to an existing file and sync it. Return its size."""
+    with open(os.open(file, os.O_WRONLY | os.O_APPEND), "wb") as opened:
         opened.write(content)
-        opened.flush()
-        os.fsync(opened.fileno())
+        atomic.sync_stream(opened)
         return os.fstat(opened.fileno()).st_size
 
 
@@ -183,7 +182,7 @@ class JournalTail:
 
     def _save(self, file: Path, rows: list[Row]) -> None:
         if self._may_append and file.exists():
-            if _write(file, _frame(rows), os.O_APPEND) > MAX_BYTES and (tail := read_tail(file)):
+            if _append(file, _frame(rows)) > MAX_BYTES and (tail := read_tail(file)):
                 write_tail(file, SavedTail(tail.header, tail.rows[len(tail.rows) // 2 :]))
         elif tail := self._read(rows):  # this also drops a frame that a crash left unfinished
             write_tail(file, tail)

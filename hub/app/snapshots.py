@@ -22,6 +22,7 @@ from sqlalchemy.exc import SQLAlchemyError
 
 import hub.meeting
 from db import journal, journal_checksum
+from hub import atomic
 from hub.auth.keys import Key
 from hub.batch import EMPTY_CHECKPOINT, BrokenJournal, Checkpoint
 
@@ -66,12 +67,11 @@ class SnapshotStore:
         """Raise BrokenJournal if the stored rows were changed since they led to this state."""
         checksum = journal_checksum.of_rows(self._verified_chunks(session, checkpoint.head))
         self._folder.mkdir(mode=0o700, exist_ok=True)
-        draft = self._file(session).with_suffix(".new")
         _StatePickler(buffer := io.BytesIO(), pickle.HIGHEST_PROTOCOL).dump(checkpoint.meeting)
         state = buffer.getvalue()
         snapshot = Snapshot(checkpoint.head, state, self._sign(checkpoint.head, checksum, state))
-        draft.write_bytes(msgspec.msgpack.encode(snapshot))
-        draft.replace(self._file(session))
+        file, content = self._file(session), msgspec.msgpack.encode(snapshot)
+        atomic.write(file, content, sync=False, temporary=file.with_suffix(".new"))
 
     def keep_only(self, sessions: Collection[int]) -> None:
         for file in set(self._folder.glob("session-*")) - set(map(self._file, sessions)):

@@ -18,6 +18,8 @@ from pathlib import Path
 from nacl.exceptions import CryptoError
 from nacl.secret import SecretBox
 
+from hub import atomic
+
 FILE = "installation.key"
 SPARE = "installation-{}.key"
 VARIABLE = "NGHITRUONG_DOORS_KEY"
@@ -152,16 +154,7 @@ def restrict_permissions(folder: Path) -> list[Path]:
 def write_private(file: Path, data: bytes) -> None:
     """Atomically write a file that only its owner can read."""
     file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-    temporary = file.with_name(f".{file.name}.{secrets.token_hex(4)}")
-    descriptor = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
-    try:
-        with os.fdopen(descriptor, "wb") as stream:
-            stream.write(data)
-            stream.flush()
-            os.fsync(stream.fileno())
-        temporary.replace(file)
-    finally:
-        temporary.unlink(missing_ok=True)
+    atomic.write(file, data, mode=0o600)
 
 
 def new_token() -> str:

@@ -13,7 +13,7 @@ from hashlib import sha256
 from pathlib import Path
 from typing import IO, NamedTuple
 
-from hub import progress
+from hub import atomic, progress
 from hub.record.backups import PART, sync_to_disk
 
 PACK = ".pack"
@@ -124,12 +124,10 @@ class BlockStore:
             return
         pack = self._folder / (secrets.token_hex(8) + PACK)
         part = pack.with_suffix(PART)
-        try:
-            part.write_bytes(b"".join(self._pending.values()))
+        with atomic.writing(pack, sync=False, temporary=part) as stream:
+            stream.write(b"".join(self._pending.values()))
+            stream.flush()
             sync_to_disk([part])
-            part.rename(pack)
-        finally:
-            part.unlink(missing_ok=True)
         sync_to_disk([self._folder])
         written = dict(self._scan(pack))
         if written.keys() != self._pending.keys():

@@ -8,12 +8,13 @@ import secrets
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
-from typing import IO
+from typing import IO, BinaryIO
 
 from nacl import bindings as sodium
 from nacl.exceptions import CryptoError
 from nacl.secret import SecretBox
 
+from hub import atomic
 from hub.auth.keys import Key
 from hub.record.backups import PART, sync_to_disk
 from hub.record.blocks import BlockStore
@@ -58,13 +59,10 @@ class EncryptedFiles:
         target = self.path(key)
         part = target.with_name(secrets.token_hex(8) + PART)
         target.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-        try:
-            with part.open("xb") as stream:
-                _write_steadily(stream, _encrypt(self._secret(target), chunks))
+        with atomic.writing(target, sync=False, temporary=part) as stream:
+            _write_steadily(stream, _encrypt(self._secret(target), chunks))
+            stream.flush()
             sync_to_disk([part])
-            part.replace(target)
-        finally:
-            part.unlink(missing_ok=True)
         sync_to_disk([target.parent, self.root])
 
     def read(self, key: str) -> Iterator[bytes]:
@@ -96,13 +94,12 @@ class EncryptedFiles:
         return self._key.digest("file", file.name.encode())
 
 
-def _write_steadily(stream: IO[bytes], chunks: Iterable[bytes]) -> None:
+def _write_steadily(stream: BinaryIO, chunks: Iterable[bytes]) -> None:
     """Write chunks and sync each full one, because a vote's fsync may wait for unwritten data."""
     for chunk in chunks:
         stream.write(chunk)
         if len(chunk) > CHUNK_BYTES:
-            stream.flush()
-            os.fsync(stream.fileno())
+            atomic.sync_stream(stream)
 
 
 def _encrypt(secret: bytes, chunks: Iterable[bytes]) -> Iterator[bytes]:

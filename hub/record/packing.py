@@ -6,9 +6,7 @@ earlier versions wrote it, is left alone.
 """
 
 import errno
-import fcntl
 import os
-import time
 import zlib
 from collections.abc import Iterator, Set
 from contextlib import ExitStack, contextmanager, suppress
@@ -21,6 +19,7 @@ from msgspec import DecodeError, json
 from db.engine import LIVE_FILE
 from hub import progress
 from hub.auth.keys import Key
+from hub.locks import wait_for_lock
 from hub.record import backups, encrypted_backups
 from hub.record.backup_writer import BackupWriteError
 from hub.record.backups import DUMP, MANIFEST, MANIFEST_BEGINS, SHARED_FILES, sibling_path
@@ -41,25 +40,17 @@ class Packed(NamedTuple):
 
 
 @contextmanager
-def lock_backups(folder: Path, mode: int = fcntl.LOCK_EX) -> Iterator[None]:
+def lock_backups(folder: Path, *, shared: bool = False) -> Iterator[None]:
     """Keep packing and pruning apart from each other and from readers, or raise TimeoutError."""
     descriptor = os.open(folder / SHARED_FILES, os.O_RDONLY)
-    deadline = time.monotonic() + LOCK_SECONDS
     try:
-        while not _try_lock(descriptor, mode):
-            if time.monotonic() > deadline:
-                raise TimeoutError(errno.EBUSY, os.strerror(errno.EBUSY), str(folder))
-            time.sleep(LOCK_POLL_SECONDS)
+        if not wait_for_lock(
+            descriptor, LOCK_SECONDS, poll_seconds=LOCK_POLL_SECONDS, shared=shared
+        ):
+            raise TimeoutError(errno.EBUSY, os.strerror(errno.EBUSY), str(folder))
         yield
     finally:
         os.close(descriptor)
-
-
-def _try_lock(descriptor: int, mode: int) -> bool:
-    with suppress(BlockingIOError):
-        fcntl.flock(descriptor, mode | fcntl.LOCK_NB)
-        return True
-    return False
 
 
 def pack_backups(taken: Path, foreign: Set[Path] = frozenset()) -> Packed:
@@ -105,7 +96,7 @@ def unpacked(backup: Path, key: Key | None = None, *, repair: bool = False) -> I
     folder = backup.resolve().parent
     with ExitStack() as stack:
         if (folder / SHARED_FILES).is_dir():
-            stack.enter_context(lock_backups(folder, fcntl.LOCK_SH))
+            stack.enter_context(lock_backups(folder, shared=True))
         is_encrypted = backups.is_encrypted(backup)
         if not (is_encrypted or backups.is_packed(backup) or (repair and _can_repair(backup))):
             yield backup

@@ -1,13 +1,13 @@
 """The folder in which a sitting's clips are built: one builder at a time, with atomic writes."""
 
-import fcntl
-import os
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
 import msgspec
 
+from hub import atomic
+from hub.locks import open_locked
 from hub.meeting.media.clips import MADE, PROGRESS, Made, Progress
 
 LOCK, UNFINISHED = ".lock", ".unfinished-"
@@ -29,11 +29,11 @@ class Workspace:
     def locked(self) -> Iterator[None]:
         """Lock the folder, or raise Busy. Delete what a crashed builder left."""
         self.folder.mkdir(mode=0o700, exist_ok=True)
-        with (self.folder / LOCK).open("a") as held:
-            try:
-                fcntl.flock(held, fcntl.LOCK_EX | fcntl.LOCK_NB)
-            except OSError as taken:
-                raise Busy from taken
+        try:
+            held = open_locked(self.folder / LOCK)
+        except BlockingIOError as taken:
+            raise Busy from taken
+        with held:
             self._tidy()
             try:
                 yield
@@ -47,8 +47,7 @@ class Workspace:
     def is_busy(self) -> bool:
         """Return whether another process holds the lock."""
         try:
-            with (self.folder / LOCK).open("a") as held:
-                fcntl.flock(held, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            open_locked(self.folder / LOCK).close()
         except FileNotFoundError:
             return False
         except OSError:
@@ -67,10 +66,8 @@ class Workspace:
 
     def write(self, name: str, value: object) -> None:
         """Write a value as JSON, atomically."""
-        with self.unfinished(name).open("wb") as file:
-            file.write(msgspec.json.encode(value))
-            os.fsync(file.fileno())
-        self.finish(name)
+        content = msgspec.json.encode(value)
+        atomic.write(self.folder / name, content, mode=0o600, temporary=self.unfinished(name))
 
     def write_progress(self, progress: Progress) -> None:
         """Store the build's progress."""

@@ -1,17 +1,17 @@
 """Generate live captions by sending the latest seconds of the recording to a child process."""
 
 import asyncio
-import fcntl
 import logging
 from asyncio.subprocess import Process
 from collections.abc import Callable
-from io import BufferedWriter
 from pathlib import Path
+from typing import BinaryIO
 
 from msgspec import json
 from sqlalchemy import Engine, select
 
 from hub.app.media_process import stop_process
+from hub.locks import open_locked
 from hub.media_frames import Caption
 from hub.meeting.base import SECOND
 from hub.settings import Settings
@@ -59,18 +59,13 @@ class Captioner:
                     await self._with_child()
             await asyncio.sleep(RETRY_SECONDS)
 
-    def _lock(self) -> BufferedWriter | None:
+    def _lock(self) -> BinaryIO | None:
         folder = self._settings.recordings_dir
-        file = None
         try:
             folder.mkdir(mode=0o700, exist_ok=True)
-            file = (folder / "captions.lock").open("ab")
-            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            return open_locked(folder / "captions.lock")
         except OSError:
-            if file:
-                file.close()
             return None
-        return file
 
     async def _model(self) -> Path | None:
         return await asyncio.to_thread(model_folder, self._settings, "speech")

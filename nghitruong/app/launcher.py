@@ -2,11 +2,13 @@
 
 import asyncio
 import logging
+import os
 from collections.abc import Callable
 from pathlib import Path
 
 from sqlalchemy.exc import SQLAlchemyError
 
+from hub import atomic
 from hub.auth import links
 from hub.catalogue import terminal_language, text
 from hub.errors import UserError
@@ -52,8 +54,6 @@ def write_files(folder: Path, origin: str, token: str | None) -> None:
 def _write(file: Path, content: str, mode: int) -> None:
     if file.exists() and file.read_text("utf-8") == content:
         return
-    draft = file.with_suffix(".new")
-    draft.touch(0o600)
-    draft.write_text(content, "utf-8")
-    draft.chmod(mode)
-    draft.replace(file)
+    with atomic.writing(file, mode=mode, sync=False, temporary=file.with_suffix(".new")) as stream:
+        stream.write(content.encode())
+        os.fchmod(stream.fileno(), mode)  # the service's umask would shut the launcher out

@@ -4,12 +4,13 @@ The hub locks the first byte and the portal the second. Each can thus detect the
 without a process id, which might have been reused.
 """
 
-import fcntl
 import os
 import time
 from contextlib import suppress
 from pathlib import Path
 from typing import BinaryIO
+
+from hub.locks import try_lock_byte
 
 NAME = "portal-lease.lock"
 HUB = 0
@@ -22,16 +23,8 @@ IDLE_STATUS = 3  # of a portal that nobody visits; its successor waits with noth
 def grant(folder: Path) -> BinaryIO:
     """Make the lease for this hub's portal. Close it only when the hub is done."""
     lease = (folder / NAME).open("a+b")
-    take(lease.fileno(), HUB)
+    try_lock_byte(lease.fileno(), HUB)
     return lease
-
-
-def take(lease: int, byte: int) -> bool:
-    try:
-        fcntl.lockf(lease, fcntl.LOCK_EX | fcntl.LOCK_NB, 1, byte)
-    except BlockingIOError, PermissionError:
-        return False
-    return True
 
 
 def is_revoked(lease: int) -> bool:
@@ -41,9 +34,9 @@ def is_revoked(lease: int) -> bool:
 def dismiss(folder: Path) -> None:
     """Stop an orphaned portal and wait for its exit. Do nothing if its hub is alive."""
     with suppress(OSError), (folder / NAME).open("r+b") as lease:
-        if not take(lease.fileno(), HUB):
+        if not try_lock_byte(lease.fileno(), HUB):
             return
         (folder / NAME).unlink()
         deadline = time.monotonic() + LEAVE_SECONDS
-        while not take(lease.fileno(), PORTAL) and time.monotonic() < deadline:
+        while not try_lock_byte(lease.fileno(), PORTAL) and time.monotonic() < deadline:
             time.sleep(POLL_SECONDS)

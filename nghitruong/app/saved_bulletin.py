@@ -1,7 +1,6 @@
 """Save the last bulletin on disk, for a portal that starts while the hub is down."""
 
 import asyncio
-import os
 import time
 from collections.abc import Callable
 from contextlib import suppress
@@ -10,6 +9,7 @@ from pathlib import Path
 import msgspec
 from msgspec.structs import replace
 
+from hub import atomic
 from hub.bulletin import Bulletin
 from hub.feed import encode
 from hub.meeting.base import SECOND
@@ -42,9 +42,7 @@ async def save_bulletins(folder: Path, latest: Callable[[], Bulletin | None]) ->
 
 def _write(folder: Path, bulletin: Bulletin) -> None:
     draft = folder / f"{NAME}.new"
-    with open(draft, "wb", opener=lambda path, flags: os.open(path, flags, 0o600)) as file:
-        file.write(encode(bulletin))
-    draft.replace(folder / NAME)
+    atomic.write(folder / NAME, encode(bulletin), mode=0o600, sync=False, temporary=draft)
 
 
 def read_saved_bulletin(folder: Path) -> tuple[Bulletin, float] | None:

@@ -1,7 +1,6 @@
 """The hub's storage: its own SQLite files, or a database shared with other hubs."""
 
 import asyncio
-import fcntl
 import logging
 import os
 import sqlite3
@@ -18,6 +17,7 @@ from db.migrate import upgrade
 from db.replication import ReplicationStatus
 from hub.catalogue import terminal_language, text
 from hub.clock import Clock, machine_time
+from hub.locks import try_lock
 from hub.settings import Settings
 from office.agenda.upgrade import link_released_items
 from office.kit.database.engine import migrate_on_first_use
@@ -161,18 +161,15 @@ def is_locked(data_dir: Path) -> bool:
     """Return whether a process serves this data folder."""
     try:
         with (data_dir / LOCK_FILE).open("rb") as file:
-            fcntl.flock(file, fcntl.LOCK_SH | fcntl.LOCK_NB)
-    except OSError as error:
-        return isinstance(error, BlockingIOError)
-    return False
+            return not try_lock(file.fileno(), shared=True)
+    except OSError:
+        return False
 
 
 def lock(data_dir: Path) -> int:
     """Lock the data folder. The system releases the lock however the process exits."""
     handle = os.open(data_dir / LOCK_FILE, os.O_RDWR | os.O_CREAT, 0o600)
-    try:
-        fcntl.flock(handle, fcntl.LOCK_EX | fcntl.LOCK_NB)
-    except BlockingIOError as error:
+    if not try_lock(handle):
         os.close(handle)
-        raise AlreadyServed(str(data_dir)) from error
+        raise AlreadyServed(str(data_dir))
     return handle

@@ -3,11 +3,8 @@
 import os
 import sqlite3
 import sys
-import tempfile
 from argparse import Namespace
-from contextlib import suppress
 from getpass import getuser
-from pathlib import Path
 
 import msgspec
 from sqlalchemy.exc import DBAPIError
@@ -16,7 +13,7 @@ from db import journal
 from db.box_keys import BoxName
 from db.engine import live_engine, write
 from db.verifiable_tables import ballots_in
-from hub import progress
+from hub import atomic, progress
 from hub.auth.audit import AuditAction, record_audit, shell_user
 from hub.catalogue import text
 from hub.catalogue.errors import login_name
@@ -113,21 +110,13 @@ def write_atomically(
     """Put the file in its place whole or not at all, and only once the export is on record."""
     file = arguments.output
     try:
-        handle, unfinished = tempfile.mkstemp(dir=file.parent, prefix=f".{file.name}.")
-        with open(handle, "wb") as opened:
-            opened.write(content)
-            os.fchmod(opened.fileno(), FOR_ALL if arguments.public else FOR_US)
-            os.fsync(opened.fileno())
+        with atomic.writing(file, mode=FOR_US, sync=False) as stream:
+            stream.write(content)
+            os.fchmod(stream.fileno(), FOR_ALL if arguments.public else FOR_US)
+            atomic.sync_stream(stream)  # a full disk must fail before the export is noted
+            note_export(arguments, number, proven)
     except OSError as wrong:
         raise CommandError("cli.not_written", file=file, reason=wrong) from wrong
-    try:
-        note_export(arguments, number, proven)
-        Path(unfinished).replace(file)
-    except OSError as wrong:
-        raise CommandError("cli.not_written", file=file, reason=wrong) from wrong
-    finally:
-        with suppress(FileNotFoundError):
-            os.unlink(unfinished)
 
 
 def system_user() -> str:

@@ -9,6 +9,7 @@ import time
 from collections.abc import Callable
 from threading import Event
 
+from hub.locks import try_lock_byte
 from hub.settings import Settings
 from nghitruong.app import portal_lease
 from nghitruong.cli.work import stop_with_the_hub
@@ -24,7 +25,7 @@ class HubWatcher:
         self.alone = False
         self._over = Event()
         self._stop: Callable[[], None] = lambda: None
-        portal_lease.take(lease, portal_lease.PORTAL)
+        try_lock_byte(lease, portal_lease.PORTAL)
         stop_with_the_hub(self._go_on_alone)
 
     def visitor_comes(self, sockets: list[int]) -> bool:

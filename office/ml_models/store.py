@@ -6,7 +6,6 @@ Readers need no lock. Whoever writes holds `locked`.
 A purpose is what a model is used for: "speech" or "similarity".
 """
 
-import fcntl
 import hashlib
 import shutil
 from collections.abc import Iterator
@@ -16,7 +15,9 @@ from typing import TYPE_CHECKING, Annotated
 
 from msgspec import DecodeError, Meta, Struct, json
 
+from hub import atomic
 from hub.errors import UserError
+from hub.locks import open_locked
 from office.ml_models.processor import processor_is_too_old
 
 if TYPE_CHECKING:
@@ -98,11 +99,11 @@ def locked(settings: Settings, purpose: str) -> Iterator[Path]:
     """Take a purpose's lock or raise `Busy`, and yield an empty scratch folder on its disk."""
     scratch = settings.models_dir / purpose / "scratch"
     scratch.parent.mkdir(parents=True, exist_ok=True)
-    with (scratch.parent / "lock").open("a") as lock:
-        try:
-            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError:
-            raise Busy("ml_models.busy") from None
+    try:
+        lock = open_locked(scratch.parent / "lock")
+    except BlockingIOError:
+        raise Busy("ml_models.busy") from None
+    with lock:
         shutil.rmtree(scratch, ignore_errors=True)  # left by a killed process
         scratch.mkdir()
         try:
@@ -124,13 +125,14 @@ def activate(settings: Settings, purpose: str, converted: Path) -> None:
     name = json.decode(manifest, type=Manifest).name
     folder = settings.models_dir / purpose / f"{name}-{hashlib.sha256(manifest).hexdigest()[:12]}"
     pointer = converted.with_name(CURRENT)
-    pointer.write_text(folder.name, encoding="utf-8")
-    sync_to_disk([*converted.iterdir(), pointer])
-    folder.mkdir(exist_ok=True)  # the same model again repairs its files
-    for file in list(converted.iterdir()):
-        file.replace(folder / file.name)
-    sync_to_disk([folder])
-    pointer.replace(folder.with_name(CURRENT))
+    with atomic.writing(folder.with_name(CURRENT), sync=False, temporary=pointer) as stream:
+        stream.write(folder.name.encode())
+        stream.flush()
+        sync_to_disk([*converted.iterdir(), pointer])
+        folder.mkdir(exist_ok=True)  # the same model again repairs its files
+        for file in list(converted.iterdir()):
+            file.replace(folder / file.name)
+        sync_to_disk([folder])
     sync_to_disk([folder.parent])
     _delete_folders(settings, purpose, keep=folder)
 

@@ -4,7 +4,6 @@ A vector is a list of numbers: a text's meaning as a language model encodes it, 
 for each topic (a subject area that is recognized by its phrases).
 """
 
-import os
 from collections.abc import Sequence
 from contextlib import suppress
 from functools import lru_cache
@@ -15,6 +14,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from hub import atomic
 from office.ml_models.encoder import Encoder
 from office.similarity.topics import TOPICS, TOPICS_DIGEST, topics_of
 
@@ -59,10 +59,8 @@ class Vectorizer:
         if self._read_topics():
             return
         meanings = np.array([self._topic_meaning(number) for number in range(len(TOPICS))], "<f4")
-        unfinished = self._topics_file.with_suffix(f".{os.getpid()}")
         with suppress(OSError):  # in a read-only folder, each is encoded when it is needed
-            unfinished.write_bytes(meanings.tobytes())
-            unfinished.replace(self._topics_file)
+            atomic.write(self._topics_file, meanings.tobytes(), sync=False)
 
     def _read_topics(self) -> dict[int, Vectors]:
         """Return the saved vectors of the topics by number, or none if the file is unusable."""

@@ -4,7 +4,6 @@ The hub writes the segments and a listing of them, which counts for LEASE_SECOND
 touches a file to say that somebody is watching. A run is one unbroken broadcast.
 """
 
-import fcntl
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
@@ -12,6 +11,9 @@ from pathlib import Path
 
 import msgspec
 from msgspec.structs import replace
+
+from hub import atomic
+from hub.locks import open_locked
 
 MODES = ("video", "audio")
 LEASE_SECONDS = 5.0
@@ -84,8 +86,7 @@ class Shelf:
     def locked(self) -> Iterator[None]:
         """Lock the folder for this hub. Raise BlockingIOError if another hub has it."""
         self._folder.mkdir(mode=0o700, exist_ok=True)
-        with (self._folder / "lock").open("w") as lock:
-            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        with open_locked(self._folder / "lock"):
             yield
 
     def is_wanted(self) -> bool:
@@ -107,8 +108,8 @@ class Shelf:
         for name in {path.name for path in self._folder.glob("*.ts")} - listing.files:
             (self._folder / name).unlink(missing_ok=True)
         draft = self._listing.with_suffix(".new")
-        draft.write_bytes(msgspec.json.encode(replace(listing, written=time.time())))
-        draft.replace(self._listing)
+        content = msgspec.json.encode(replace(listing, written=time.time()))
+        atomic.write(self._listing, content, sync=False, temporary=draft)
 
     def remove(self) -> None:
         """Delete the listing and its segments, so that pages no longer offer the player."""

@@ -3,10 +3,10 @@
 If files are stored in a bucket or a database, the archive is copied to the disk once.
 """
 
-import secrets
 from pathlib import Path
 from threading import Lock
 
+from hub import atomic
 from hub.errors import UserError
 from hub.settings import Settings
 from office.kit.files.content import storage_key
@@ -38,9 +38,8 @@ def copy_of(store: Store, digest: str, folder: Path) -> Path:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         for earlier in folder.iterdir():
             earlier.unlink(missing_ok=True)
-        half = folder / f"half-{secrets.token_hex(8)}"
-        with half.open("xb") as file:
-            file.writelines(store.read(storage_key(digest)))
-        return half.replace(target)
+        with atomic.writing(target, sync=False) as stream:
+            stream.writelines(store.read(storage_key(digest)))
+        return target
     finally:
         _copying.release()

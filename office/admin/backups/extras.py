@@ -19,7 +19,7 @@ from typing import Annotated, NamedTuple
 
 from msgspec import DecodeError, Meta, Struct, json
 
-from hub import progress
+from hub import atomic, progress
 from hub.meeting.media.clips import MADE
 from hub.record import backups, encrypted_backups, installations
 from hub.record.backup_writer import BackupMismatch, BackupWriteError
@@ -415,6 +415,6 @@ def _move(file: Path, target: Path) -> None:
         if error.errno != errno.EXDEV:
             raise
         part = target.with_name(target.name + backups.PART)  # recordings may have their own disk
-        shutil.copy2(file, part)
-        backups.sync_to_disk([part])
-        part.rename(target)
+        with atomic.writing(target, sync=False, temporary=part):
+            shutil.copy2(file, part)
+            backups.sync_to_disk([part])

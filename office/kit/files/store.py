@@ -1,7 +1,6 @@
 """File storage in a folder, PostgreSQL or an S3 bucket. Every failure is an `OSError`."""
 
 import errno
-import os
 import secrets
 import shutil
 from collections.abc import Iterator
@@ -9,6 +8,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import IO, Protocol
 
+from hub import atomic
 from hub.settings import Settings
 from office.kit.jobs import Retry
 
@@ -91,18 +91,13 @@ class FolderStore:
         temporary = self.root / PARTS / f"half-{secrets.token_hex(8)}"
         for folder in (self.root, temporary.parent, target.parent):
             folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-        try:
-            with temporary.open("xb") as file:
-                # Sync in small steps, because a vote's fsync may wait for all unwritten data.
-                while chunk := content.read(4 * CHUNK_SIZE):
-                    file.write(chunk)
-                    file.flush()
-                    os.fsync(file.fileno())
-            temporary.replace(target)
-        finally:
-            temporary.unlink(missing_ok=True)
-        _sync(target.parent)
-        _sync(self.root)
+        with atomic.writing(target, sync=False, temporary=temporary) as stream:
+            # Sync in small steps, because a vote's fsync may wait for all unwritten data.
+            while chunk := content.read(4 * CHUNK_SIZE):
+                stream.write(chunk)
+                atomic.sync_stream(stream)
+        atomic.sync_folder(target.parent)
+        atomic.sync_folder(self.root)
 
     def read(self, key: str) -> Iterator[bytes]:
         with (self.root / key).open("rb") as file:
@@ -117,12 +112,3 @@ class FolderStore:
             with suppress(FileNotFoundError):
                 if file.stat().st_mtime < timestamp:
                     yield f"{folder}/{file.name}"
-
-
-def _sync(folder: Path) -> None:
-    """Write a folder's entries to disk."""
-    descriptor = os.open(folder, os.O_RDONLY)
-    try:
-        os.fsync(descriptor)
-    finally:
-        os.close(descriptor)

@@ -7,13 +7,13 @@ The Official Account is the council's account on Zalo. The lease is a timestamp 
 keeps other processes from refreshing at the same time.
 """
 
-import os
 from contextlib import suppress
 
 from msgspec import Struct, json
 from sqlalchemy import Connection, Engine, select
 
 from db.engine import write
+from hub import atomic
 from hub.auth.keys import Key
 from hub.auth.service import DAY, MINUTE
 from hub.errors import UserError
@@ -106,8 +106,7 @@ def _refresh(settings: Settings, old: Tokens, now: int) -> bytes:
     content = _encode(settings, grant, now)
     with suppress(OSError), path.open("wb") as file:
         file.write(key.seal(content))
-        file.flush()
-        os.fsync(file.fileno())
+        atomic.sync_stream(file)
     return content
 
 

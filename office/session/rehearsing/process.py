@@ -4,7 +4,6 @@ A rehearsal is a simulated sitting that tests the hall's machine, network and ta
 the server process.
 """
 
-import fcntl
 import os
 import re
 import subprocess
@@ -12,12 +11,12 @@ import sys
 from contextlib import suppress
 from pathlib import Path
 from threading import Lock
-from typing import IO
 
 import msgspec
 from msgspec import Struct
 
 from hub.errors import UserError
+from hub.locks import try_lock
 from hub.settings import Settings
 from office.kit.processes import start_background
 
@@ -59,7 +58,7 @@ class Rehearsals:
         folder = folder_of(settings)
         folder.mkdir(mode=0o700, exist_ok=True)
         with self._file_access, (folder / LOG_FILE).open("ab") as log_file:
-            if not _try_lock(log_file):
+            if not try_lock(log_file.fileno()):
                 return
             log_file.truncate(0)
             with (folder / ANSWER).open("wb") as answer:
@@ -82,7 +81,8 @@ class Rehearsals:
         if not file.exists():
             return RehearsalStatus()
         with self._file_access, file.open("rb") as log_file:
-            running, text = not _try_lock(log_file), log_file.read().decode(errors="replace")
+            running = not try_lock(log_file.fileno())
+            text = log_file.read().decode(errors="replace")
         link, outcome = _LINK.search(text), None
         with suppress(OSError, msgspec.DecodeError):
             outcome = msgspec.json.decode(file.with_name(ANSWER).read_bytes(), type=Outcome)
@@ -91,15 +91,6 @@ class Rehearsals:
         last = next((line.strip() for line in reversed(lines) if line and line[0] != "{"), "")
         at = file.stat().st_mtime_ns // 1000
         return RehearsalStatus(running, link[0] if link else "", last, at, outcome)
-
-
-def _try_lock(file: IO[bytes]) -> bool:
-    """Lock a file without waiting, and return whether that succeeded."""
-    try:
-        fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
-    except BlockingIOError:
-        return False
-    return True
 
 
 def _command(settings: Settings, port: int, tablets: int) -> list[str]:
