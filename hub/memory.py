@@ -1,4 +1,4 @@
-"""Give memory back to the system. Of the C libraries, only glibc has to be told."""
+"""Give memory back to the system. glibc keeps what is freed unless it is told."""
 
 import ctypes
 import gc
@@ -11,14 +11,12 @@ _libc = ctypes.CDLL(None)
 
 
 def share_one_heap() -> None:
-    """Otherwise each thread has its own, which stays as large as its largest task."""
-    if hasattr(_libc, "mallopt"):
-        _libc.mallopt(M_ARENA_MAX, 1)
+    """Make all threads use one heap. A thread's own stays as large as its largest task."""
+    _libc.mallopt(M_ARENA_MAX, 1)
 
 
 def release_free_memory() -> None:
-    if hasattr(_libc, "malloc_trim"):
-        _libc.malloc_trim(0)
+    _libc.malloc_trim(0)
 
 
 def freeze_loaded() -> None:
@@ -28,11 +26,8 @@ def freeze_loaded() -> None:
 
 
 def resident_bytes() -> int:
-    """Return this process's resident memory, or 0 where the system does not say."""
-    try:
-        return int(Path("/proc/self/statm").read_text().split()[1]) * mmap.PAGESIZE
-    except OSError:
-        return 0
+    """Return this process's resident memory."""
+    return int(Path("/proc/self/statm").read_text().split()[1]) * mmap.PAGESIZE
 
 
 class GrowthCollector:

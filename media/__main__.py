@@ -50,7 +50,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     raise_descriptor_limit()
     sys.setswitchinterval(SWITCH_INTERVAL_SECONDS)
     # A province's hub passes its batch scheduling on, but a packet must not wait.
-    if hasattr(os, "SCHED_BATCH") and os.sched_getscheduler(0) == os.SCHED_BATCH:
+    if os.sched_getscheduler(0) == os.SCHED_BATCH:
         os.sched_setscheduler(0, os.SCHED_OTHER, os.sched_param(0))
     return run_until_stopped(arguments)
 

@@ -3,7 +3,6 @@
 import ctypes
 import hashlib
 from collections.abc import Iterable
-from contextlib import suppress
 from functools import cache, reduce
 
 from hub.errors import UserError
@@ -12,7 +11,7 @@ from hub.meeting.verifiable.hashes import framed
 ORDER = 2**252 + 27742317777372353535851937790883648493
 SIZE = 32
 ZERO = bytes(SIZE)
-LIBRARIES = ("libsodium.so.23", "libsodium.so.26", "libsodium.so")
+LIBRARY = "libsodium.so.23"  # the package libsodium23 of Debian and Ubuntu
 
 
 class Unproven(ValueError):
@@ -22,13 +21,14 @@ class Unproven(ValueError):
 @cache
 def sodium() -> ctypes.CDLL:
     """Load libsodium at first use: a council without verifiable votes needs none."""
-    for name in LIBRARIES:
-        with suppress(OSError):
-            # PyDLL keeps the GIL: a call takes 50 µs, and getting the GIL back up to 5 ms.
-            library = ctypes.PyDLL(name)
-            if hasattr(library, "crypto_core_ristretto255_add") and library.sodium_init() >= 0:
-                return library
-    raise UserError("box_needs_libsodium")
+    try:
+        # PyDLL keeps the GIL: a call takes 50 µs, and getting the GIL back up to 5 ms.
+        library = ctypes.PyDLL(LIBRARY)
+    except OSError as error:
+        raise UserError("box_needs_libsodium") from error
+    if library.sodium_init() < 0:
+        raise UserError("box_needs_libsodium")
+    return library
 
 
 def _call(name: str, *arguments: bytes) -> bytes:
