@@ -9,7 +9,6 @@ import numpy as np
 
 from bench.rounds import Unable
 from bench.speech_scoring import normalise
-from media.clips.decoder import Unreadable
 from office.record.transcripts.model import RATE
 from office.record.transcripts.voice import Samples, read_samples
 
@@ -45,8 +44,8 @@ def read_clips(folder: Path, half: str, minutes: float) -> list[Clip]:
         if minutes > 0 and half_of(name) == half and (words := normalise(texts[name])):
             try:
                 clips.append(Clip(read_samples(files[name]), words))
-            except Unreadable:
-                raise Unable(f"{files[name]} can't be read as sound") from None
+            except (OSError, ValueError, EOFError, IndexError) as error:
+                raise Unable(f"{files[name]} can't be read as sound: {error}") from None
             minutes -= len(clips[-1].samples) / RATE / 60
     if not clips:
         raise Unable(f"{folder} has no clip of the {half} half that {TEXTS} names")

@@ -149,7 +149,7 @@ class Uv:
 
 def version_in(folder: Path) -> tuple[int, ...]:
     """Return the version of an environment's Python, or () if it does not run."""
-    command = [folder / "bin/python", "-c", "import sys; print(*sys.version_info[:2])"]
+    command = [f"{folder}/bin/python", "-c", "import sys; print(*sys.version_info[:2])"]
     try:
         output = subprocess.check_output(command, stderr=subprocess.DEVNULL, timeout=SECONDS)
     except FAILURES:

@@ -3,6 +3,7 @@
 import ctypes
 import hashlib
 from collections.abc import Iterable
+from contextlib import suppress
 from functools import cache, reduce
 
 from hub.errors import UserError
@@ -11,7 +12,7 @@ from hub.meeting.verifiable.hashes import framed
 ORDER = 2**252 + 27742317777372353535851937790883648493
 SIZE = 32
 ZERO = bytes(SIZE)
-LIBRARY = "libsodium.so.23"  # the package libsodium23 of Debian and Ubuntu
+LIBRARIES = ("libsodium.so.23", "libsodium.so.26")  # Debian's 1.0.18, and newer releases
 
 
 class Unproven(ValueError):
@@ -21,14 +22,13 @@ class Unproven(ValueError):
 @cache
 def sodium() -> ctypes.CDLL:
     """Load libsodium at first use: a council without verifiable votes needs none."""
-    try:
-        # PyDLL keeps the GIL: a call takes 50 µs, and getting the GIL back up to 5 ms.
-        library = ctypes.PyDLL(LIBRARY)
-    except OSError as error:
-        raise UserError("box_needs_libsodium") from error
-    if library.sodium_init() < 0:
-        raise UserError("box_needs_libsodium")
-    return library
+    for name in LIBRARIES:
+        with suppress(OSError):
+            # PyDLL keeps the GIL: a call takes 50 µs, and getting the GIL back up to 5 ms.
+            library = ctypes.PyDLL(name)
+            if library.sodium_init() >= 0:
+                return library
+    raise UserError("box_needs_libsodium")
 
 
 def _call(name: str, *arguments: bytes) -> bytes:

@@ -55,7 +55,7 @@ def read_pcm(file: Path, offset: int, length: int) -> Iterator[bytes]:
     """
     first, wanted = offset * RATE // SECOND, length * RATE // SECOND
     given = 0
-    for position, data in _decoded(file, offset, RATE):
+    for position, data in _decoded(file, offset):
         start = position - first
         skipped = max(0, given - start)
         part = data[skipped * SAMPLE : max(0, wanted - start) * SAMPLE]
@@ -68,11 +68,6 @@ def read_pcm(file: Path, offset: int, length: int) -> Iterator[bytes]:
     yield from _silence(wanted - given)
 
 
-def read_all(file: Path, rate: int) -> bytes:
-    """Return all the sound that can be decoded, at a sample rate; raise Unreadable."""
-    return b"".join(data for _, data in _decoded(file, 0, rate))
-
-
 def _silence(samples: int) -> Iterator[bytes]:
     """Yield so much silence, a second at a time."""
     for _ in range(samples // RATE):
@@ -81,11 +76,11 @@ def _silence(samples: int) -> Iterator[bytes]:
         yield silence(samples % RATE)
 
 
-def _decoded(file: Path, offset: int, rate: int) -> Iterator[tuple[int, bytes]]:
+def _decoded(file: Path, offset: int) -> Iterator[tuple[int, bytes]]:
     """Yield pieces of sound with the sample they begin at, in order."""
     with closing(open_media(file)) as container:
         stream = audio_stream(container)
-        resampler = AudioResampler(format="s16", layout="mono", rate=rate)
+        resampler = AudioResampler(format="s16", layout="mono", rate=RATE)
         with suppress(av.error.FFmpegError):  # what is broken from here on is silence
             if offset > PRE_ROLL:
                 container.seek(offset - PRE_ROLL)
@@ -96,7 +91,7 @@ def _decoded(file: Path, offset: int, rate: int) -> Iterator[tuple[int, bytes]]:
 def _resampled(frame: AudioFrame, resampler: AudioResampler) -> Iterator[tuple[int, bytes]]:
     if frame.time is None:
         return
-    position = round(frame.time * resampler.rate)
+    position = round(frame.time * RATE)
     frame.pts = None
     for plain in resampler.resample(frame):
         yield position, bytes(plain.planes[0])[: plain.samples * SAMPLE]

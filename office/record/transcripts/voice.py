@@ -11,7 +11,6 @@ import av.filter
 import numpy as np
 from numpy.typing import NDArray
 
-from media.clips.decoder import read_all
 from office.record.transcripts.model import RATE
 
 Samples = NDArray[np.float32]
@@ -40,8 +39,14 @@ class Span(NamedTuple):
 
 
 def read_samples(file: Path) -> Samples:
-    """Return a file's sound as the model takes it; raise `Unreadable`."""
-    return np.frombuffer(read_all(file, RATE), np.int16).astype(np.float32) / np.float32(2**15)
+    """Return a file's sound as the model takes it, up to any damage."""
+    resampler = av.AudioResampler(format="s16", layout="mono", rate=RATE)
+    frames: list[av.AudioFrame] = []
+    with av.open(str(file)) as container, suppress(av.InvalidDataError):
+        for frame in container.decode(audio=0):
+            frames += resampler.resample(frame)
+    pcm = b"".join(frame.to_ndarray().tobytes() for frame in frames + resampler.resample(None))
+    return np.frombuffer(pcm, np.int16).astype(np.float32) / np.float32(2**15)
 
 
 def find_speech(samples: Samples, longest: float) -> list[Span]:

@@ -140,7 +140,7 @@ def test_the_command_line_writes_the_public_record(held):
 
 @pytest.mark.slow
 def test_a_missing_libsodium_is_named_and_other_sessions_need_none(held, monkeypatch, tmp_path):
-    monkeypatch.setattr(group, "LIBRARY", "libnothing.so.0")
+    monkeypatch.setattr(group, "LIBRARIES", ("libnothing.so.0",))
     group.sodium.cache_clear()
     papers = ((name, "1", "--out", tmp_path / name) for name in ("minutes", "archive"))
     for command in (("verify",), ("export",), ("backup", tmp_path), *papers):

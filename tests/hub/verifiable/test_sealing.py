@@ -167,6 +167,6 @@ def test_a_sealing_behind_closed_doors_is_told_once_a_public_vote_needs_it(hub):
 
 def test_without_libsodium_the_chair_is_told_what_to_install(hub, monkeypatch):
     council = Council(hub)
-    monkeypatch.setattr(group, "LIBRARY", "libnothing.so.0")
+    monkeypatch.setattr(group, "LIBRARIES", ("libnothing.so.0",))
     group.sodium.cache_clear()
     assert council.refused(CHAIR, BeginSealing()) == "box_needs_libsodium"

@@ -33,7 +33,7 @@ def test_a_clip_is_read_in_mono_at_the_models_rate(tmp_path) -> None:
         file.setparams((2, 2, 44_100, 0, "NONE", ""))
         file.writeframes(np.repeat(tone, 2).astype("<i2").tobytes())
     samples = read_samples(tmp_path / "clip.wav")
-    assert (samples.dtype, len(samples)) == (np.float32, pytest.approx(RATE, abs=20))
+    assert (samples.dtype, len(samples)) == (np.float32, RATE)
     assert samples.max() == pytest.approx(0.5, abs=0.01)
     assert np.abs(np.fft.rfft(samples, RATE)).argmax() == 440
 
