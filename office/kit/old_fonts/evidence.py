@@ -14,6 +14,7 @@ from office.kit.old_fonts.encodings import (
 )
 from office.kit.old_fonts.spelling import is_common, is_odd, is_plausible, is_syllable
 
+SAMPLE = 65_536  # characters
 WORD = re.compile(r"[A-Za-z\xa1-\xae\xb5-\u024f\u1e00-\u1eff]+")
 # Signs and units of Unicode text that would be syllables in TCVN3.
 _SIGN = re.compile(r"[×·©®§½¼¾÷«»]|µ[a-z]?|[a-z]?×|«.*»")
@@ -57,6 +58,14 @@ def score_encodings(text: str) -> Scores:
 def readable_words(text: str) -> int:
     """Return how many accented words make sense in the encoding that suits a text best."""
     return max(score.plausible for score in score_encodings(to_nfc(text)).values())
+
+
+def decode_single_bytes(data: bytes) -> str:
+    """Decode as Windows-1258 or, for legacy fonts, Windows-1252, whichever reads better."""
+    modern, legacy = (data.decode(page, "replace") for page in ("cp1258", "cp1252"))
+    # Windows-1258 has the letters themselves, so it earns nothing as a legacy font.
+    as_modern = score_encodings(to_nfc(modern[:SAMPLE]))[UNICODE].plausible
+    return modern if as_modern >= readable_words(legacy[:SAMPLE]) else legacy
 
 
 @lru_cache(maxsize=16_384)

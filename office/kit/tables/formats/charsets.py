@@ -6,7 +6,7 @@
 import codecs
 import re
 
-from office.kit.old_fonts import readable_words
+from office.kit.old_fonts import decode_single_bytes
 from office.kit.tables.problems import Unreadable
 
 _MARKS = {
@@ -42,7 +42,7 @@ def decode(data: bytes) -> str:
             cut = error.end == len(error.object)
             key = "office.import.file_cut_off" if cut else "office.import.file_damaged"
             raise Unreadable(key) from error
-        text = _single_bytes(data.removeprefix(codecs.BOM_UTF8))
+        text = decode_single_bytes(data.removeprefix(codecs.BOM_UTF8))
     text = text.rstrip("\x00\x1a")
     if _BINARY.search(text):
         raise Unreadable("office.import.file_unknown")
@@ -62,12 +62,6 @@ def _unicode_form(data: bytes) -> str:
     if abs(even - odd) > len(sample) / 5:
         return "utf-16-be" if even > odd else "utf-16-le"
     return "utf-8-sig"
-
-
-def _single_bytes(data: bytes) -> str:
-    """Decode as Windows-1258 or, for legacy fonts, Windows-1252, whichever reads better."""
-    readings = (data.decode(page, "replace") for page in ("cp1258", "cp1252"))
-    return max(readings, key=lambda text: readable_words(text[: 8 * _SAMPLE]))
 
 
 def _has_lost_letters(text: str) -> bool:

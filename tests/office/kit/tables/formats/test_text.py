@@ -43,8 +43,10 @@ def test_single_bytes_are_read_in_the_encoding_that_makes_words(name: bytes) -> 
         (b"Ly\xec Minh \xd0a\xf2t", "Lý Minh Đạt"),
         (b"S\xabng C\xc7u", "Sông Cầu"),
         (b"Le\xe2 An", "Lê An"),
+        (b"L\xfd Minh \xa7\xb9t", "Lý Minh Đạt"),
+        (b"Kim L\xfd", "Kim Lư"),
     ],
-    ids=["UTF-8", "UTF-16", "Windows-1258", "TCVN3", "VNI"],
+    ids=["UTF-8", "UTF-16", "Windows-1258", "TCVN3", "VNI", "TCVN3 with 0xFD", "1258 with 0xFD"],
 )
 def test_a_name_too_short_for_statistics_is_read(data: bytes, name: str) -> None:
     assert values(data) == [(name,)]
