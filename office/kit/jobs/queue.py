@@ -11,7 +11,7 @@ from collections.abc import Iterable
 from datetime import timedelta
 from typing import Any
 
-from msgspec import Struct, ValidationError, to_builtins
+from msgspec import ValidationError, to_builtins
 from sqlalchemy import Connection, bindparam, case, func, select, text
 
 from db.engine import write
@@ -69,12 +69,9 @@ def enqueue[Args](
 
 def _dump_args(kind: JobKind, args: Any) -> dict[str, Any]:
     """Return arguments as they are stored. Wrong ones fail here, and not later in the worker."""
-    if not isinstance(args, Struct):
-        stored = dict(args or {})
-    elif type(args) is kind.args:
-        stored = to_builtins(args)
-    else:
+    if args is not None and type(args) is not kind.args:
         raise TypeError(f"{kind.name} does not take {type(args).__name__}")
+    stored: dict[str, Any] = {} if args is None else to_builtins(args)
     kind.load_args(stored)
     return stored
 

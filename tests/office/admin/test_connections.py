@@ -194,7 +194,7 @@ def test_real_mail_sets_the_status_but_a_refused_message_does_not(backoffice):
 
     def send():
         with write(backoffice.office) as connection:
-            enqueue(connection, kind, {})
+            enqueue(connection, kind)
         Worker(backoffice.office, effective(backoffice), [kind]).run_due()
         return admin.open(SETTINGS_PATH).text
 

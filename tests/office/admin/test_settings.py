@@ -230,7 +230,7 @@ def test_a_test_message_names_each_cause_and_the_worker_then_sends(backoffice, t
         admin.follow(admin.fill_in(MAIL, smtp_password=SECRET))  # saved, but not tested
         assert text("vi", "admin.mail_sent") not in admin.text()
         with write(backoffice.office) as connection:
-            enqueue(connection, JOB, {})
+            enqueue(connection, JOB)
         Worker(backoffice.office, Settings(data_dir=tmp_path), [JOB]).run_due()
         assert len(server.mails) == 2
         admin.follow(admin.fill_in(MAIL, test="", smtp_user=""))  # drops the password too

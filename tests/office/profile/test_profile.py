@@ -116,6 +116,6 @@ def test_jobs_have_the_profile_and_rest_with_their_module(backoffice):
     kinds = [JobKind(module, run, module=module) for module in ("petitions", "exchange")]
     with backoffice.office.begin() as connection:
         for kind in kinds:
-            enqueue(connection, kind, {})
+            enqueue(connection, kind)
     assert Worker(backoffice.office, backoffice.doors.settings, kinds).run_due() == 2
     assert seen == [("Phú Lâm", "Ưu Lộc", "commune", "UBND xã Tân Phú")]

@@ -14,7 +14,6 @@ from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from office.documents.operations import issue, mark_paper_item
 from office.documents.tables import versions
-from office.kit.jobs import enqueue
 from office.ledger.sync import follow
 from office.ledger.tables import links
 from office.outgoing import operations
@@ -25,6 +24,7 @@ from office.record.resolutions.submission import SUBMIT
 from office.record.resolutions.sync import WATCH
 from office.tasks.tables import tasks
 from tests.hub.auth.hall import CLERK, HA, SON
+from tests.office.kit.jobs.stored import enqueue_stored
 from tests.office.paperwork.issuing import annul_paper, issue_paper
 from tests.office.questioning_plan.council import DELEGATES, DRAFT
 from tests.office.secretariat import read_pdf
@@ -144,7 +144,7 @@ def each_promise_gets_one_task(council):
     house.work()
     with council.shop.change() as tx:
         args = {"session": 1, "items": [item], "address": ""}
-        enqueue(tx.connection, SUBMIT, args, owner="S1")
+        enqueue_stored(tx.connection, SUBMIT, args, owner="S1")
     house.work()
     with council.shop.change() as tx:
         paper = tx.connection.execute(select(outgoing).filter_by(series="resolution")).one()

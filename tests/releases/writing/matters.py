@@ -6,7 +6,6 @@ from sqlalchemy import func, select
 
 from hub.clock import localtime
 from hub.meeting.kinds import Choice
-from office.kit.jobs import enqueue
 from office.legal_review.operations import save_finding
 from office.letters import operations as letters
 from office.letters.rules import Act
@@ -24,6 +23,7 @@ from office.tasks import store as tasks
 from office.tasks.tables import tasks as task_table
 from office.written_questions import operations as questions
 from office.written_questions.rules import Question, Ruling
+from tests.office.kit.jobs.stored import enqueue_stored
 from tests.office.legal_review import samples
 from tests.office.paperwork.in_word import keep_words
 from tests.office.record.archive.issued import DRAFT
@@ -77,7 +77,7 @@ def submit_minutes(office, session, **fields):
 def submit_resolution(office, session, item):
     with office.change() as tx:
         chosen = {"session": session, "items": [item], "address": ""}
-        enqueue(tx.connection, submission.SUBMIT, chosen, owner=SECRETARY)
+        enqueue_stored(tx.connection, submission.SUBMIT, chosen, owner=SECRETARY)
     office.work(submission.SUBMIT.name)
 
 

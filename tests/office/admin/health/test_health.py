@@ -30,12 +30,13 @@ from office.documents.pipeline import parts
 from office.kit.database.engine import open_office
 from office.kit.files.maintenance import CHECK
 from office.kit.files.tables import files
-from office.kit.jobs import enqueue, queue
+from office.kit.jobs import queue
 from office.kit.jobs.tables import jobs
 from office.kit.notices.tables import mailbox, notice
 from office.kit.registry import job_kinds
 from tests.hub.auth.hall import ADMIN, PEOPLE
 from tests.office.backoffice import BackOffice
+from tests.office.kit.jobs.stored import enqueue_stored
 from tests.office.kit.notices.test_mail import ADDRESS, MailServer
 from tests.pace import PATIENCE
 from tests.scanner import imitation
@@ -295,7 +296,7 @@ def test_the_support_file_holds_no_personal_data_or_secret(house, tmp_path):
     (tmp_path / "settings.toml").write_text('port = "canary"')
     record_backup(house.engine, "canary", house.now, proven=False)
     with write(house.office) as connection:
-        enqueue(connection, CHECK, {"name": "canary"}, owner="canary")
+        enqueue_stored(connection, CHECK, {"name": "canary"}, owner="canary")
     code = recovery.create_code(tmp_path / "keys")
     assert "canary" in admin.open(PATH).text
     downloaded = admin.browser.get(f"{PATH}/support").text

@@ -11,9 +11,9 @@ from hub.auth.service import Door
 from office.documents.compare.summary import COUNT_CHANGES, Source, changes_between, compare_sources
 from office.documents.tables import renditions, versions
 from office.kit.files.content import save_file
-from office.kit.jobs import enqueue
 from office.kit.word_text import gaps
 from tests.office.documents.dossiers.sittings import work_off
+from tests.office.kit.jobs.stored import enqueue_stored
 from tests.office.official.signs import (
     NUMBERED,
     RAISED,
@@ -139,7 +139,7 @@ def test_clerk_and_tablet_see_a_change_that_the_pages_hide(office, papers):
     page = clerk.open(at).text
     assert ("<ins>≥</ins>" in page, "printed pages" in page) == (True, False)
     with write(papers.office) as connection:
-        enqueue(connection, COUNT_CHANGES, {"version": second})
+        enqueue_stored(connection, COUNT_CHANGES, {"version": second})
     work_off(papers, COUNT_CHANGES)
     tablet = office.visitor("A5", Door.SEAT).browser
     [change] = tablet.get(f"/shelf/versions/{second}/changes").json()

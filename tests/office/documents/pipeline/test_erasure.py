@@ -14,13 +14,14 @@ from office.documents.tables import pages
 from office.kit.changes import history
 from office.kit.files.content import storage_key
 from office.kit.files.tables import attachments, files, uploads
-from office.kit.jobs import JobKind, Retry, enqueue
+from office.kit.jobs import JobKind, Retry
 from office.kit.jobs.tables import jobs
 from office.kit.notices import notify
 from office.kit.notices.tables import notice
 from tests.office.documents.papers import Papers
 from tests.office.documents.pipeline.mill import Mill, said
 from tests.office.documents.pipeline.samples import pdf_of
+from tests.office.kit.jobs.stored import enqueue_stored
 
 NAME, WORD = "phuong an phong thu.pdf", "zebraquoll"
 
@@ -32,7 +33,7 @@ def _uploaded(mill: Mill, content: bytes) -> None:
     with write(mill.office) as connection:
         new = {"name": typed, "size": len(content), "args": {"path": f"a/{typed}"}, "updated_at": 0}
         connection.execute(uploads.insert(), texts | new)
-        enqueue(connection, JobKind("other", print), {"name": typed, "list": [NAME, 1]})
+        enqueue_stored(connection, JobKind("other", print), {"name": typed, "list": [NAME, 1]})
         notify(connection, "C1", "jobs.notice_done", 0, link="/", title=f"Nhận tệp {typed}")
 
 

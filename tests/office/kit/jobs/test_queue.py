@@ -28,6 +28,7 @@ from office.kit.jobs.worker import Worker
 from office.kit.notices import unread
 from office.kit.registry import job_kinds
 from tests.failures import expects_error
+from tests.office.kit.jobs.stored import enqueue_stored
 from tests.pace import PATIENCE
 
 
@@ -220,6 +221,7 @@ def test_a_job_gets_back_what_was_queued_in_its_workspace(office_db, workspace, 
     [
         (Scans, SessionArgs(1), TypeError),
         (None, SCANS, TypeError),
+        (SessionArgs, {"session": 1}, TypeError),
         (Scans, None, ValidationError),
         (SessionArgs, SessionArgs("1"), ValidationError),
     ],
@@ -240,7 +242,7 @@ def test_a_job_with_unreadable_arguments_ends_and_others_stop_with_their_record(
         "test", refuse, attempts=1, stopped=lambda _, args, __: stopped.append(args), args=Scans
     )
     with office_db.begin() as connection:
-        enqueue(connection, JobKind("test", print), {"ids": "none"})
+        enqueue_stored(connection, JobKind("test", print), {"ids": "none"})
         enqueue(connection, kind, SCANS)
     run_all(office_db, kind)
     with office_db.connect() as connection:

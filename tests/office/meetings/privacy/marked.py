@@ -122,7 +122,7 @@ class Marked:
         """Run the jobs that copy from journals into tables that the whole office reads."""
         for kind in (COUNT, FOLLOW, REMEMBER):
             with self.papers.change() as tx:
-                enqueue(tx.connection, kind, {})
+                enqueue(tx.connection, kind)
             work_off(self.papers, kind)
 
     def visitor(self, person: str) -> Visitor:

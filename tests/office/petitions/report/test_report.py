@@ -12,7 +12,7 @@ from openpyxl import load_workbook
 from office.citizen_inbox.matters import Matter
 from office.citizen_inbox.mentions import Mask, mask_matter
 from office.kit.files.content import read_stored_file
-from office.kit.jobs import JobKind, enqueue
+from office.kit.jobs import JobKind
 from office.kit.jobs.tables import jobs
 from office.kit.notices.tables import notice
 from office.letters.earlier_petitions import erase_secret_petition
@@ -26,6 +26,7 @@ from office.petitions.report.tables import wordings
 from office.privacy.redaction import Writer
 from tests.hub.auth.hall import CLERK
 from tests.nghitruong.cli.typed import asked, done, stopped
+from tests.office.kit.jobs.stored import enqueue_stored
 from tests.office.official.papers import pages_of
 from tests.office.paperwork.in_word import answer
 from tests.office.paperwork.issuing import issue_paper
@@ -165,7 +166,7 @@ def test_a_job_that_release_0_3_queued_asks_to_submit_again(province):
     house = province.house
     with province.change() as tx:
         args = {"paper": {"round": ROUND, "council": "", "seen": "old", "now": 1}, "mark": ""}
-        enqueue(tx.connection, JobKind("report.submitting", print), args, owner=CLERK)
+        enqueue_stored(tx.connection, JobKind("report.submitting", print), args, owner=CLERK)
     house.work()
     assert house.rows(outgoing, "id") == []
     assert house.rows(notice, "person") == [(CLERK,)]

@@ -9,7 +9,7 @@ import pytest
 from hub.errors import UserError
 from nghitruong.demo.office.petitions_transfers import add_demo_letters
 from office.deadlines.calculator import Deadlines
-from office.kit.jobs import JobKind, enqueue
+from office.kit.jobs import JobKind
 from office.kit.jobs.tables import jobs
 from office.kit.notices.tables import notice
 from office.kit.rights.tables import deputy
@@ -24,6 +24,7 @@ from tests.hub.auth.hall import CLERK, SON
 from tests.hub.web.guests import where
 from tests.office.forms import filled
 from tests.office.kit.files.sending import patch, post
+from tests.office.kit.jobs.stored import enqueue_stored
 from tests.office.paperwork.issuing import submit_paper
 from tests.office.petitions.sending.desk import ROADS
 from tests.office.registers.desk import clerk_on, pdf_of
@@ -208,7 +209,7 @@ def test_the_office_names_the_signer_and_the_job_of_release_0_3_works(desk) -> N
     released = JobKind("sending.submitting", print)
     with desk.change() as tx:
         args = {"firsts": [first], "sender": sender, "address": ""}
-        enqueue(tx.connection, released, args, owner=CLERK)
+        enqueue_stored(tx.connection, released, args, owner=CLERK)
     desk.house.work()
     clerk.open(page := "/office/papers/petitions/1")
     clerk.fill_in(f"{page}/take-back")

@@ -6,7 +6,6 @@ from msgspec.structs import replace
 from sqlalchemy import select
 
 from office.documents.operations import mark_paper_item
-from office.kit.jobs import enqueue
 from office.official.document import Paragraph, Style
 from office.outgoing.tables import outgoing
 from office.record.loader import account_in
@@ -19,6 +18,7 @@ from office.record.resolutions.sync import follow
 from office.record.resolutions.text.pieces import Piece
 from tests.office.documents.dossiers.sittings import work_off
 from tests.office.documents.papers import papers_in
+from tests.office.kit.jobs.stored import enqueue_stored
 from tests.office.record.archive.sessions import Held
 from tests.office.signing.signed import signed_and_issued
 
@@ -44,12 +44,12 @@ def issue_all(data: Path) -> None:
             store_text(tx.connection, find_resolution(tx.connection, 1, "nq").id, draft=draft)
             seen = fingerprint_minutes(minutes_of(tx.connection, account, "vi").entries)
             chosen = {"seen": seen, "recipients": "Lưu: VT", "signers": {}}
-            enqueue(tx.connection, SUBMIT_MINUTES, {"session": 1, **chosen}, owner="S1")
+            enqueue_stored(tx.connection, SUBMIT_MINUTES, {"session": 1, **chosen}, owner="S1")
         # One after the other: a submitted resolution changes the minutes.
         work_off(papers, SUBMIT_MINUTES)
         with papers.change() as tx:
             chosen = {"items": ["nq"], "address": ""}
-            enqueue(tx.connection, SUBMIT_RESOLUTIONS, {"session": 1, **chosen}, owner="S1")
+            enqueue_stored(tx.connection, SUBMIT_RESOLUTIONS, {"session": 1, **chosen}, owner="S1")
         work_off(papers, SUBMIT_RESOLUTIONS)
         with office.connect() as connection:
             *_, first, second = connection.scalars(select(outgoing.c.id).order_by(outgoing.c.id))

@@ -19,7 +19,6 @@ from office.documents.tables import documents, renditions
 from office.kit.changes import change
 from office.kit.database.verify import verify_tables
 from office.kit.formats import format_weekday
-from office.kit.jobs import enqueue
 from office.outgoing import operations
 from office.outgoing.tables import outgoing, signers
 from office.record.loader import account_in
@@ -29,6 +28,7 @@ from office.record.transcripts.queries import clip_name
 from office.registers.books import OUT
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.web.guests import forms_of
+from tests.office.kit.jobs.stored import enqueue_stored
 from tests.office.members.council import council, words_of
 from tests.office.paperwork.in_word import take
 from tests.office.record.minutes.desk import (
@@ -253,7 +253,7 @@ def test_closed_sittings_and_secrets_stay_out(office, papers, capsys):
     secretary.hand_in(WORD, "a.docx", file)
     assert "của một văn bản khác" in secretary.refusal()
     with papers.change() as tx:
-        enqueue(tx.connection, minutes.EDIT, {"session": 1})
+        enqueue_stored(tx.connection, minutes.EDIT, {"session": 1})
     until_worked(papers)
     assert "làm rõ nguồn vốn" in page(clerk)
     marked_secret_later(secretary, clerk, papers)

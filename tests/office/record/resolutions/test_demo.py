@@ -9,11 +9,11 @@ from hub.clock import localtime
 from nghitruong.demo.office.resolutions import MAKE
 from nghitruong.demo.story import Story, demonstration_plan, shift_dates
 from office.kit.changes import change
-from office.kit.jobs import enqueue
 from office.kit.jobs.worker import Worker
 from office.record.loader import account_in
 from office.record.resolutions.resolution import resolutions_of
 from office.record.resolutions.store import HUB
+from tests.office.kit.jobs.stored import enqueue_stored
 
 pytestmark = pytest.mark.slow
 
@@ -25,7 +25,7 @@ def test_the_demonstration_has_resolutions_in_several_states(office, papers):
         office.hub.engine, Story(shift_dates(demonstration_plan(), localtime(now)), now).tell
     )
     with change(papers.office, HUB, now) as tx:
-        enqueue(tx.connection, MAKE, {"session": 1})
+        enqueue_stored(tx.connection, MAKE, {"session": 1})
     assert Worker(papers.office, papers.settings, [MAKE]).run_due() == 1
     with papers.office.connect() as connection:
         found = resolutions_of(connection, account := account_in(papers.settings, papers.office, 1))

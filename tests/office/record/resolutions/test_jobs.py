@@ -4,18 +4,18 @@ from sqlalchemy import select
 
 from db.engine import write
 from office.documents.tables import documents
-from office.kit.jobs import enqueue
 from office.kit.jobs.worker import Worker
 from office.record.resolutions.store import resolutions_by_item
 from office.record.resolutions.submission import FILE, SUBMIT
 from office.record.resolutions.sync import FOLLOW, WATCH
+from tests.office.kit.jobs.stored import enqueue_stored
 from tests.office.record.resolutions import council
 
 
 def test_drafts_are_read_once_and_only_what_is_ready_is_submitted_and_filed(papers, voted):
     def run(kind, **args):
         with write(papers.office) as connection:
-            enqueue(connection, kind, args, owner="S1")
+            enqueue_stored(connection, kind, args, owner="S1")
         return Worker(papers.office, papers.settings, [WATCH, FOLLOW, SUBMIT]).run_due()
 
     assert (run(WATCH), run(WATCH)) == (2, 1), "a journal that has not grown is not read again"

@@ -36,7 +36,7 @@ def test_forty_of_78_ballots_are_more_than_half_but_not_of_85_delegates(office, 
     with office.tables() as tables:
         for _ in range(2):
             with write(tables) as connection:
-                enqueue(connection, CHECK, {})
+                enqueue(connection, CHECK)
             assert Worker(tables, office.hub.doors.settings, [CHECK]).run_due() == 1
         with tables.connect() as connection:
             assert sorted(connection.scalars(select(notice.c.person).filter_by(key=NOTICE))) == told

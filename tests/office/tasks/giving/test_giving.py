@@ -27,6 +27,7 @@ from office.tasks.operations import set_status
 from office.tasks.rules import Status
 from office.tasks.tables import helpers, tasks
 from tests.hub.auth.hall import CLERK, SON
+from tests.office.kit.jobs.stored import enqueue_stored
 from tests.office.ledger import hall
 from tests.office.petitions.likeness.said import raised
 from tests.office.tasks.workshop import DAY
@@ -268,7 +269,7 @@ def test_the_demonstration_gives_once(shop):
     raised(shop.house.office, f"{tasks_sources.PETITIONED[0]}.", body="Sở Y tế")
     for _ in range(2):
         with shop.change() as tx:
-            tasks_sources.enqueue(tx.connection, tasks_sources.MAKE, {"session": 1})
+            enqueue_stored(tx.connection, tasks_sources.MAKE, {"session": 1})
         shop.house.work()
     assert shop.house.rows(tasks, "subject") == [("petition:1",)]
 
