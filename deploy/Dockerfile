@@ -8,7 +8,7 @@ FROM base AS build
 RUN apt-get update && apt-get install --yes --no-install-recommends python3-venv
 COPY . /source
 WORKDIR /source
-RUN python3 -m venv /rattler && /rattler/bin/pip install --quiet --require-hashes -r requirements/rattler.txt && \
+RUN python3 -m venv /rattler && /rattler/bin/pip install --quiet --no-deps --require-hashes -r requirements/rattler.txt && \
     /rattler/bin/python -m scripts.interpreter && /opt/nghitruong/python/bin/python3 -m compileall -qq /opt/nghitruong/python/lib
 RUN PYTHON=/opt/nghitruong/python/bin/python3 deploy/install
 

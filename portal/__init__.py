@@ -1,1 +1,3 @@
 """The council's public website."""
+
+import hub  # noqa: F401 - it keeps NumPy from the libraries that write files

@@ -19,6 +19,7 @@ from office.kit.database.records import fetch_all
 from office.kit.holdings import Departure, Held, Holding
 from office.kit.hooks import Section, Slot
 from office.kit.roles import DELEGATES
+from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 from office.kit.tables.cells import format_value
 from office.publishing.sessions.public import delegate_key
@@ -27,7 +28,8 @@ ONE, OWN = f"{PATH}/{{id}}", f"{OWN_PATH}/{{id}}"
 
 PAGES = [
     Page(PATH, CLERKS, views.list_page),
-    Page(f"{PATH}/settings", CLERKS, post=views.save_settings),
+    # A form that could not be sent offers to open its own address.
+    Page(f"{PATH}/settings", CLERKS, redirect_to(f"{PATH}#form"), views.save_settings),
     Page(ONE, CLERKS, views.message_page, views.message_page),
     Page(f"{ONE}/deliver", CLERKS, post=views.deliver),
     Page(f"{ONE}/protect", CLERKS, post=views.protect),

@@ -6,13 +6,15 @@ from office.centre.periodic.mail import SEND, WATCH
 from office.centre.periodic.today import today
 from office.centre.permissions import READ
 from office.kit.rights.groups import OFFICE
+from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 
 SLICE = Slice(
     pages=[
         Page(REPORTS, READ.allowed, views.list_page),
         Page(NEW_REPORT, READ.allowed, views.freeze, views.freeze),
-        Page(f"{REPORTS}/plan", OFFICE, post=views.set_plan),
+        # A form that could not be sent offers to open its own address.
+        Page(f"{REPORTS}/plan", OFFICE, redirect_to(f"{REPORTS}#form"), views.set_plan),
         Page(f"{REPORTS}/{{id}}", READ.allowed, views.report_page),
         Page(f"{REPORTS}/{{id}}/file", READ.allowed, views.as_file),
     ],

@@ -2,6 +2,7 @@
 
 from office.kit.council.profile import PROFILE_PAGE
 from office.kit.roles import ADMINISTRATOR, ORGANIZERS, RECORD_KEEPERS, RECORD_READERS
+from office.kit.shortcuts import redirect_to
 from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.record.recordings import retention_views, views
 from office.record.recordings.retention import EXPIRE
@@ -15,7 +16,8 @@ SLICE = Slice(
         Page(f"{SESSION}/recordings/{{sitting}}/make", RECORD_KEEPERS, post=views.make),
         Page(f"{SESSION}/recordings/{{sitting}}/{{file}}", RECORD_READERS, get=views.file),
         Page(PATH, ORGANIZERS, retention_views.page, retention_views.choose),
-        Page(PERIOD_PATH, ADMINISTRATOR, post=retention_views.save_period),
+        # A form that could not be sent offers to open its own address.
+        Page(PERIOD_PATH, ADMINISTRATOR, redirect_to(PATH), retention_views.save_period),
     ],
     entries=[
         Entry(

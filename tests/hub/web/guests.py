@@ -8,6 +8,7 @@ from html import unescape
 from html.parser import HTMLParser
 from pathlib import Path
 from threading import Event, Thread
+from urllib.parse import urlsplit
 
 import httpx
 import uvicorn
@@ -30,7 +31,7 @@ from office.accounts.slice import SLICE
 from office.kit.registry import pages
 from office.kit.rendering import STATIC
 from office.routes import build_routes, page_table
-from tests.dead_links import dead_links
+from tests.dead_links import dead_links, is_answered
 from tests.hub.auth.hall import ADMIN, CLERK, HA, SON, Hall
 from tests.pace import PATIENCE
 
@@ -155,6 +156,8 @@ class Guest:
         if answer.status_code == 200 and "text/html" in answer.headers.get("content-type", ""):
             dead = dead_links(answer.text)
             assert not dead, f"{answer.url.path} leads to {dead}"
+        if answer.status_code == 303 and (target := answer.headers["location"]).startswith("/"):
+            assert is_answered("get", urlsplit(target).path), f"{answer.url.path} leads to {target}"
         return answer
 
 

@@ -109,7 +109,7 @@ def lists_tell(clerk, year: Period, days: int) -> None:
     clerk.follow(clerk.open(RATINGS))
     assert "Sở Y tế dưới 20 đánh giá 1 5 1 0 0 0 0 0" in clerk.text()
     assert "1 phản ánh đến hạn" in read(clerk, list_link("feedback", year, "due", word=5))
-    clerk.follow(clerk.open(DECISIONS))
+    clerk.open(DECISIONS)
     assert "1 phản ánh quá hạn trên 30 ngày" in clerk.text()
     decided = unescape(re.findall(r'href="([^"]+step=escalate)', clerk.page)[0])
     assert "1 phản ánh chưa xong" in read(clerk, decided)

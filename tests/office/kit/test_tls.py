@@ -66,7 +66,7 @@ def port(tmp_path, monkeypatch):
 
 def post_to_axis(url):
     with Server(url).post("", {}, BytesIO()) as response:
-        return response.status
+        return response.status_code
 
 
 @pytest.mark.parametrize("post", [post_to_axis, lambda url: http.request("POST", url).status])

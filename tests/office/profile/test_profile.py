@@ -28,7 +28,7 @@ def save_profile(clerk, name="HĐND xã tân phú", **fields):
 
 
 def switch(clerk, **fields):
-    clerk.follow(clerk.open(MODULES_PAGE))
+    clerk.open(PROFILE_PAGE)
     return clerk.fill_in(MODULES_PAGE, **fields)
 
 

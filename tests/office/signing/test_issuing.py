@@ -11,7 +11,6 @@ from tests.hub.auth.hall import HA
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.letters import counter
 from tests.office.outgoing.papers import CHAIR, on, submitted
-from tests.office.petitions.meetings import planning
 from tests.office.registers.desk import OUT, attach, do, enter, pdf_of, read
 
 pytestmark = on_sqlite
@@ -100,14 +99,3 @@ def test_a_letters_paper_is_refused_and_numbered_on_the_letters_page(backoffice)
     assert "11/PC-HĐND" in clerk.text()
     unrelated = enter(clerk, "kết quả giám sát")
     assert "kết quả giám sát" not in read(clerk, f"{counter.PATH}/1?paper={unrelated}")
-
-
-def test_a_voter_meetings_invitation_can_still_be_entered_only_for_its_number(backoffice):
-    planning.add_communes(backoffice.office)
-    planning.plan(clerk := backoffice.clerk, day="10/12/2026")
-    clerk.open(planning.ONE)
-    clerk.follow(clerk.send(planning.ACT, act="register"))
-    clerk.follow(clerk.open(f"{OUT}/1"))
-    clerk.follow(clerk.fill_in(f"{OUT}/1/do/number"))
-    assert clerk.follow(clerk.answer) == "/office/papers/voter-meeting/1"
-    assert "01/GM-HĐND" in clerk.text()

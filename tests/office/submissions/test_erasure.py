@@ -44,7 +44,7 @@ def test_a_submission_is_erased_on_request_and_the_log_still_verifies(notes, str
     confirmation = guest.page
     for _ in range(2):
         guest.page = confirmation
-        guest.send("/privacy")
+        guest.send("/privacy", kind="erasure")
     [(asked_on, due)] = house.rows(erasure_requests, "asked_on", "due")
     assert (due - asked_on).days >= 20
     assert f"chậm nhất ngày {due:%d/%m/%Y}" in look_up(guest, code)
@@ -90,7 +90,7 @@ def test_a_request_made_in_person_is_refused_with_a_reason(notes, street):
     assert "Lý do: Hồ sơ <b>đang thanh tra" in look_up(guest, code)
     assert street.house.rows(submissions, "erased_at") == [(None,)]
     guest.send("/privacy")
-    guest.send("/privacy")
+    guest.send("/privacy", kind="erasure")
     assert street.house.rows(erasure_requests, "state", "in_person") == [
         ("refused", True),
         ("waiting", False),
@@ -113,7 +113,7 @@ def test_a_reporter_needs_the_key_unless_a_clerk_enters_the_request(public, stre
     guest.send(f"/feedback/{code}", key=key)
     own_page = guest.page
     guest.send("/privacy")
-    guest.send("/privacy")
+    guest.send("/privacy", kind="erasure")
     house.clerk.open("/office/erasure")
     assert house.clerk.follow(house.clerk.fill_in("/office/erasure", code=code)) == ONE
     assert house.rows(reporters, "said") == [("Hố <b>sâu",)]

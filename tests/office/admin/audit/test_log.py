@@ -16,6 +16,7 @@ from hub.meeting.sitting.rooms import HandOverPresiding
 from hub.web.denials import audit_denial
 from hub.web.users import User
 from office.admin.audit import queries, report
+from office.admin.audit.report import ALL_CHANGES
 from office.admin.audit.tracked import RULES, TRACKED
 from office.kit.changes import change
 from office.kit.database.migrate import load_metadata
@@ -92,7 +93,7 @@ def test_a_deleted_post_a_revoked_permit_a_key_and_a_code_stay_in_the_log(backof
     ] == ["xóa", "thêm"]
     assert [row[:2] for row in shown(admin, object="nen TANG")] == [["Khóa API: thêm", "Nền tảng"]]
     assert shown(admin, action="code_reissue")[0][1] == "submission:3"
-    changes = {row[0] for row in shown(admin, view="admin")}
+    changes = {row[0] for row in shown(admin, action=ALL_CHANGES)}
     assert "Chức vụ: xóa" in changes
     assert "Đăng nhập" not in changes
 

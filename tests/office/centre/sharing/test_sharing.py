@@ -62,7 +62,7 @@ def next_day(commune) -> None:
 
 def table(upper) -> dict[str, list[str]]:
     upper.round()
-    upper.clerk.follow(upper.clerk.open(COMMUNES))
+    upper.clerk.open(COMMUNES)
     rows = re.findall(r"<tr>(.*?)</tr>", upper.clerk.page.split('id="communes"')[1], re.S)[1:]
     cells = (re.findall(r"<t[hd].*?</t[hd]>", row, re.S) for row in rows)
     lines = ([" ".join(re.sub("<.*?>", " ", it).split()) for it in row] for row in cells)

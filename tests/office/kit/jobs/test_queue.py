@@ -42,7 +42,7 @@ class Queue:
         if self.kind.every:
             self.do(queue.schedule, [self.kind], self.now)
         else:
-            self.do(enqueue, self.kind, {"name": "Đơn"}, owner="C1")
+            self.do(enqueue, self.kind, owner="C1")
 
     def do(self, function, *args, **named):
         with write(self.engine) as connection:

@@ -79,7 +79,7 @@ def test_a_reworded_paper_is_a_step_from_its_issue_until_its_annulment(shop):
     assert submit(clerk, page, seen="stale").status_code == 400
     assert submit(clerk, page).is_redirect
     assert draft_of(clerk, task, "urge") == page
-    docx = clerk.open(f"{path_of(task)}/papers/1/docx").content
+    docx = clerk.open(f"{page}/file?as=docx").content
     words = ZipFile(io.BytesIO(docx)).read("word/document.xml")
     assert "Sở Y tế chậm “Bố trí &lt;b&gt;bác sĩ”, đáp trong 10 ngày." in words.decode()
     assert upcoming(shop, task) == "to_paper"
