@@ -111,10 +111,8 @@ def test_each_kind_of_failure_fails_its_own_test(tmp_path):
     (tmp_path / "conftest.py").write_text("from tests.conftest import *")
     command = [sys.executable, "-m", "pytest", "-c", ROOT / "pyproject.toml", "--rootdir", tmp_path]
     command += ["-rA", "-m", "not repeat", "--workers", "2", tmp_path / "test_sample.py"]
-    env = {name: value for name, value in os.environ.items() if name != "RULE_COVERAGE"}
-    output = subprocess.run(
-        command, cwd=tmp_path, env=env | {"PYTHONPATH": str(ROOT)}, capture_output=True, text=True
-    ).stdout
+    env = os.environ | {"PYTHONPATH": str(ROOT)}
+    output = subprocess.run(command, cwd=tmp_path, env=env, capture_output=True, text=True).stdout
     outcomes = re.findall(r"^(PASSED|FAILED|ERROR) test_sample.py::(\w+)", output, re.MULTILINE)
     tests = re.findall(r"def (test_\w+)", SAMPLE)
     assert {name for _, name in outcomes} == set(tests), output

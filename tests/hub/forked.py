@@ -23,7 +23,7 @@ from tests.hub.measuring import measured
 from tests.pace import PATIENCE
 
 _forking = multiprocessing.get_context("forkserver")
-_forking.set_forkserver_preload(["tests.rule_coverage", "tests.hub.warmed"])
+_forking.set_forkserver_preload(["tests.hub.warmed"])
 _server = forkserver._forkserver
 
 
