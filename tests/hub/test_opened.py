@@ -5,6 +5,7 @@ import gc
 import threading
 import weakref
 from collections.abc import AsyncIterator, Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import asynccontextmanager
 from pathlib import Path
 from types import SimpleNamespace
@@ -62,6 +63,8 @@ async def a_house(hub: Hub) -> AsyncIterator[Application]:
     house = Application(settings.load(hub.data, hub.environment, host="127.0.0.1", port=hub.port))
     house.load()
     ready = asyncio.Event()
+    loop = asyncio.get_running_loop()
+    loop.set_default_executor(threads := ThreadPoolExecutor())
     running = asyncio.create_task(house.run(ready))
     try:
         await ready.wait()
@@ -69,6 +72,9 @@ async def a_house(hub: Hub) -> AsyncIterator[Application]:
     finally:
         running.cancel()
         await asyncio.gather(running, return_exceptions=True)
+        # A cancelled task's thread runs on, and would leave its connection open after the close.
+        loop.set_default_executor(ThreadPoolExecutor())
+        await asyncio.to_thread(threads.shutdown)
         await asyncio.to_thread(house.close)
 
 
