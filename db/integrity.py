@@ -10,6 +10,9 @@ from sqlalchemy import Engine
 from db.engine import LIVE_FILE, read_only_engine
 
 OK = "ok"
+FULL_TEXT_TABLES = (
+    "SELECT name FROM sqlite_master WHERE sql LIKE 'CREATE VIRTUAL TABLE%USING fts5%'"
+)
 STEPS = 100_000  # SQLite instructions between checks for cancellation
 
 

@@ -7,6 +7,7 @@ from typing import Any
 from sqlalchemy import Column, Connection, Table, inspect
 from sqlalchemy.exc import DBAPIError
 
+from db.integrity import FULL_TEXT_TABLES
 from db.journal import event
 from db.migrate import latest_revision, version
 from db.tables import live
@@ -62,6 +63,10 @@ def check_tables(connection: Connection, data: Path) -> None:
 
 def check_file(connection: Connection, what: str) -> None:
     """Let SQLite look at every page and every index of its file."""
+    # SQLite checks a full-text index against what this connection last saw of it, and reports
+    # damage if another has merged it since. A query makes it look again.
+    for name in connection.exec_driver_sql(FULL_TEXT_TABLES).scalars().all():
+        connection.exec_driver_sql(f'SELECT 1 FROM "{name}" LIMIT 1').all()
     message = str(connection.exec_driver_sql("PRAGMA integrity_check(1)").scalar())
     if message != SOUND:
         raise VerificationError(0, what, told=" ".join(message.split()))

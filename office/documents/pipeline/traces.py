@@ -7,6 +7,7 @@ from typing import Any
 from sqlalchemy import Column, Connection, Engine, Text, func, or_, select, text
 
 from db.engine import truncate_wal, write
+from db.integrity import FULL_TEXT_TABLES
 from db.postgres import OFFICE_WAIT_MS
 from hub.web.download import safe_name
 from office.kit.files.file_types import with_extension
@@ -18,9 +19,6 @@ from office.kit.notices.tables import notice
 NO_NAME = "…"
 MERGE_PAGES = 250  # of a full-text index in one transaction: 1 MB
 MERGE_TRIES = 5
-_FULL_TEXT = text(
-    "SELECT name FROM sqlite_master WHERE sql LIKE 'CREATE VIRTUAL TABLE%USING fts5%'"
-)
 
 
 def forget_name(connection: Connection, name: str, digest: str | None) -> None:
@@ -72,7 +70,7 @@ def overwrite_deleted(office: Engine) -> None:
     if office.dialect.name != "sqlite":
         return
     with office.connect() as connection:
-        tables = connection.scalars(_FULL_TEXT).all()
+        tables = connection.scalars(text(FULL_TEXT_TABLES)).all()
     for table in tables:
         _rewrite_index(office, table)
     if not truncate_wal(office, OFFICE_WAIT_MS / 1000):  # a long reader still needs the log
