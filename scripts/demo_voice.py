@@ -30,7 +30,7 @@ def read(words: str, voice: str, file: Path) -> None:
     wave = subprocess.run(command, capture_output=True, check=True, timeout=60).stdout
     with av.open(io.BytesIO(wave), "r") as source, av.open(str(file), "w", "mp3") as target:
         stream = target.add_stream("mp3", RATE, layout="mono")
-        stream.bit_rate = BIT_RATE
+        stream.codec_context.bit_rate = BIT_RATE
         for frame in (*source.decode(audio=0), None):
             target.mux(stream.encode(frame))
 

@@ -30,9 +30,10 @@ class Encoder:
     def __init__(self) -> None:
         self._container = av.open(BytesIO(), "w", "mpegts")
         self._video = self._container.add_stream("libx264", Fraction(RATE, STEP), H264)
-        self._video.width, self._video.height, self._video.thread_count = WIDTH, HEIGHT, 1
+        codec = self._video.codec_context
+        codec.width, codec.height, codec.thread_count = WIDTH, HEIGHT, 1
         self._audio = self._container.add_stream("aac", RATE, {"aac_coder": "fast"}, layout="mono")
-        self._audio.bit_rate = 36_000
+        self._audio.codec_context.bit_rate = 36_000
         self._container.start_encoding()
         self._black = av.VideoFrame.from_bytes(bytes(WIDTH * HEIGHT * 4), WIDTH, HEIGHT)
         self._scaler: tuple[object, Graph] | None = None

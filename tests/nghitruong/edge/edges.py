@@ -76,7 +76,8 @@ class Edge:
             with urllib.request.urlopen(asked, timeout=2) as answer:
                 return int(answer.status), answer.read().decode()
         except HTTPError as refused:
-            return refused.code, ""
+            with refused:
+                return refused.code, ""
         except URLError, OSError:
             return 0, ""
 
