@@ -346,7 +346,7 @@ def check_models(installation: Installation) -> Iterator[Finding]:
         return
     for status in (status for status in statuses if status.python_is_too_new):
         level = Status.WARNING if status.name or status.overridden else Status.UNUSED
-        yield Finding(level, "speech_python", {"python": platform.python_version()})
+        yield Finding(level, "speech_python", {"python": platform.python_version()}, MODELS_PATH)
     names = []
     for status in (status for status in statuses if status.name):
         names.append(status.title(installation.language))
@@ -354,8 +354,10 @@ def check_models(installation: Installation) -> Iterator[Finding]:
             yield warning("model_damaged", MODELS_PATH, name=names[-1], file=status.damaged_file)
         elif not status.has_library and not status.python_is_too_new:
             yield warning("model_library", name=names[-1])
-    unused = Finding(Status.UNUSED, "models_unused", link=MODELS_PATH)
-    yield ok("models_ok", names=", ".join(names)) if names else unused
+    if names:
+        yield ok("models_ok", names=", ".join(names))
+    elif not any(status.python_is_too_new for status in statuses):
+        yield Finding(Status.UNUSED, "models_unused", link=MODELS_PATH)
 
 
 def check_jobs(installation: Installation) -> Iterator[Finding]:
