@@ -34,7 +34,7 @@ def test_a_rule_follows_the_last_and_can_be_taken_back(backoffice):
 @pytest.mark.slow
 def test_the_calendar_shows_swapped_days_and_takes_a_councils_own(backoffice):
     clerk, new = backoffice.clerk, f"{CALENDAR}/new"
-    clerk.follow(clerk.open(f"{CALENDAR}?year=x"))
+    clerk.open(f"{LIMITS}?year=x")
     assert "Thứ Bảy 22/8 · Làm việc" in clerk.text()
     assert "chưa biết lịch hoán đổi" not in clerk.text()
     clerk.open(new)

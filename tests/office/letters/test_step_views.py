@@ -134,7 +134,7 @@ def test_every_figure_opens_its_list_and_ordinary_writers_are_found(backoffice):
     add_demo_letters(backoffice.site)
     clerk = backoffice.clerk
     assert 'id="figures"' not in clerk.open(PATH).text
-    clerk.follow(clerk.open(f"{PATH}/figures"))
+    clerk.open(f"{PATH}?show=figures")
     figures = re.findall(r'href="(/office/letters\?[^"]+)">(\d+)<', clerk.page)
     assert max(int(count) for _, count in figures) == 12
     for link, count in figures[::3]:

@@ -15,6 +15,7 @@ from hub.auth.keys import load_key
 from hub.bulletin import Bulletin
 from nghitruong.app.bulletins import public_summary
 from office.calendars.paths import LINES, WEEK
+from office.calendars.paths import PATH as CALENDAR
 from office.centre.tables import days as centre_days
 from office.kit.files.content import read_stored_file, save_file
 from office.ledger.sync import follow
@@ -109,7 +110,7 @@ def plan_week(council: Council) -> None:
         clerk.open(f"{LINES}/new")
         clerk.fill_in(f"{LINES}/new", title=title, day="3/1/2090", note="zzghichu")
     week = f"{WEEK}?day=2090-01-02"
-    clerk.follow(clerk.open(week))
+    clerk.open(f"{CALENDAR}?day=2090-01-02")
     clerk.fill_in(week, **{"line-1": "portal"})
 
 

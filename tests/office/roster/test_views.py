@@ -122,8 +122,8 @@ def test_changes_by_hand_apply_from_their_day(backoffice, clerk):
     assert members(backoffice, "committee", "2025-01-01") == []
     assert f'href="{ROSTER}/handover"' in clerk.page
     clerk.open(f"{ROSTER}/handover")
-    released = filled(clerk.page, f"{ROSTER}/handover") | {"close": "DB003"}
-    assert clerk.browser.post(f"{ROSTER}/close", data=released).status_code == 303
+    closing = filled(clerk.page, f"{ROSTER}/handover") | {"close": "DB003"}
+    assert clerk.browser.post(f"{ROSTER}/handover", data=closing).status_code == 303
     assert accounts.find(backoffice.doors, "DB003").closed
 
 
@@ -168,7 +168,7 @@ def test_a_new_term_ends_the_old_one_and_the_re_elected_keep_their_ids(backoffic
 
 @pytest.mark.slow
 def test_the_usual_bodies_are_added_once_and_known_by_short_names(backoffice, clerk):
-    clerk.follow(clerk.open(f"{ROSTER}/bodies"))
+    clerk.open("/office/units")
     clerk.follow(clerk.fill_in(f"{ROSTER}/bodies/add"))
     kinds = [kind for (kind,) in backoffice.rows(unit, "kind")]
     assert [kinds.count(kind) for kind in ("standing", "peoples_committee", "committee")] == [

@@ -243,7 +243,7 @@ def test_settings_switch_reports_on_and_set_deadlines(street):
             takes_reports=True, hotline="19001022", screening_hours=8
         )
     add = f"{PATH}/settings/limit"
-    clerk.follow(clerk.open(add))
+    clerk.open(f"{PATH}/settings")
     assert clerk.fill_in(add, days="91").status_code == 400
     assert re.search(r'name="days"[^>]*aria-invalid[^>]*value="91"', clerk.page)
     assert re.search(r'name="screening_hours"[^>]*value="8"', clerk.page)

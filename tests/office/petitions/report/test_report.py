@@ -93,7 +93,7 @@ def test_rows_add_up_and_a_commune_takes_in_its_forerunners(province):
 @pytest.mark.slow
 def test_each_number_opens_a_list_of_as_many(province):
     clerk, links = province.house.clerk, set()
-    assert "bằng 33,33" in clerk.open(clerk.follow(clerk.open(f"{REPORT}s"))).text
+    assert "bằng 33,33" in clerk.open(REPORT).text
     for query in ("by=place", "by=round&round=*", "by=level"):
         page = clerk.open(f"{REPORT}?{query}").text
         counted = (

@@ -180,7 +180,7 @@ def test_reissued_minutes_keep_their_title_and_name_the_annulled_ones(office, pa
 
 
 def assert_cannot_submit(secretary):
-    assert secretary.follow(secretary.open(SUBMIT)) == MINUTES
+    secretary.open(MINUTES)
     forms = forms_of(secretary.page)
     assert SUBMIT not in forms
     answer = secretary.browser.post(SUBMIT, data=forms[f"{MINUTES}/carry"])
