@@ -17,7 +17,6 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 import ctranslate2
-from faster_whisper import WhisperModel
 
 from bench.rounds import Unable
 from bench.speech_clips import PAUSE, TEXTS, Clip, Speech, as_speeches, join, read_clips
@@ -93,6 +92,8 @@ def _product(settings: Settings, children: ExitStack) -> Callable[[Path], list[W
 
 def _baseline(settings: Settings) -> Callable[[Path], list[Word]]:
     ctranslate2.set_random_seed(1)  # it samples when a window fails
+    from faster_whisper import WhisperModel  # tests import this module on Python 3.15 too
+
     whisper = WhisperModel(str(settings.speech_dir), device="cpu")
 
     def hear(file: Path) -> list[Word]:

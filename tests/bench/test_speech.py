@@ -5,8 +5,6 @@ from pathlib import Path
 
 import pytest
 
-pytest.importorskip("faster_whisper", reason="needs Python 3.14 for speech recognition")
-
 from bench.__main__ import UNABLE, main
 from bench.speech import write_wave
 from bench.speech_clips import TEXTS, half_of
