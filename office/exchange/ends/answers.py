@@ -107,12 +107,13 @@ def _decode_base64(pieces: Iterable[bytes]) -> Iterator[bytes]:
     """Accept wrapped lines, the URL-safe alphabet and missing padding."""
     rest = b""
     for piece in pieces:
-        rest += b"".join(piece.split())
+        rest += b"".join(piece.split()).translate(_FROM_URL_SAFE)
         whole = len(rest) - len(rest) % 4
-        yield b64decode(rest[:whole], b"-_", validate=True)
+        yield b64decode(rest[:whole], validate=True)
         rest = rest[whole:]
-    yield b64decode(rest + b"=" * (-len(rest) % 4), b"-_", validate=True)
+    yield b64decode(rest + b"=" * (-len(rest) % 4), validate=True)
 
 
 _OBJECT = msgspec.json.Decoder(dict[str, Raw])
 _NULL = Raw(b"null")
+_FROM_URL_SAFE = bytes.maketrans(b"-_", b"+/")
