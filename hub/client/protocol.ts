@@ -1664,8 +1664,9 @@ export interface GroupsPart {
  * Part `scene`: which scene the hall displays show. Other parts supply most of its content.
  *
  * `next_person` is the next speaker and `next_item` the next agenda item. `resumes_at` is the
- * planned end of a break. `annulled` is true if the last vote under the current item was annulled.
- * `standing` then has the results that count instead, by vote.
+ * planned end of a break. `annulled` is true if the room's vote or any earlier result has just
+ * been annulled. `annulled_title` is then its question, and `standing` has the results that count
+ * instead, by vote.
  * `since` is when the desk last changed the scene of a verifiable vote: its trackers start anew.
  */
 export interface ScenePart {
@@ -1678,6 +1679,7 @@ export interface ScenePart {
   readonly next_person?: string;
   readonly next_item?: string;
   readonly annulled?: boolean;
+  readonly annulled_title?: string;
   readonly standing?: Readonly<Record<string, StandingShape>>;
   readonly resumes_at?: number;
   readonly since?: number;
@@ -3363,6 +3365,7 @@ export interface Room {
   readonly scene_at?: number;
   readonly vote?: string;
   readonly left_behind?: string;
+  readonly annulments_told?: number;
   readonly undoable?: Undoable;
 }
 

@@ -18,7 +18,7 @@ export function BoxPanel({ desk, vote, lead }: { desk: Desk; vote: VotePart; lea
       <div class="scrolls" tabIndex={0} role="region" aria-label={say("words.verifiable")}>
         {objectionWords(boxOf(f.box, vote), f.people).map((one) => <p key={one} class="box-trouble" role="alert"><b>{one}</b></p>)}
         <p class={lead.trouble ? "box-trouble" : "sub"} role="status">{told(lead.advice)}</p>
-        {lead.aloud && <p><b>{say("desk.box.read")}</b> <span class="serif">{f.scene?.annulled && `${say("desk.box.aloud_anew")} `}{told(lead.aloud)}</span></p>}
+        {lead.aloud && <p><b>{say("desk.box.read")}</b> <span class="serif">{f.scene?.annulled && (f.scene.annulled_title === undefined || f.vote?.stage === "annulled") && `${say("desk.box.aloud_anew")} `}{told(lead.aloud)}</span></p>}
         {lead.code && <b class="box-code">{grouped(lead.code)}</b>}
       </div>
       <div class="ways-on"><WayKeys desk={desk} ways={boxWays(f, vote)} /></div>

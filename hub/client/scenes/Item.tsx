@@ -21,7 +21,7 @@ export function Item({ picture, now }: SceneProps): JSX.Element {
         <div class="w-about">
           <div class="w-kind"><span class="w-number-small">{number}</span>{say(`hall.kind.${item?.kind ?? "other"}`)}</div>
           <h1 class="w-title">{unbroken(item?.title ?? "")}</h1>
-          {scene?.annulled && <Annulled question={picture.annulledTitle} under={item?.title} />}
+          {scene?.annulled && <Annulled question={scene.annulled_title} under={item?.title} />}
           {standingNotes(agenda, scene?.standing).map((note) => <p key={note} class="w-by">{unbroken(note)}</p>)}
           {!scene?.annulled && item !== undefined && item.presenter !== "" && (
             <p class="w-by">{say("hall.presenter")} <b>{unbroken(item.presenter)}</b></p>

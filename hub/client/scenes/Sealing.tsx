@@ -16,7 +16,7 @@ export function Sealing({ picture, now }: SceneProps): JSX.Element | null {
   if (sealing === undefined) return null;
   return (
     <Wall picture={picture} now={now} name="sealing">
-      <div><div class="w-kind">{picture.scene?.annulled ? say("hall.box.anew") : text("words.verifiable")}</div><h1 class="w-title">{say(`hall.box.stage.${sealing.stage}`)}</h1></div>
+      <div><div class="w-kind">{picture.scene?.annulled && picture.scene.annulled_title === undefined ? say("hall.box.anew") : text("words.verifiable")}</div><h1 class="w-title">{say(`hall.box.stage.${sealing.stage}`)}</h1></div>
       <div class="w-box"><Fingerprint sealing={sealing} /></div>
       <ul class="w-members">
         {inTurn(membersOf(sealing), ROWS, now.value).map((one) => (

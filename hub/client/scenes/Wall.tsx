@@ -59,6 +59,17 @@ function Head({ picture, now, nameless, title }: SceneProps & { nameless: boolea
   );
 }
 
+/** The item's scene has its own band. On any other, an annulment covers the head. */
+function AnnulledStrip({ picture }: Pick<SceneProps, "picture">): JSX.Element | null {
+  const question = picture.scene?.annulled_title;
+  if (question === undefined || picture.stopped) return null;
+  return (
+    <p class="w-halted w-annulled" role="status">
+      <b>{say("hall.annulled_question")}</b> <span class="w-short-line">“{unbroken(question)}”</span>
+    </p>
+  );
+}
+
 export interface WallProps extends SceneProps {
   /** The scene's own name, for its style and for tests. */
   name: string;
@@ -85,6 +96,7 @@ export function Wall(props: WallProps): JSX.Element {
           <b>{say(picture.stopped.kind === "lost" ? "hall.figures_stopped" : "hall.vote_halted")}</b><LinkState link={picture.stopped} />
         </div>
       )}
+      {name !== "item" && <AnnulledStrip picture={picture} />}
       <main class={`w-main w-${name}${props.class ? ` ${props.class}` : ""}`} ref={main}>{children}</main>
       {vote && <BoxStrip picture={picture} now={now} vote={vote} />}
     </div>

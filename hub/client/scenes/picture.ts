@@ -18,8 +18,6 @@ export type Picture = { readonly [N in (typeof NAMES)[number]]: Parts[N] | undef
   readonly served?: number | undefined;
   /** Why, and since when, the open vote on the wall is not known to go on. */
   readonly stopped?: Away | undefined;
-  /** The question of the vote that the scene calls annulled. */
-  readonly annulledTitle?: string | undefined;
   /** The document that is presented, while nothing covers it. */
   readonly presented?: OnWall | undefined;
 };
@@ -36,15 +34,7 @@ export function stoppedAt({ stopped }: Picture): number | undefined {
   return stopped && stopped.since * 1000;
 }
 
-type Read = Pick<PartSignals, (typeof NAMES)[number] | "box" | "vote" | "wall">;
-
-/** The desk may know of a private vote that the wall does not: its preview must not name that. */
-function annulledTitle(parts: Read): string | undefined {
-  if (!parts.scene.value?.annulled) return undefined;
-  const [vote, wall] = [parts.vote.value, parts.wall.value];
-  if (vote?.stage !== "annulled") return undefined;
-  return wall === undefined || wall.vote === vote.id ? vote.title : undefined;
-}
+type Read = Pick<PartSignals, (typeof NAMES)[number] | "box">;
 
 /** Everything a scene may need, as it stands now; read inside an effect it tells of every change. */
 export function pictureOf(parts: Read, link?: ReadonlySignal<Link>): Picture {
@@ -63,7 +53,6 @@ export function pictureOf(parts: Read, link?: ReadonlySignal<Link>): Picture {
     elections: parts.elections.value,
     box: parts.box.value,
     stopped: stoppedBy(link, parts.scene.value?.vote),
-    annulledTitle: annulledTitle(parts),
   };
 }
 

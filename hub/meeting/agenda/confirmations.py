@@ -87,6 +87,30 @@ def refuse_unelected(meeting: Meeting, vote: Vote) -> None:
         raise UserError("nobody_elected")
 
 
+def confirms_post(
+    meeting: Meeting, vote: Vote, item: str, title: str, ballot: Vote, post: Post
+) -> bool:
+    """Say whether a vote on a resolution with this title confirms a ballot's result for a post.
+
+    `item` is the item whose draft it decides, or empty. A resolution that names no post, and that
+    the programme has not foreseen, confirms what no earlier one has.
+    """
+    own = meeting.elections[ballot.election or ""].item or ballot.item or ""
+    planned = _planned_item(meeting, own, post)
+    if item == planned or _confirms(vote, own, post):
+        return True
+    if not says(ON_AN_ELECTION, title):
+        return False
+    if parse_posts(title) or planned:
+        return _names(title, post)
+    between = (
+        other
+        for other in meeting.votes.values()
+        if other.stage is VoteStage.DECLARED and int(ballot.id) < int(other.id) < int(vote.id)
+    )
+    return not any(_confirms(other, own, post) for other in between)
+
+
 def _has_ballots_ahead(meeting: Meeting, election: Election) -> bool:
     """Say whether an election goes on. An empty one cannot be deleted, so it does not count."""
     return bool(election.candidates) and goes_on(meeting, election)

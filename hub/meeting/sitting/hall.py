@@ -16,13 +16,14 @@ from hub.meeting.kinds import Form, SceneKind, Stage, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.questioning.question_stages import TURNS, latest_round
 from hub.meeting.shapes import ScenePart
+from hub.meeting.sitting.closed import sits_in_private
 from hub.meeting.speaking.availability import next_to_speak
 from hub.meeting.state.meeting import Meeting, Room, Scene
 from hub.meeting.state.undoable import undoable
 from hub.meeting.state.vote_state import Vote
 from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes.effective_results import results_of
-from hub.meeting.votes.left_behind import is_left_behind
+from hub.meeting.votes.left_behind import annulled_results, is_left_behind
 from hub.meeting.votes.standing_views import standing_on_wall
 from hub.meeting.votes.votes import just_annulled
 
@@ -142,7 +143,7 @@ def _happening(meeting: Meeting, room: Room) -> Scene:
         return Scene(kind=SceneKind.VOTE, vote=vote.id, style=style)
     if rests:
         return Scene(kind=SceneKind.BREAK, style=style)
-    if vote is not None and _is_latest(meeting, room, vote):
+    if vote is not None and _is_latest(meeting, room, vote) and not _annulled(meeting, room):
         return Scene(kind=SceneKind.RESULT, vote=vote.id, style=style)
     if is_questioned(meeting, room):
         return Scene(kind=SceneKind.QUESTIONING, style=style)
@@ -204,15 +205,28 @@ def _is_latest(meeting: Meeting, room: Room, vote: Vote) -> bool:
     return all((at or 0) <= (vote.declared_at or 0) for at in begun)
 
 
+def _annulled(meeting: Meeting, room: Room) -> Vote | None:
+    """Return the vote whose annulment is the room's news: its own vote, or any earlier result."""
+    votes = [vote for vote in annulled_results(meeting, room.id) if _may_name(meeting, vote)]
+    own = meeting.votes.get(room.vote or "")
+    if own and just_annulled(own, meeting.items.get(room.item or "")):
+        votes += [] if is_left_behind(meeting, own) else [own]
+    return max(votes, key=lambda vote: vote.annulled_at or 0, default=None)
+
+
+def _may_name(meeting: Meeting, vote: Vote) -> bool:
+    """A display that showed a closed sitting does not recall its votes in public."""
+    return sits_in_private(meeting) or not any(veil.held(vote.id) for veil in meeting.privacy.veils)
+
+
 def scene_part(meeting: Meeting, room: str, scene: Scene | None = None) -> ScenePart:
     """Return what a room's displays show, or would with `scene`; the vote is left to the views."""
     here = meeting.rooms[business_room(meeting, room)]
     scene = scene or scene_of(meeting, room)
     sitting = meeting.sittings.get(meeting.sitting or "")
     waiting = next_to_speak(meeting, here.id)
-    vote, item = meeting.votes.get(here.vote or ""), meeting.items.get(here.item or "")
-    if vote and is_left_behind(meeting, vote):
-        vote = None
+    vote, annulled = meeting.votes.get(here.vote or ""), _annulled(meeting, here)
+    is_named = annulled is not None and _may_name(meeting, annulled)
     return ScenePart(
         kind=scene.kind,
         follow=scene.follow,
@@ -220,9 +234,9 @@ def scene_part(meeting: Meeting, room: str, scene: Scene | None = None) -> Scene
         text=scene.text,
         summary=scene.summary,
         next_person=waiting.person if waiting else None,
-        annulled=(vote is not None and (just_annulled(vote, item) or _replaces_box(meeting, vote)))
-        or None,
-        standing=standing_on_wall(meeting, vote) if vote and just_annulled(vote, item) else None,
+        annulled=bool(annulled or (vote and _replaces_box(meeting, vote))) or None,
+        annulled_title=annulled.title if annulled and is_named else None,
+        standing=standing_on_wall(meeting, annulled) if annulled else None,
         next_item=next_item(meeting, room),
         resumes_at=sitting.resumes_at if sitting else None,
         since=here.scene_at if _has_box(meeting, scene.vote) else None,

@@ -2,6 +2,7 @@
 
 from hub.errors import UserError
 from hub.meeting.agenda.confirmations import refuse_unelected
+from hub.meeting.agenda.confirmed_results import refuse_confirming_annulled
 from hub.meeting.agenda.purposes import is_removal
 from hub.meeting.conditions import refuse_closed_session
 from hub.meeting.kinds import Form, SubjectKind, VoteStage
@@ -34,6 +35,7 @@ def refuse_inconsistent(meeting: Meeting, vote: Vote) -> None:
     _refuse_open_removal(meeting, vote)
     refuse_outdated(meeting, vote)
     refuse_unelected(meeting, vote)
+    refuse_confirming_annulled(meeting, vote)
     refuse_replacing(meeting, vote)
 
 

@@ -2,10 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { signal } from "@preact/signals";
-import type { SceneKind, WallPart } from "../../../../hub/client/protocol.ts";
-import { type Picture, drawn, hallsVote, pictureOf, pictureWith, sceneKey } from "../../../../hub/client/scenes/picture.ts";
-import { createStore } from "../../../../hub/client/store.ts";
+import type { SceneKind } from "../../../../hub/client/protocol.ts";
+import { type Picture, drawn, hallsVote, pictureWith, sceneKey } from "../../../../hub/client/scenes/picture.ts";
 import { PICTURE, VOTE } from "./hall.ts";
 
 const TALLY = { in_favour: 1, against: 1, abstain: 0, not_voted: 78 };
@@ -51,16 +49,4 @@ test("of the desk's vote the preview takes only what the hall may know", () => {
   assert.equal(hallsVote({ ...desk, visibility: "after_close", stage: "closed" }).tally, TALLY);
   assert.equal(hallsVote({ ...desk, form: "secret", stage: "closed" }).tally, undefined);
   assert.equal(hallsVote({ ...desk, stage: "declared" }).choices, desk.choices);
-});
-
-test("a preview names an annulled question only if the wall knows of that vote", () => {
-  const named = (wall?: WallPart): string | undefined => pictureOf({
-    ...createStore().parts,
-    scene: signal({ ...PICTURE.scene!, annulled: true }),
-    vote: signal({ ...VOTE, stage: "annulled" } as const),
-    wall: signal(wall),
-  }).annulledTitle;
-  assert.equal(named(), VOTE.title);
-  assert.equal(named({ hidden: false, vote: VOTE.id }), VOTE.title);
-  assert.equal(named({ hidden: false, vote: "earlier" }), undefined);
 });

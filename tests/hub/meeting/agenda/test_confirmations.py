@@ -13,6 +13,7 @@ from hub.meeting.kinds import ItemKind
 from hub.meeting.personnel.elections import CloseCandidates, Nominate, PlanElection
 from hub.meeting.state.election_state import Post
 from hub.meeting.state.meeting import Item
+from hub.meeting.votes.vote_results import VoteAnnulled
 from hub.meeting.votes.vote_start import PrepareVote, RepeatVote
 from hub.meeting.votes.vote_subjects import of_candidates
 from tests.hub.meeting.electing import CHIEF, Electing
@@ -120,7 +121,8 @@ def test_a_resolution_does_not_confirm_a_later_ballot():
     assert [one.vote for one in confirmations(hall.adopts(CONFIRMING, "10").meeting)] == [
         hall.vote_id
     ]
-    hall.annuls(ballot).round("ct").result(y=70)
+    hall.given_event(VoteAnnulled(vote=ballot, reason="Theo bản cũ"))
+    hall.round("ct").result(y=70)
     assert [(one.item, one.vote) for one in confirmations(hall.meeting)] == [("9", None)]
 
 

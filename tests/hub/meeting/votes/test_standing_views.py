@@ -9,11 +9,13 @@ from hub.meeting.rules.setting_table import ChangeSettings
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.hall import scene_part
+from hub.meeting.viewers import ViewerKind
+from hub.meeting.views import ViewContext, part_json
 from hub.meeting.votes.standing_views import standing_shapes
 from hub.meeting.votes.vote_progress import halt_shape
 from hub.meeting.votes.vote_results import AnnulVote
 from hub.meeting.votes.vote_shapes import StandingShape
-from hub.meeting.votes.vote_start import RepeatVote
+from hub.meeting.votes.vote_start import PrepareVote, RepeatVote
 from tests.hub.meeting.sentences import CLERK
 from tests.hub.meeting.votes.test_effective_results import ON_FEES, WHY, Council
 from tests.hub.meeting.voting import AGAINST, FOR
@@ -63,3 +65,33 @@ def test_a_halted_vote_cannot_pass_if_too_few_of_its_voters_remain(vote, at_most
     vote(hall)
     hall.ask(CLERK, RecordAttendance(sitting="B1", people=("A4",), kind=AttendanceKind.LEFT_EARLY))
     assert halt_shape(hall.here(("A5",)).meeting, hall.vote, desk=True).at_most == at_most
+
+
+def test_the_wall_names_an_earlier_result_that_is_annulled_until_something_new_begins():
+    hall = Council()
+    hall.do(StartItem(item="fees"))
+    first = hall.decide(ON_FEES)
+    hall.do(StartItem(item="roads"))
+    hall.decide(PrepareVote(title="Đặt tên đường", item="roads"))
+    assert scene_part(hall.meeting, HALL).kind == "result"
+    hall.do(AnnulVote(vote=first, reason=WHY))
+    scene, told = scene_part(hall.meeting, HALL), hall.meeting
+    assert (scene.kind, scene.annulled, scene.annulled_title) == ("item", True, ON_FEES.title)
+    for command in (StartItem(item="several"), PrepareVote(title="Giải lao")):
+        hall.meeting = told
+        hall.do(command)
+        assert not scene_part(hall.meeting, HALL).annulled
+
+
+@pytest.mark.parametrize("shut_out", [True, False])
+def test_the_wall_does_not_name_an_annulled_result_of_a_closed_sitting(shut_out):
+    hall = Council()
+    if not shut_out:
+        hall.do(ChangeSettings(changes={"closed_stops_public": False}, reason=WHY))
+    hall.do(StartItem(item="fees"), DecidePrivacy(sitting="B1", closed=True, reason="Kín"))
+    private = hall.decide(PrepareVote(title="Khu vực phòng thủ", item="fees"))
+    hall.do(DecidePrivacy(sitting="B1", closed=False, reason="Xong"), StartItem(item="roads"))
+    hall.decide(PrepareVote(title="Đặt tên đường", item="roads"))
+    wall = part_json("scene", ViewContext(hall.meeting, HALL, ViewerKind.HALL))
+    hall.do(AnnulVote(vote=private, reason=WHY))
+    assert part_json("scene", ViewContext(hall.meeting, HALL, ViewerKind.HALL)) == wall
