@@ -18,6 +18,7 @@ from office.library.draft_check.amendments import Amendment, read_amendments
 from office.library.reading.dates import THIS_ACT
 from office.library.reading.force import read_force
 from office.library.reading.part_dates import PartDate, read_statements
+from office.library.reading.periods import find_periods
 from office.library.reading.places import places_in
 from office.library.reading.sentences import Sentence, own_sentences
 from office.library.reading.timings import Days
@@ -43,7 +44,9 @@ _A_DAY = re.compile(r"\d/\d|\b(?:19|20)\d\d\b|(?:ngày|tháng) \d|\d (?:năm|th�
 
 def store_date_provisions(connection: Connection, act: str, sections: Sequence[Section]) -> None:
     """Store what a text says about dates, in place of what an earlier one said."""
+    periods = (period.sentence.place for period in find_periods(sections) if period.is_whole)
     provisions = dict.fromkeys(provision for provision, _ in find_date_provisions(sections))
+    provisions |= dict.fromkeys(DateProvision(place, ENDS) for place in periods)
     has_text = any(section.paragraphs for section in sections)
     reading = DateReading(has_text, tuple(provisions), tuple(_read_rewordings(sections)))
     connection.execute(date_provisions.delete().filter_by(act=act))

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Sequence
 
 from msgspec import convert, to_builtins
 from msgspec.structs import replace
-from sqlalchemy import Connection, select
+from sqlalchemy import Connection, Table, select
 
 from office.kit.changes import Change
 from office.library.acts import cited_reference, entered_id, find_acts
@@ -19,7 +19,7 @@ from office.library.reading.citations import Citation
 from office.library.reading.questions import Question
 from office.library.tables import unclear_sentences
 from office.record.life.rules import AFTER_CHECK
-from office.record.life.tables import entered, links
+from office.record.life.tables import entered, links, own_readings
 from office.record.resolutions.effect import Relation
 
 MOST_SENTENCES, LONGEST_SENTENCE = 50, 1500  # that a page quotes
@@ -32,8 +32,8 @@ def store_questions(tx: Change, key: str, questions: Sequence[Question]) -> None
     A new open question makes the act doubtful, and turns the confirmed relations that it concerns
     back into proposals. If no question is open, that doubt is removed.
     """
-    connection, id = tx.connection, entered_id(key)
-    issuer = connection.scalar(select(entered.c.issuer).filter_by(id=id))
+    connection, issued_by = tx.connection, select(entered.c.issuer).filter_by(id=entered_id(key))
+    issuer = "" if key.isdecimal() else connection.scalar(issued_by)
 
     def known_titles(citation: Citation) -> list[str]:
         return [act.title for act in find_acts(connection, cited_reference(citation), issuer)]
@@ -53,10 +53,10 @@ def store_questions(tx: Change, key: str, questions: Sequence[Question]) -> None
         connection.execute(unclear_sentences.insert().values(act=key, sentences=stored))
     asked = [question for question in questions if question.is_open]
     if new := [question for question in asked if question.sentence not in known]:
-        add_doubts(tx, id, [UNCLEAR])
+        add_doubts(tx, key, [UNCLEAR])
         reopen_relations(tx, key, {act for question in new for act in question.acts})
     elif not asked:
-        _drop_unclear_doubt(tx, id)
+        _drop_unclear_doubt(tx, key)
 
 
 def compare_titles_citing(tx: Change, number: str) -> None:
@@ -110,18 +110,29 @@ def _load_all_questions(connection: Connection, key: str) -> list[Question]:
     return convert(upgraded, list[Question])
 
 
-def _drop_unclear_doubt(tx: Change, id: int) -> None:
+def load_doubts(connection: Connection, key: str) -> list[str]:
+    """Return the codes of an act's doubts, also those that a clerk has already seen."""
+    table, id = _row_of(key)
+    return (connection.scalar(select(table.c.doubts).filter_by(id=id)) or "").split()
+
+
+def _row_of(key: str) -> tuple[Table, int]:
+    """Return the table and the id of the row that holds an act's doubts."""
+    return own_readings if key.isdecimal() else entered, entered_id(key)
+
+
+def _drop_unclear_doubt(tx: Change, key: str) -> None:
     """Remove an act's doubt that a sentence about force is unclear."""
-    codes = tx.connection.scalars(select(entered.c.doubts).filter_by(id=id)).one().split()
-    if UNCLEAR in codes:
+    if UNCLEAR in (codes := load_doubts(tx.connection, key)):
         rest = [code for code in codes if code != UNCLEAR]
-        tx.update(entered, id, doubts="" if rest == [AFTER_CHECK] else " ".join(rest))
+        tx.update(*_row_of(key), doubts="" if rest == [AFTER_CHECK] else " ".join(rest))
 
 
-def add_doubts(tx: Change, id: int, codes: Sequence[str]) -> None:
+def add_doubts(tx: Change, key: str, codes: Sequence[str]) -> None:
     """Add doubts. A checked act stays checked and public, but its force is to be verified."""
-    row = tx.connection.execute(select(*entered.c["checked", "doubts"]).filter_by(id=id)).one()
-    again = [AFTER_CHECK] if row.checked else []
-    doubts = " ".join(dict.fromkeys([*again, *row.doubts.split(), *codes]))
-    if codes and doubts != row.doubts:
-        tx.update(entered, id, doubts=doubts)
+    checked = select(entered.c.checked).filter_by(id=entered_id(key))
+    again = [AFTER_CHECK] if key.isdecimal() or tx.connection.scalar(checked) else []
+    known = load_doubts(tx.connection, key)
+    doubts = list(dict.fromkeys([*again, *known, *codes]))
+    if codes and doubts != known:
+        tx.update(*_row_of(key), doubts=" ".join(doubts))

@@ -22,6 +22,7 @@ from office.library.doubts import load_unclear
 from office.library.draft_check.amendments import place_name
 from office.library.quoting import Excerpt, find_relation, find_words
 from office.library.reading.force import read_force
+from office.library.reading.periods import find_periods
 from office.library.review import load_passages
 from office.library.sections import section_anchor
 from office.library.texts import load_text
@@ -120,7 +121,15 @@ class _GroundsFinder:
         yield from self._days(act, OWN_DATES)
         if act.period_end and force.status == "period_ended":
             note = self._translate("life.period_about", day=_day(act.period_end))
-            yield Ground(self._translate("life.ground_period"), notes=[act.title, note])
+            sections = self._sections_of(act.key)
+            stated = (each for each in find_periods(sections) if each.end == act.period_end)
+            found = [words for each in stated for words in find_words(sections, each.sentence.text)]
+            title = self._translate("life.ground_period")
+            yield (
+                self._ground(title, act.key, found, note)
+                if found
+                else Ground(title, notes=[act.title, note])
+            )
         yield from (self._relation(relation) for relation in force.dates if relation.id)
         if force.status in ("void", "unchecked"):
             key = "life.unchecked_about" if force.status == "unchecked" else status_key("void")

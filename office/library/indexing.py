@@ -5,34 +5,27 @@ passages a vector for search by meaning. An entered act was typed or imported in
 adopted at a session here.
 """
 
-from collections.abc import Iterable
 from contextlib import suppress
 from datetime import timedelta
 
 from msgspec import convert
-from msgspec.structs import replace
 from sqlalchemy import Connection, Engine, Text, cast, exists, literal, select
 
 from db.engine import write
 from hub.vote_signal import should_wait_for_vote
-from office.kit.changes import Change
 from office.kit.jobs import Job, JobKind
 from office.library.date_provisions import store_date_provisions
-from office.library.own_dates import store_part_dates
-from office.library.reading.force import read_force
+from office.library.own_resolutions import official_sections, read_stored
 from office.library.rereading import ACTS_A_RUN, reread_stored
 from office.library.search.meaning import count_unencoded, encode_batch
-from office.library.sections import Section, split_sections
 from office.library.tables import passages
 from office.library.texts import erase_act, index_text, load_text, store_text
-from office.official.document import Block, Official
-from office.outgoing.tables import OutgoingPaper
+from office.official.document import Official
 from office.record.life.rules import entered_key
 from office.record.life.tables import date_provisions, entered
 from office.record.resolutions.effect import NUMBERED
 from office.record.resolutions.store import KEPT
-from office.record.resolutions.tables import resolutions, texts
-from office.record.resolutions.text.pieces import Piece
+from office.record.resolutions.tables import texts
 from office.similarity.process import ModelUnavailable
 
 BATCHES_A_RUN = 20  # so that other jobs get their turn
@@ -60,33 +53,6 @@ def index_resolution(connection: Connection, id: object) -> None:
     else:
         sections = official_sections(convert(row.locked, Official)) if row.locked else []
         store_text(connection, str(id), sections)
-
-
-def store_issued_dates(tx: Change, paper: OutgoingPaper) -> None:
-    """Store the dates that a session's resolution sets for its parts, when it is issued."""
-    query = _ISSUED.add_columns(texts.c.locked).where(resolutions.c.paper == paper.id)
-    id, locked = tx.connection.execute(query).first() or (0, None)
-    if not locked:
-        return
-    dates = read_force(official_sections(convert(locked, Official)), paper.day).part_dates
-    # `part` is logged, so it must hold no words of a text that may be marked secret later.
-    named = [part if part.places else replace(part, part="một số quy định") for part in dates]
-    store_part_dates(tx, str(id), named)
-
-
-def official_sections(official: Official) -> list[Section]:
-    """Split an official document's body and annexes into sections."""
-    parts = (official.blocks, *(annex.blocks for annex in official.annexes))
-    return [
-        Section(section.article, section.paragraphs, annex or section.annex)
-        for annex, blocks in enumerate(parts)
-        for section in split_sections(_paragraphs(blocks))
-    ]
-
-
-def _paragraphs(blocks: Iterable[Block]) -> list[str]:
-    """Return the lines of text in a document's blocks, without empty ones."""
-    return [line for block in blocks for line in Piece("", block).text.splitlines() if line]
 
 
 def index_missing(office: Engine) -> None:
@@ -121,6 +87,7 @@ def _catch_up(job: Job) -> None:
     index_missing(job.office)
     read_missing_dates(job)
     reread_stored(job)
+    read_stored(job)
     if not count_unencoded(job.office, job.settings):
         return
     job.require_slot()

@@ -67,6 +67,17 @@ def propose_missed(tx: Change, key: str, parsed: ParsedAct) -> None:
             _insert(tx, key, relation)
 
 
+def withdraw_unsaid(tx: Change, key: str, parsed: ParsedAct) -> None:
+    """Delete the relations that were read from words which the act's present text lacks."""
+    said = {relation.passage.replace("\0", "") for relation in parsed.relations}
+    query = select(links.c.id, link_passages.c.text).where(links.c.id == link_passages.c.id)
+    query = query.where(links.c.resolution == key, ~links.c.kind.in_(OWN_DATES))
+    for id, passage in tx.connection.execute(query).all():
+        if passage not in said:
+            tx.connection.execute(link_passages.delete().filter_by(id=id))
+            tx.delete(links, id)
+
+
 def add_last_days(tx: Change, key: str, parsed: ParsedAct) -> None:
     """Give a suspension the end that an earlier reader missed, unless a clerk has corrected it."""
     for relation in parsed.relations:

@@ -17,9 +17,12 @@ from hub.meeting.base import HUB_ACTOR
 from hub.vote_signal import should_wait_for_vote
 from office.documents.compare.clauses import Place
 from office.kit.changes import Change, change, history
+from office.kit.database.rows import decode
+from office.kit.database.tables import changed_rows
 from office.kit.jobs import Job
 from office.library.acts import entered_id
-from office.library.doubts import UNCLEAR, add_doubts, store_questions
+from office.library.date_provisions import store_date_provisions
+from office.library.doubts import UNCLEAR, add_doubts, load_doubts, store_questions
 from office.library.own_dates import store_part_dates
 from office.library.proposals import add_last_days, propose_missed
 from office.library.reading.acts import ParsedAct, read_act
@@ -28,7 +31,7 @@ from office.library.reading.origins import Origins
 from office.library.sections import Section, split_sections
 from office.library.tables import to_reread
 from office.library.texts import load_paragraphs, load_text, store_text
-from office.record.life.rules import OWN_DATES, Stage, encode_origins
+from office.record.life.rules import OWN_DATES, Stage, encode_origins, entered_key
 from office.record.life.tables import entered, links, stages
 
 log = logging.getLogger(__name__)
@@ -79,11 +82,14 @@ def _store(tx: Change, key: str, reading: _Reading) -> None:
     if not reading.paragraphs:
         return
     if parsed is None:
-        add_doubts(tx, id, [UNCLEAR])
+        add_doubts(tx, key, [UNCLEAR])
         return
     if reading.sections != load_text(tx.connection, key):
         store_text(tx.connection, key, reading.sections)
-        tx.touch(entered, id)  # cached pages follow
+    else:
+        store_date_provisions(tx.connection, key, reading.sections)
+    tx.touch(entered, id)  # cached pages follow
+    _store_period(tx, id, parsed)
     store_part_dates(tx, key, parsed.part_dates)
     for link, number, places in _without_origins(tx.connection, key):
         if origins := reading.origins.get((number, places)):
@@ -94,7 +100,18 @@ def _store(tx: Change, key: str, reading: _Reading) -> None:
     codes = [code for code in parsed.doubts if code in NUMBERING_DOUBTS]
     if _has_other_dates(tx.connection, key, parsed):
         codes.append("other_dates")
-    add_doubts(tx, id, codes)
+    seen = load_doubts(tx.connection, key)
+    add_doubts(tx, key, [code for code in codes if code not in seen])
+
+
+def _store_period(tx: Change, id: int, parsed: ParsedAct) -> None:
+    """Store the end of a period that was missed, unless a clerk has entered or removed one."""
+    revisions = history(tx.connection, entered, id) if parsed.period_end else []
+    was_set = any(edit.after and edit.after.get("period_end") for edit in revisions)
+    stored = tx.connection.scalar(select(entered.c.period_end).filter_by(id=id))
+    ends = select(stages.c.id).filter_by(resolution=entered_key(id), stage=Stage.EXPIRED)
+    if parsed.period_end and not (stored or was_set or tx.connection.scalar(ends)):
+        tx.update(entered, id, period_end=parsed.period_end)
 
 
 def _without_origins(connection: Connection, key: str) -> Sequence[Row[int, str, str]]:
@@ -117,8 +134,8 @@ def _find_origins(
 def _has_other_dates(connection: Connection, key: str, parsed: ParsedAct) -> bool:
     """Return whether the text gives a first or last day that differs from the register's.
 
-    A day that a clerk has typed counts as right. So does a missing one, if the text gives the day
-    of adoption.
+    A day that a clerk has typed or removed counts as right. So does a missing one, if the text
+    gives the day of adoption.
     """
     last = parsed.expires
     read = {
@@ -130,11 +147,18 @@ def _has_other_dates(connection: Connection, key: str, parsed: ParsedAct) -> boo
     }
     for stage, day in read.items():
         row = stored.get(stage)
-        if day and not row and day != parsed.day:
+        if day and not row and day != parsed.day and not _was_removed(connection, key, stage):
             return True
         if day and row and row.day != day and not _is_typed(connection, key, row.id):
             return True
     return False
+
+
+def _was_removed(connection: Connection, key: str, stage: Stage) -> bool:
+    """Return whether an act once had this stage, and somebody deleted it."""
+    deleted = select(changed_rows.c.before).filter_by(table_name=stages.name, after=None)
+    rows = (decode(stages, line) for line in connection.scalars(deleted))
+    return any((row["resolution"], row["stage"]) == (key, stage) for row in rows)
 
 
 def _is_typed(connection: Connection, key: str, stage: int) -> bool:

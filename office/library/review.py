@@ -10,24 +10,37 @@ from collections.abc import Collection
 from textwrap import shorten
 from typing import Any
 
-from sqlalchemy import Connection, select
+from sqlalchemy import Connection, Text, cast, select
 
 from hub.errors import UserError
 from office.kit.changes import Change
 from office.kit.shortcuts import or_404
 from office.library.doubts import load_questioned
 from office.library.tables import WAITING, other_texts
+from office.outgoing.operations import State
+from office.outgoing.tables import outgoing
 from office.record.life import operations
 from office.record.life.queries import life_of
 from office.record.life.rules import AFTER_CHECK, LinkState, Stage, entered_key
-from office.record.life.tables import entered, link_passages, links, stages
+from office.record.life.tables import entered, link_passages, links, own_readings, stages
 from office.record.resolutions.effect import Effects, IssuedResolution, Relation
-from office.record.resolutions.register import DOUBTED, ActIndex
+from office.record.resolutions.register import DOUBTED, NUMBERED, OWN_DOUBTED, VOID_KEYS, ActIndex
+from office.record.resolutions.store import KEPT
+from office.record.resolutions.tables import resolutions
 
 NAME_LENGTH = 120
 UNCHECKED = ~entered.c.checked
 DOUBTFUL = (UNCHECKED & (entered.c.doubts != "")) | DOUBTED
+_ISSUED = (
+    select(resolutions.c.id).select_from(KEPT).where(NUMBERED, outgoing.c.state == State.ISSUED)
+)
+DOUBTFUL_OWN = OWN_DOUBTED & own_readings.c.id.in_(_ISSUED)
 PROPOSED = links.c.state == LinkState.PROPOSED
+# What an act without a standing number proposes needs no decision.
+TO_DECIDE = PROPOSED & (
+    (links.c.resolution.startswith("n") & links.c.resolution.not_in(VOID_KEYS))
+    | links.c.resolution.in_(_ISSUED.with_only_columns(cast(resolutions.c.id, Text)))
+)
 
 
 def correct_act(tx: Change, id: int, **facts: Any) -> None:
@@ -59,6 +72,16 @@ def confirm_acts(tx: Change, ids: Collection[int]) -> int:
     for id, doubts in found:
         seen = " ".join(code for code in doubts.split() if code != AFTER_CHECK)
         tx.update(entered, id, checked=True, doubts=seen)
+    return len(found)
+
+
+def confirm_own(tx: Change, ids: Collection[int]) -> int:
+    """Note that a clerk has read the questions on sessions' resolutions. Return their count."""
+    query = select(*own_readings.c["id", "doubts"]).where(OWN_DOUBTED, own_readings.c.id.in_(ids))
+    found = tx.connection.execute(query).all()
+    for id, doubts in found:
+        seen = " ".join(code for code in doubts.split() if code != AFTER_CHECK)
+        tx.update(own_readings, id, doubts=seen)
     return len(found)
 
 

@@ -5,7 +5,8 @@ from office.documents.access import KEEPERS, READERS
 from office.kit.roles import DELEGATES
 from office.kit.search.sources import OwnSearch
 from office.kit.slice import MY, Area, Entry, Page, Slice
-from office.library.indexing import CATCH_UP, index_entered, index_resolution, store_issued_dates
+from office.library.indexing import CATCH_UP, index_entered, index_resolution
+from office.library.own_resolutions import read_on_issue
 from office.library.search import act_views, views
 from office.library.search.results import find_hits
 from office.library.texts import INDEX_REST
@@ -26,7 +27,7 @@ SLICE = Slice(
     entries=[Entry(Area.DOCUMENTS, "fulltext.title", SEARCH, order=4)],
     manual="documents",
     jobs=[CATCH_UP, INDEX_REST],
-    issued=store_issued_dates,
+    issued=read_on_issue,
     search=[
         OwnSearch(
             "library.act",

@@ -59,6 +59,8 @@ ROWS = {
     "recording_deletion": {},
     "recording_period": {"days": 365},
     "recording_warning": {},
+    "resolution_reading": {"id": 1, "doubts": "after_check force_unclear"},
+    "resolution_registered": {"paper": 1, "act": "n1"},
     "rewording_entry": {
         "kind": "gap",
         "link": "/office/letters/1",

@@ -30,11 +30,11 @@ from office.library.doubts import load_questioned, load_questions
 from office.library.other_texts import hold_if_known
 from office.library.reading.numbering import NumberingFault, numbering_faults
 from office.library.reading.questions import Question
-from office.library.review import DOUBTFUL, PROPOSED, UNCHECKED
+from office.library.review import DOUBTFUL, DOUBTFUL_OWN, PROPOSED, TO_DECIDE, UNCHECKED
 from office.library.tables import WAITING, other_texts, passages
 from office.library.texts import load_text
-from office.record.life.rules import Stage, entered_key
-from office.record.life.tables import entered, links, stages
+from office.record.life.rules import AFTER_CHECK, Stage, entered_key
+from office.record.life.tables import entered, links, own_readings, stages
 
 BATCH_SIZE = 100
 FIRST_LINES_LENGTH = 500
@@ -59,6 +59,7 @@ class Pending(NamedTuple):
     clear: int
     relations: int
     texts: int
+    own: int  # sessions' resolutions with a question
 
 
 class WaitingText(NamedTuple):
@@ -93,14 +94,24 @@ class DoubtfulAct(NamedTuple):
     questions: list[Question]
 
 
+class DoubtfulResolution(NamedTuple):
+    """A session's resolution in the review list. Its heading is the register's, and stays."""
+
+    id: int
+    name: str
+    doubts: list[str]
+    questions: list[Question]
+
+
 def count_pending(connection: Connection) -> Pending:
     counts = (
         select(func.count()).select_from(table).where(condition).scalar_subquery()
         for table, condition in (
             (entered, DOUBTFUL),
             (entered, _CLEAR),
-            (links, PROPOSED),
+            (links, TO_DECIDE),
             (other_texts, _WAITS),
+            (own_readings, DOUBTFUL_OWN),
         )
     )
     return Pending(*connection.execute(select(*counts)).one())
@@ -116,15 +127,37 @@ def load_waiting(connection: Connection, page: Paginator) -> list[WaitingText]:
     return [WaitingText(id, file_name, names.get(key, "")) for id, file_name, key in rows]
 
 
+def load_own(connection: Connection, pending: Pending, page: Paginator) -> list[DoubtfulResolution]:
+    """Return the sessions' resolutions that fall on this page, after the waiting texts."""
+    offset = max(page.offset - pending.texts, 0)
+    size = max(page.offset + page.size - pending.texts, 0) - offset
+    query = select(*own_readings.c["id", "doubts"]).where(DOUBTFUL_OWN).order_by(own_readings.c.id)
+    rows = connection.execute(query.offset(offset).limit(size)).all() if pending.own else []
+    names = review.name_acts(connection, {str(row.id) for row in rows}) if rows else {}
+    return [
+        DoubtfulResolution(
+            id,
+            names.get(str(id), ""),
+            [code for code in doubts.split() if code != AFTER_CHECK],
+            load_questions(connection, str(id)),
+        )
+        for id, doubts in rows
+    ]
+
+
 def page_ids(
     connection: Connection, pending: Pending, page: Paginator
 ) -> tuple[list[int], list[int]]:
-    """Return the ids of the acts and of the relations on a page. Waiting texts come before them."""
-    offset = max(page.offset - pending.texts, 0)
-    size = max(page.offset + page.size - pending.texts, 0) - offset
+    """Return the ids of the acts and of the relations on a page.
+
+    Waiting texts and the sessions' resolutions come before them.
+    """
+    before = pending.texts + pending.own
+    offset = max(page.offset - before, 0)
+    size = max(page.offset + page.size - before, 0) - offset
     query = select(entered.c.id).where(DOUBTFUL).order_by(entered.c.id)
     acts = list(connection.scalars(query.offset(offset).limit(size)))
-    query = select(links.c.id).where(PROPOSED).order_by(links.c.id)
+    query = select(links.c.id).where(TO_DECIDE).order_by(links.c.id)
     query = query.offset(max(offset - pending.doubtful, 0)).limit(size - len(acts))
     return acts, list(connection.scalars(query))
 
@@ -195,7 +228,8 @@ def save_acts(tx: Change, request: PageRequest, *, confirm: bool) -> tuple[int, 
             invalid.append(act)
         else:
             confirmed.append(act.stored.id)
-    return review.confirm_acts(tx, confirmed), invalid
+    own = review.confirm_own(tx, sent_ids(request, "own")) if confirm else 0
+    return review.confirm_acts(tx, confirmed) + own, invalid
 
 
 def _is_unidentified(act: ActUnderReview) -> bool:

@@ -3,7 +3,7 @@
 from office.kit.hooks import Section, Slot
 from office.kit.paging import PAGE_SIZE
 from office.kit.slice import Area, Entry, Page, Slice
-from office.library.act_import import other_text_views, queue_views, views
+from office.library.act_import import other_text_views, queue_views, registered, views
 from office.library.act_import.jobs import DISCARD, READ, RECEIVE
 from office.library.act_import.queue_views import PATH
 from office.library.act_import.review import CONFIRM
@@ -23,7 +23,9 @@ SLICE = Slice(
         Section(Slot.ACT, "act_import/act_section.html", "other_texts", other_text_views.section)
     ],
     entries=[Entry(Area.DOCUMENTS, "act_import.title", PATH, action=True)],
-    jobs=[RECEIVE, READ, DISCARD, CONFIRM],
+    jobs=[RECEIVE, READ, DISCARD, CONFIRM, registered.WATCH, registered.READ],
+    issued=registered.queue_on_issue,
+    subjects_erased=registered.erase_acts,
     today=views.today,
     manual="library",
 )

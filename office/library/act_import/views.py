@@ -53,7 +53,7 @@ def decide(request: PageRequest) -> Response:
         return _render(request, 0, error)
     if invalid or errors:
         return _render(request, count, UserError("act_import.some_wrong"), invalid, errors)
-    if action != "clear" and not {"acts", "relations"} & request.form.keys():
+    if action != "clear" and not {"acts", "own", "relations"} & request.form.keys():
         return _render(request, count, UserError("act_import.none_ticked"))
     return request.redirect(f"{PATH}?saved={count}&page={parse_id(request.query.get('page', ''))}")
 
@@ -72,10 +72,11 @@ def _render(
         pending = review.count_pending(connection)
         newest = connection.scalar(select(func.max(entered.c.id))) or 0
         relation_ids = list(errors or ())
-        paginator, texts = None, []
+        paginator, texts, own = None, [], []
         if not (acts or errors or "since" in request.query):
             paginator = Paginator(request, sum(pending) - pending.clear, path=PATH)
             texts = review.load_waiting(connection, paginator)
+            own = review.load_own(connection, pending, paginator)
             act_ids, relation_ids = review.page_ids(connection, pending, paginator)
             acts = review.load_doubtful(connection, request, act_ids)
         relations = load_relations(connection, relation_ids) if relation_ids else []
@@ -95,6 +96,7 @@ def _render(
         since=request.query.get("since", version),
         saved=saved,
         texts=texts,
+        own=own,
         acts=acts,
         relations=relations,
         passages=passages,
@@ -113,7 +115,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
         pending = review.count_pending(connection)
         files = count_files(connection)
     counts = {
-        "acts": pending.doubtful + pending.clear,
+        "acts": pending.doubtful + pending.clear + pending.own,
         "relations": pending.relations,
         "differs": pending.texts,
         "waiting": files[WAITING],

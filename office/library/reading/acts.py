@@ -30,6 +30,7 @@ from office.library.reading.numbering import NUMBERING_DOUBTS, numbering_faults
 from office.library.reading.origins import Origins
 from office.library.reading.paragraphs import standard_heading
 from office.library.reading.part_dates import PartDate
+from office.library.reading.periods import read_period
 from office.library.reading.questions import Question
 from office.library.reading.relations import ProposedRelation, merge_relations
 from office.library.reading.titles import sentence_case
@@ -108,14 +109,8 @@ def read_act(paragraphs: Sequence[str], file_name: str, adopted: date | None = N
     issuer = "Quốc hội" if kind == "law" else issuer_of_number(number) or issuer
     day = day or dates.plausible(label.day)
     title = sentence_case(heading.title, paragraphs, issuer)
-    force = read_force(sections, adopted or day, issuer)
-    relations = merge_relations(force.relations, title) if kind != "other" or statements else []
-    guesses = guess_relations(force.readings, relations, number)
-    if "nhân dân" in issuer:  # a local body cannot change national law
-        relations = [relation for relation in relations if not _is_national(relation.citation)]
-        guesses = [guess for guess in guesses if not _is_national(guess.citation)]
-    relations += guesses
-    questions = _with_guesses(force.questions, guesses)
+    known = ParsedAct(kind, issuer, number, day, None, None, None, title, stored, [], [])
+    parsed = _with_effects(known, sections, adopted or day)
     faults = {fault.doubt for fault in numbering_faults(stored)}
     doubts = {
         **{code: code in faults for code in NUMBERING_DOUBTS},
@@ -129,21 +124,47 @@ def read_act(paragraphs: Sequence[str], file_name: str, adopted: date | None = N
         "no_articles": not any(section.article for section in sections),
         "number_mismatch": _disagrees(number, in_name, day),
         "number_from_annex": bool(number) and not (heading.number or in_name),
-        "relation_unclear": not relations and bool(_ACTS_ON_OTHERS.match(title)),
+    }
+    codes = [code for code in DOUBTS if doubts.get(code) or code in parsed.doubts]
+    return replace(parsed, title=title or stem, doubts=codes)
+
+
+def read_issued(
+    sections: Sequence[Section], number: str, day: date, title: str, issuer: str
+) -> ParsedAct:
+    """Parse a resolution that was issued here, so that its heading need not be read."""
+    tidied = [
+        replace(section, paragraphs=[text for text in map(tidy, section.paragraphs) if text])
+        for section in sections
+    ]
+    known = ParsedAct("resolution", issuer, number, day, None, None, None, title, tidied, [], [])
+    adopted = dates.plausible(dates.adoption_day(statements_on_itself(tidied)))
+    return _with_effects(known, tidied, adopted or day)
+
+
+def _with_effects(act: ParsedAct, sections: Sequence[Section], adopted: date | None) -> ParsedAct:
+    """Add to an act's heading its dates, its relations, and the questions and doubts about them."""
+    force = read_force(sections, adopted, act.issuer)
+    is_act = act.kind != "other" or statements_on_itself(sections)
+    relations = merge_relations(force.relations, act.title) if is_act else []
+    guesses = guess_relations(force.readings, relations, act.number)
+    if "nhân dân" in act.issuer:  # a local body cannot change national law
+        relations = [relation for relation in relations if not _is_national(relation.citation)]
+        guesses = [guess for guess in guesses if not _is_national(guess.citation)]
+    relations += guesses
+    period = read_period(sections, force, adopted, dates.period_end(act.title))
+    questions = _with_guesses(period.questions, guesses)
+    doubts = {
+        "relation_unclear": not relations and bool(_ACTS_ON_OTHERS.match(act.title)),
         "force_unclear": any(question.is_open for question in questions),
     }
-    return ParsedAct(
-        kind=kind,
-        issuer=issuer,
-        number=number,
-        day=day,
+    return replace(
+        act,
         effective=force.effective,
         expires=force.expires,
-        period_end=dates.period_end(title),
-        title=title or stem,
-        sections=stored,
-        relations=_with_origins(relations, stored),
-        doubts=[code for code in DOUBTS if doubts[code]],
+        period_end=period.end,
+        relations=_with_origins(relations, act.sections),
+        doubts=[code for code, applies in doubts.items() if applies],
         part_dates=force.part_dates,
         questions=questions,
     )

@@ -82,12 +82,14 @@ class Bounds(NamedTuple):
         # Whether a day that has passed can still be moved is a question for a lawyer.
         if not (is_certain and change.day and change.is_clear) or (is_past and not change.is_typed):
             days += [short, long]
-        if set(days) == {short} == {long}:
+        is_about_end = change.kind == ENDS and not change.part
+        ends_by_period = is_about_end and self.longest.period_end < long
+        if set(days) == {short} == {long} and not ends_by_period:
             return self
         ordered = sorted(days, reverse=change.kind == STARTS)
         shortest = self.shortest.with_day(change, ordered[0])
         longest = self.longest.with_day(change, ordered[-1])
-        if change.kind == ENDS and not change.part:  # it outlasts the period in its title
+        if is_about_end:  # it outlasts its period
             shortest, longest = (
                 new._replace(period_end=date.max) if is_extended else new
                 for new, is_extended in ((shortest, len(days) == 1), (longest, True))

@@ -121,6 +121,24 @@ link_passages = Table(
     Column("text", Text, nullable=False),
 )
 
+# What the library has read in the text of a session's resolution. A clerk may remove either day.
+own_readings = Table(
+    "resolution_reading",
+    office,
+    Column("id", Integer, primary_key=True, autoincrement=False),  # the resolution's
+    Column("expires", Date),  # the last day in force
+    Column("period_end", Date),
+    Column("doubts", Text, nullable=False, server_default=""),  # as in `entered`
+)
+
+# The library notes here, without a log, the outgoing papers that it reads as entered acts.
+registered_acts = Table(
+    "resolution_registered",
+    office,
+    Column("paper", Integer, primary_key=True, autoincrement=False),
+    Column("act", Text, nullable=False),  # its key; empty unless it bears on force
+)
+
 # The library writes a `DateReading` with each text, without a log.
 date_provisions = Table(
     "library_date_provisions",

@@ -116,10 +116,6 @@ class Effects:
         """Return the issuer's name, or nothing if it is unknown."""
         return "" if act.issuer is None else act.issuer or self.council or COUNCIL
 
-    def of(self, resolution: int) -> list[Relation]:
-        """Return the relations that were recorded with a session's resolution."""
-        return [relation for relation in self.made_by(str(resolution)) if relation.recorded]
-
     def made_by(self, key: str, *, proposed: bool = False) -> list[Relation]:
         """Return what an act does to others; the unconfirmed relations too if `proposed`."""
         return [found for found in self._made.get(key, []) if proposed or not found.proposed]

@@ -19,7 +19,7 @@ from office.outgoing.tables import outgoing
 from office.record.life.issuers import DISTRICT_ACTS_END, is_district
 from office.record.life.matching import Reference, law_name
 from office.record.life.rules import AFTER_CHECK, LIBRARY, Stage, entered_key
-from office.record.life.tables import entered, stages
+from office.record.life.tables import entered, own_readings, registered_acts, stages
 from office.record.resolutions.store import KEPT
 from office.record.resolutions.tables import resolutions, texts
 
@@ -28,6 +28,13 @@ NUMBERED = outgoing.c.state.in_((State.ISSUED, State.ANNULLED)) & ~resolutions.c
 # The council's own resolutions and proposals that somebody typed in.
 TYPED = ~entered.c.imported & (entered.c.issuer == "") & (entered.c.kind == "resolution")
 DOUBTED = entered.c.doubts.contains(AFTER_CHECK, autoescape=True)
+OWN_DOUBTED = own_readings.c.doubts.contains(AFTER_CHECK, autoescape=True)
+# The keys of the entered acts whose numbers the outgoing register has annulled.
+VOID_KEYS = (
+    select(registered_acts.c.act)
+    .join_from(registered_acts, outgoing, outgoing.c.id == registered_acts.c.paper)
+    .where(outgoing.c.state == State.ANNULLED)
+)
 UNDATED = date.min
 MAX_PARAMETERS = 2000
 _DAY = timedelta(days=1)
@@ -134,6 +141,7 @@ _ENTERED_KEY = literal("n") + cast(entered.c.id, Text)
 _ENTERED = select(
     _stage_day(_ENTERED_KEY, Stage.IN_FORCE),
     _stage_day(_ENTERED_KEY, Stage.EXPIRED),
+    _ENTERED_KEY.in_(VOID_KEYS),
     *entered.c["id", "notation", "day", "title"],
     *entered.c["issuer", "kind", "checked", "period_end", "file_name"],
     DOUBTED,
@@ -142,7 +150,9 @@ _RECORDED = (
     select(resolutions.c.id, outgoing.c.notation, outgoing.c.day, texts.c.title)
     .add_columns(*resolutions.c["normative", "effective", "expires"], outgoing.c.state)
     .add_columns(_stage_day(cast(resolutions.c.id, Text), Stage.EXPIRED).label("ends"))
-    .select_from(KEPT)
+    .add_columns(own_readings.c.expires.label("read"), own_readings.c.period_end)
+    .add_columns(OWN_DOUBTED.label("doubted"))
+    .select_from(KEPT.outerjoin(own_readings, own_readings.c.id == resolutions.c.id))
     .where(NUMBERED)
     .order_by(outgoing.c.day.desc(), outgoing.c.number.desc())
 )
@@ -153,14 +163,18 @@ def load_issued(
 ) -> Iterator[IssuedResolution]:
     """Yield the entered acts that meet `which`, then the sessions' that meet `recorded`."""
     rows = connection.execute(_ENTERED.where(which).order_by(entered.c.id)).all()
-    for begins, ends, id, notation, issued, title, issuer, *more in rows:
+    for begins, ends, is_void, id, notation, issued, title, issuer, *more in rows:
         day, expires = issued or UNDATED, ends and ends - _DAY
         normative = notation.count("/") > 1  # only those have the year in their number
         if normative and issuer and is_district(issuer, day):
             expires = min(expires or date.max, DISTRICT_ACTS_END)
         facts = id, notation, day, title, normative, begins or day, expires
-        yield IssuedResolution(*facts, State.ISSUED, False, issuer, *more)
+        yield IssuedResolution(
+            *facts, State.ANNULLED if is_void else State.ISSUED, False, issuer, *more
+        )
     for row in connection.execute(_RECORDED.where(recorded)).all():
         values = row._asdict()
-        ends = values.pop("ends")
-        yield IssuedResolution(**values | {"expires": row.expires or (ends and ends - _DAY)})
+        ends, read = values.pop("ends"), values.pop("read")
+        typed = row.expires or (ends and ends - _DAY)
+        values |= {"expires": typed or read, "doubted": bool(row.doubted)}
+        yield IssuedResolution(**values | ({"period_end": None} if typed else {}))

@@ -117,7 +117,7 @@ def _side_values(request: PageRequest, resolution: VotedResolution) -> dict[str,
         return {"version": None, "from_pages": False, "unlisted": []}
     with request.site.office.connect() as connection:
         version = sources.version_of(connection, resolution.row.version)
-        readable = findable(reader_of(request))
+        readable, key = findable(reader_of(request)), str(resolution.row.id)
         query = select_versions(readable & (versions.c.id == resolution.row.version))
         return {
             "version": version,
@@ -125,7 +125,7 @@ def _side_values(request: PageRequest, resolution: VotedResolution) -> dict[str,
             "from_pages": version and not (version.source and is_docx(connection, version.source)),
             "read_path": read_path,
             "unlisted": resolution.unlisted(connection, request.today),
-            "relations": Effects(connection, [str(resolution.row.id)]).of(resolution.row.id),
+            "relations": Effects(connection, [key]).made_by(key, proposed=True),
             "annexes": available_annexes(connection, resolution.row, resolution.decided, readable),
         }
 
@@ -196,6 +196,6 @@ def send_signed(request: PageRequest) -> Response:
 
 def _require_text(resolution: VotedResolution) -> VotedResolution:
     """Return a resolution, or refuse unless it was adopted and has a text."""
-    if not resolution.draft or not resolution.decided.passed:
+    if not resolution.draft or not resolution.decided.stands:
         raise UserError("resolutions.not_now")
     return resolution

@@ -33,7 +33,7 @@ from office.library.texts import load_text
 from office.record.life import operations
 from office.record.life.queries import Life, lives_of
 from office.record.life.rules import LIBRARY, OWN_DATES, Stage, encode_origins, encode_places
-from office.record.life.tables import entered, links, stages
+from office.record.life.tables import entered, links, own_readings, stages
 from office.record.resolutions.effect import Effects, Relation
 from office.supervision.life.forms import EnteredForm, LinkForm, StageForm
 from office.supervision.life.stages import course_of
@@ -200,6 +200,11 @@ def _apply(tx: Change, request: PageRequest, key: str) -> bool:
         operations.remove(tx, life)
     elif what == "check" and life.issued and life.issued.file_name:
         review.confirm_acts(tx, [life.id])
+    elif what == "check" and life.subject:
+        review.confirm_own(tx, [life.id])
+    elif what == "end" and life.subject:
+        if tx.connection.execute(own_readings.select().filter_by(id=life.id)).first():
+            tx.update(own_readings, life.id, expires=None, period_end=None)
     elif what == "uncheck" and life.issued and life.issued.file_name:
         tx.update(entered, life.id, checked=False)
     elif what == "stage":

@@ -32,9 +32,9 @@ from office.kit.rights import actor_of, may
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.shortcuts import or_404
 from office.library.acts import Act, describe_act
-from office.library.doubts import load_unclear
+from office.library.doubts import load_doubts, load_unclear
 from office.library.grounds import Audience, Grounds, load_grounds
-from office.library.indexing import official_sections
+from office.library.own_resolutions import official_sections
 from office.library.review import load_passages
 from office.library.sections import section_anchor
 from office.library.texts import load_text
@@ -52,7 +52,7 @@ from office.record.life.rules import (
     enterable,
     latest_stage,
 )
-from office.record.life.tables import entered, links, stages
+from office.record.life.tables import entered, links, own_readings, stages
 from office.record.resolutions.articles import articles_of
 from office.record.resolutions.effect import Effects
 from office.record.resolutions.register import key_conditions
@@ -69,7 +69,7 @@ from office.tasks.rules import Source, Status
 from office.tasks.store import COUNTED, overdue
 from office.tasks.tables import Task, tasks
 
-TABLES = {entered: "resolution", stages: "stage", links: "relation"}
+TABLES = {entered: "resolution", stages: "stage", links: "relation", own_readings: "resolution"}
 SHOWN = 30  # tasks of one article; its figure opens all
 
 
@@ -237,15 +237,19 @@ def _text(
     day, refusal = _requested_day(request)
     act = describe_act(effects, life.issued, day)
     values: dict[str, Any] = {"act": act, "refusal": refusal, "row": None, "original": None}
+    values["has_read_end"] = False
     values["of_district"] = life.issued.normative and is_district(act.issuer, life.issued.day)
     if life.subject:
         row = list_resolutions(connection, resolutions.c.id == life.id)[0]
         sections = official_sections(convert(row.locked, Official)) if row.locked else []
+        read = select(*own_readings.c["expires", "period_end"]).filter_by(id=life.id)
         values |= {"row": row, "work": path_of(row.session, row.item)}
+        values["has_read_end"] = any(connection.execute(read).first() or ())
     else:
         sections = load_text(connection, life.key)
         values["original"] = file_of(connection, life.key)
-        values["doubts"] = connection.scalar(select(entered.c.doubts).filter_by(id=life.id))
+    if life.issued.doubted or not life.issued.checked:
+        values["doubts"] = load_doubts(connection, life.key)
         values["unclear"] = load_unclear(connection, life.key)
     values |= {"asked_day": day != request.today, "grounds": _grounds(connection, request, act)}
     values["section_statuses"] = section_statuses(act, sections)

@@ -9,6 +9,7 @@ RESOLUTION_TABLES = (
     "resolution_link",
     "resolution_entered",
     "resolution_stage",
+    "resolution_reading",
 )
 
 SLICE = Slice(
