@@ -30,6 +30,7 @@ from office.kit.registry import slices
 from office.kit.slice import SigningNote
 from office.outgoing.recipients import add_recipients, addressees
 from office.outgoing.series import (
+    RESOLUTION,
     Allotment,
     UsedNumbers,
     clock_doubt,
@@ -115,6 +116,12 @@ def check_signing(office: Engine, settings: Settings, paper: int) -> None:
     for office_slice in slices():
         if office_slice.before_signing:
             office_slice.before_signing(office, settings, paper)
+
+
+def check_issuing(office: Engine, settings: Settings, paper: OutgoingPaper) -> None:
+    """Refuse to issue a numbered resolution with its scan if it could no longer be signed."""
+    if paper.state == State.NUMBERED and kind_of(paper.series) == RESOLUTION:
+        check_signing(office, settings, paper.id)
 
 
 def signing_notes(request: PageRequest, paper: int) -> list[SigningNote]:

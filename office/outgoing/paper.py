@@ -66,14 +66,17 @@ def run_step(request: PageRequest) -> None:
     step = or_404(STEPS.get(request.path["step"]))
     with request.site.office.connect() as connection:
         paper = get_paper(connection, request)
-        waiting = {each.id for each in at_same_step(connection, request, paper)}
+        waiting = {each.id: each for each in at_same_step(connection, request, paper)}
     others = set(map(parse_id, request.form.get("others", "").split(","))) - {0}
     if step is _number:
-        for paper_id in (paper.id, *others & waiting):
+        for paper_id in (paper.id, *others & waiting.keys()):
             operations.check_signing(request.site.office, request.site.auth.settings, paper_id)
+    elif step is _issue_with_scan:
+        for each in (paper, *(each for each in waiting.values() if each.id in others)):
+            operations.check_issuing(request.site.office, request.site.auth.settings, each)
 
     def work(tx: Change) -> bool:
-        if not others <= waiting:
+        if not others <= waiting.keys():
             raise UserError("outgoing.moved_on")
         chosen = list_papers(
             tx.connection, outgoing.c.id.in_([paper.id, *others]), ~hidden(request)

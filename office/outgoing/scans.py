@@ -34,7 +34,7 @@ from office.kit.jobs.args import PaperArgs
 from office.kit.jobs.queue import queue_time
 from office.kit.registry import implementations_of
 from office.official.files import is_own_pdf
-from office.outgoing.operations import State, issue_scan
+from office.outgoing.operations import State, check_issuing, issue_scan
 from office.outgoing.queries import ON_SECRET_ITEM, not_withheld
 from office.outgoing.sending import send_as_ticked
 from office.outgoing.store import find_paper
@@ -91,6 +91,11 @@ def _screen(job: Job, upload: StoredUpload, whole: IO[bytes], type: str) -> obje
         paper = find_paper(
             connection, upload.args["id"], ~ON_SECRET_ITEM, *not_withheld(), *waiting
         )
+    try:
+        if paper:
+            check_issuing(job.office, job.settings, paper)
+    except UserError as error:
+        return error
     hook = next(iter(implementations_of(SIGNED_UPLOAD)), None)
     if not (paper and hook and type == "pdf" and upload.size <= MAX_TYPESET_BYTES):
         return finding

@@ -16,7 +16,7 @@ from office.kit.confirm import read_remark
 from office.official.document import Signer
 from office.paperwork.drafts import PaperDraft
 from office.paperwork.paper import AssembledPaper
-from office.paperwork.signers import edition_signers, signers_of, unnamed_head
+from office.paperwork.signers import edition_signers, lacks_its_head, signers_of, unnamed_head
 
 
 class Choice(NamedTuple):
@@ -50,6 +50,14 @@ def choose_signer(request: PageRequest, draft: PaperDraft, choice: Choice) -> Si
     if found is None:
         raise UserError("report.no_signer")
     return _in_place_of(found.signer, other, post or "") if other else found.signer
+
+
+def replaces_head(request: PageRequest, draft: PaperDraft, choice: Choice) -> bool:
+    """Return whether the chosen signer signs for a body whose head is suspended."""
+    if not (lacking := lacks_its_head(request, draft)):
+        return False
+    chosen = signers_of(request, draft).get(choice.signer)
+    return chosen is None or chosen.body in lacking
 
 
 def former_choice(request: PageRequest, paper: AssembledPaper) -> Choice:

@@ -9,10 +9,11 @@ one version of a paper that was submitted for signature.
 """
 
 from collections.abc import Collection, Iterable, Mapping
+from datetime import date
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import select
+from sqlalchemy import Connection, select
 
 from hub.auth import accounts
 from hub.catalogue import text
@@ -96,6 +97,26 @@ def signers_of(request: PageRequest, draft: PaperDraft) -> dict[str, Candidate]:
         value = candidate.signer.person or candidate.signer.name
         choices[f"{candidate.body}:{candidate.account}" if value in choices else value] = candidate
     return choices
+
+
+def lacks_its_head(request: PageRequest, draft: PaperDraft) -> set[str]:
+    """Return those of a draft's bodies whose head is suspended, so that a deputy would sign."""
+    lacking = set()
+    with request.site.office.connect() as connection:
+        units = issuing_units(connection)
+        for body in _bodies(draft):
+            unit = units.get("standing" if body == COUNCIL else body)
+            if unit and is_head_suspended(connection, unit.id, request.today):
+                lacking.add(body)
+    return lacking
+
+
+def is_head_suspended(connection: Connection, unit: int, day: date) -> bool:
+    """Return whether a unit's head holds the post on a day, but is suspended."""
+    first = members_on(connection, unit, day, with_suspended=True)[:1]
+    if not (first and first[0].head):
+        return False
+    return all(member.person != first[0].person for member in members_on(connection, unit, day))
 
 
 def unnamed_head(request: PageRequest, draft: PaperDraft) -> Signer:
@@ -192,7 +213,7 @@ def certifier(export: Export, chair: str, chosen: str | None, capacity: str | No
     It is the council's chair, whoever presides: Law 72/2025/QH15, Article 32(5).
     """
     people = {person.id: person for person in presiders(export, chair)}
-    posts = {id: _post_of(export, person) for id, person in people.items()}
+    posts = {id: post_of(export, person) for id, person in people.items()}
     usual = next((id for id, post in posts.items() if post == "chair"), chair)
     id = chosen if chosen and chosen in people else usual
     if not capacity or (chosen and chosen != id):
@@ -213,7 +234,7 @@ def capacity_by_post(title: str) -> str:
     return next((_BY_OFFICE[each] for each in offices_in(title) if each in _BY_OFFICE), "presiding")
 
 
-def _post_of(export: Export, person: PersonRecord) -> str:
+def post_of(export: Export, person: PersonRecord) -> str:
     """Return a person's capacity, by the session's own elections or else by their title."""
     elected = {
         candidate.person: capacity_by_post(post.name)

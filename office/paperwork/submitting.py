@@ -25,6 +25,7 @@ from office.outgoing.series import symbol_of
 from office.outgoing.submission import Submission, submit
 from office.paperwork import store
 from office.paperwork.paper import AssembledPaper
+from office.paperwork.substitutes import store_reason
 from office.paperwork.word_body import encode_body
 
 
@@ -111,9 +112,13 @@ def signed_by(paper: AssembledPaper, signer: Signer, mark: str, now: int) -> Off
     return replace(finish(paper.official), signers=signers, mark=mark, made_at=now)
 
 
-def submit_paper(tx: Change, paper: AssembledPaper, files: Typeset) -> int:
-    """Submit a draft's paper, keep its words, and tell its module. Return its edition's id."""
+def submit_paper(tx: Change, paper: AssembledPaper, files: Typeset, reason: str = "") -> int:
+    """Submit a draft's paper, keep its words, and tell its module. Return its edition's id.
+
+    `reason` says why a substitute signs it.
+    """
     edition = submit_typeset(tx, files, paper.subject, paper.path, session=paper.draft.session)
+    store_reason(tx, edition, reason)
     words = {"submitted_facts": paper.facts, "submitted_text": paper.text}
     if paper.upload:
         words["upload"] = encode_body(paper.body, paper.proposed)

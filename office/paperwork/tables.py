@@ -40,6 +40,14 @@ withheld = Table(
     Column("paper", ForeignKey(outgoing.c.id), primary_key=True, autoincrement=False),
 )
 
+# Why an edition is signed in another's place. It is not logged, since it may name an illness.
+substitutions = Table(
+    "paperwork_substitution",
+    office,
+    Column("paper", ForeignKey(outgoing.c.id), primary_key=True, autoincrement=False),
+    Column("reason", Text, nullable=False),
+)
+
 # Issued editions whose requests a meeting's journal has yet to take. They are in `texts.answers`.
 journal_updates = Table(
     "paperwork_journal_update",

@@ -33,13 +33,13 @@ from office.official.prose import words_of
 from office.outgoing.operations import UNISSUED, State, give_back
 from office.outgoing.series import workspace_of
 from office.outgoing.tables import OutgoingPaper
-from office.paperwork import corrections, store, submitting
+from office.paperwork import corrections, store, submitting, substitutes
 from office.paperwork.drafts import paper_path, say
 from office.paperwork.journal_queue import queued_update
 from office.paperwork.paper import AssembledPaper, load_paper
 from office.paperwork.recipients import known_bodies, named_bodies
-from office.paperwork.signer_choice import choose_signer, former_choice, read_choice
-from office.paperwork.signers import signers_of
+from office.paperwork.signer_choice import choose_signer, former_choice, read_choice, replaces_head
+from office.paperwork.signers import lacks_its_head, signers_of
 from office.registers.books import paper_mark
 from office.signing.access import REASON, ask_reason
 from office.signing.issuing import load_issuing
@@ -73,6 +73,7 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
         seen=fingerprint_of(paper.official),
         signers=signers_of(request, paper.draft) if is_open else {},
         choice=former_choice(request, paper)._asdict() | dict(request.form) if is_open else {},
+        lacks_head=is_open and bool(lacks_its_head(request, paper.draft)),
         unlisted=unlisted_bodies(request, paper) if is_open else [],
         typed=request.form,
         update=update,
@@ -159,14 +160,18 @@ def submit(request: PageRequest) -> Response:
             return request.redirect(paper.path)
     try:
         _require_submittable(request, paper)
-        signer = choose_signer(request, paper.draft, read_choice(request))
+        choice = read_choice(request)
+        signer = choose_signer(request, paper.draft, choice)
+        reason = substitutes.read_reason(
+            request, is_substitute=replaces_head(request, paper.draft, choice)
+        )
         official = submitting.signed_by(paper, signer, paper_mark(request), request.now)
         office, settings = site.office, site.auth.settings
         with submitting.typesetting(office, settings, official, paper.series, make_file) as files:
             # Typesetting takes seconds, in which the record may have changed.
             paper = get_paper(request, to_edit=True)
             _require_submittable(request, paper)
-            run_idempotent(request, lambda tx: submitting.submit_paper(tx, paper, files))
+            run_idempotent(request, lambda tx: submitting.submit_paper(tx, paper, files, reason))
     except UserError as error:
         return show(request, error)
     return request.redirect(paper.path)
@@ -254,6 +259,7 @@ def paper_page(request: PageRequest, edition: OutgoingPaper) -> str | None:
 
 def signing_notes(request: PageRequest, id: int) -> Iterator[SigningNote]:
     """Yield notes for a signer: that the record has changed, and how the paper differs from it."""
+    yield from substitutes.signing_notes(request, id)
     with request.site.office.connect() as connection:
         edition = store.get_edition(connection, id)
     if not (edition and edition.state in UNISSUED):

@@ -18,7 +18,7 @@ from hub.errors import NotFound, UserError
 from hub.meeting.conditions import has_begun
 from hub.meeting.people import Role
 from hub.meeting.sitting.notes import NOTE_TAKERS, RemoveNote, WriteNote
-from hub.meeting.state.host_state import Note, NoteKind
+from hub.meeting.state.host_state import BodyKind, Note, NoteKind
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from hub.web.users import OPEN_SECONDS
@@ -39,9 +39,10 @@ from office.official.files import MAKERS
 from office.outgoing.operations import STANDING, State
 from office.outgoing.tables import OutgoingPaper
 from office.paperwork.journal_queue import queued_update
-from office.paperwork.signers import edition_signers
+from office.paperwork.signers import edition_signers, is_head_suspended
 from office.paperwork.store import erase_texts
 from office.paperwork.submitting import typesetting
+from office.paperwork.substitutes import read_reason, store_reason
 from office.paperwork.word import take_upload
 from office.proceedings import agenda, appraisals, papers
 from office.proceedings.corrections import lines_of
@@ -59,6 +60,7 @@ from office.record.account import Account
 from office.record.loader import account_for
 from office.record.minutes.paper import recipients_in
 from office.record.minutes.submission import RECIPIENTS_LETTERS
+from office.record.signing_order import SigningOrder, signing_order
 from office.session.access import SessionContext, get_session, require_unchanged, run_commands
 from office.signing.issuing import load_issuing
 from office.tasks.store import COUNTED
@@ -244,6 +246,7 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
             if not draft.directory.body(note.assignee)["unit"]
         },
         choices=_choices(draft, request.user.language),
+        took_over=_signing_order(request, draft).took_over,
         former=edition_signers(request, history[-1].id if history else None),
         new_note=Note(
             id="", text="", kind=BINDING.get(paper.kind, NoteKind.CONCLUSION), item=paper.item
@@ -366,6 +369,16 @@ def _settle(request: PageRequest, context: SessionContext, source: DraftSource) 
     run_idempotent(request, work)
 
 
+def _signing_order(request: PageRequest, draft: MeetingPaperDraft) -> SigningOrder:
+    """Return who signs by right. A head who is suspended is not among the meeting's heads."""
+    order, body = signing_order(draft.account), draft.host.bodies[0]
+    if body.kind is BodyKind.TEAM or not body.suspended:
+        return order
+    with request.site.office.connect() as connection:
+        is_headless = is_head_suspended(connection, body.unit, draft.held_on)
+    return order._replace(head="", took_over=True) if is_headless else order
+
+
 def _submit(request: PageRequest, context: SessionContext, source: DraftSource) -> None:
     """Check a draft, typeset it, and send it to its signers."""
     office = request.site.office
@@ -380,6 +393,8 @@ def _submit(request: PageRequest, context: SessionContext, source: DraftSource) 
     if draft.warnings and not request.form.get("confirmed"):
         raise UserError("proceedings.confirm_needed")
     official = draft.official(request.form, recipients_in(recipients), request.now)
+    is_substitute = _signing_order(request, draft).is_substitute(official.signers[-1].person)
+    reason = read_reason(request, is_substitute=is_substitute)
     draft.review.require_settled()
     sent_to = dataclasses.replace(draft, typed_recipients=[*official.recipients] or [""])
     for missing in sent_to.review.questions:
@@ -391,7 +406,9 @@ def _submit(request: PageRequest, context: SessionContext, source: DraftSource) 
         update = current.standing and queued_update(tx.connection, current.standing.id)
         if update and not update.refusal:  # its new notes have no ids yet
             raise UserError("proceedings.update_waits")
-        return submit_draft(tx, current, files)
+        edition = submit_draft(tx, current, files)
+        store_reason(tx, edition, reason)
+        return edition
 
     with typesetting(office, settings, official, draft.series, make_file) as files:
         run_idempotent(request, work)

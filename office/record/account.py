@@ -63,6 +63,7 @@ class Decision(Struct, frozen=True):
     item: str
     vote: str
     passed: bool
+    lost_ground: str = ""  # an annulled or replaced vote that it rests on
 
 
 class MandateChange(Struct, frozen=True):

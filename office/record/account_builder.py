@@ -13,7 +13,7 @@ from msgspec.structs import replace
 
 from hub.meeting.agenda.confirmations import without_resolution
 from hub.meeting.base import HALL
-from hub.meeting.kinds import SeriesKind, Stage, VoteStage
+from hub.meeting.kinds import ResultStatus, SeriesKind, Stage, VoteStage
 from hub.meeting.personnel.sheet_results import Standing
 from hub.meeting.questioning.written_answers import words_of
 from hub.meeting.sitting.namesakes import apart, with_apart
@@ -24,10 +24,12 @@ from hub.meeting.state.call_state import GuestStage
 from hub.meeting.state.loss_state import Loss
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.adopted_amendments import adopted_amendments
+from hub.meeting.votes.dependencies import lost_ground
 from hub.meeting.votes.descriptions import describe
 from hub.meeting.votes.drafts import deciding, drafts
 from hub.meeting.votes.effective_results import Results, results_of
 from hub.meeting.votes.vote_end import VoteInterrupted
+from hub.meeting.votes.vote_results import ResultDeclared
 from hub.meeting.votes.vote_subjects import amendment_outcome, of_amendment, vote_about
 from hub.meeting.votes.votes import sheet_of
 from hub.record.chronicle import Chronicle
@@ -71,6 +73,7 @@ class AccountBuilder:
         self._chairs: dict[str, str] = {}
         self._handovers: dict[int, PresidingHandedOver] = {}
         self._outages: dict[int, int] = {}
+        self._declared_in: dict[str, Meeting] = {}
 
     def see(self, step: Step) -> None:
         """Take in the next event."""
@@ -83,6 +86,8 @@ class AccountBuilder:
             self._chairs[event.sitting] = step.after.rooms[HALL].presiding or ""
         elif isinstance(event, PresidingHandedOver) and event.room == HALL and self._chairs:
             self._handovers[number] = event
+        elif isinstance(event, ResultDeclared):
+            self._declared_in[event.vote] = step.after
         elif isinstance(event, VoteInterrupted):
             self._outages[number] = event.since
         elif isinstance(event, SummarySent):
@@ -132,7 +137,10 @@ class AccountBuilder:
             rolls=self._rolls.rolls,
             suspended=self._rolls.suspended,
             happenings=happenings,
-            decisions=tuple(_decisions(visible_export, voted_items, results)),
+            decisions=tuple(
+                self._with_lost_ground(meeting, decision)
+                for decision in _decisions(visible_export, voted_items, results)
+            ),
             voted_items=voted_items,
             descriptions={
                 key: describe(reader.known, vote)
@@ -202,6 +210,14 @@ class AccountBuilder:
             counted=counted_in(meeting, visible_export),
             has_closed_part=any(sitting.private for sitting in meeting.sittings.values()),
         )
+
+    def _with_lost_ground(self, meeting: Meeting, decision: Decision) -> Decision:
+        """Add to a decision the annulled or replaced result that it rests on, if any."""
+        then = self._declared_in.get(decision.vote)
+        if then is None or set(results_of(meeting).status.values()) == {ResultStatus.STANDS}:
+            return decision
+        ground = lost_ground(then, meeting, decision.vote, decision.item)
+        return replace(decision, lost_ground=ground.id) if ground else decision
 
     def _export(self, proven: VerifiedSession, reader: Reader) -> Export:
         """Export the whole session, or only its open part if the reader is the public."""

@@ -20,6 +20,7 @@ from office.outgoing.series import MINUTES
 from office.paperwork.corrections import replaced_edition, replacement_note
 from office.paperwork.signers import choose_signers, edition_signers
 from office.paperwork.submitting import Typeset, submit_typeset, typesetting
+from office.paperwork.substitutes import read_reason, store_reason
 from office.paperwork.word import LONGEST_TITLE
 from office.record.loader import account_in
 from office.record.minutes import paper
@@ -30,6 +31,7 @@ from office.record.minutes.queries import Minutes, load_settings, minutes_of
 from office.record.minutes.rules import fingerprint_minutes, is_over
 from office.record.minutes.tables import editions
 from office.record.resolutions import access as resolutions
+from office.record.signing_order import signing_order
 from office.record.transcripts.queries import speech_texts
 
 RECIPIENTS_LETTERS = 2000
@@ -41,6 +43,7 @@ class SubmitArgs(Struct, frozen=True):
     signers: dict[str, str]  # the person, by signature field
     recipients: str
     title: str = ""  # empty: the proposed one
+    substitute_reason: str = ""
 
 
 def approval_context(
@@ -63,6 +66,7 @@ def approval_context(
         "title": paper.title_of(minutes),
         "former": edition_signers(request, papers[-1].id if papers else None),
         "candidates": paper.places_of(minutes),
+        "took_over": signing_order(minutes.account).took_over,
         "recipients": "\n".join(papers[-1].recipients) if papers else usual,
         "seen": fingerprint_minutes(minutes.entries),
         "resolutions": [
@@ -82,7 +86,10 @@ def queue(request: PageRequest, context: MinutesContext) -> int | None:
     def work(tx: Change) -> int:
         minutes, seen = context.minutes(tx.connection), request.form.get("seen", "")
         _require_approved(minutes, seen)
-        args = SubmitArgs(context.held.number, seen, *_chosen(request, minutes))
+        signers, recipients, title = _chosen(request, minutes)
+        is_substitute = signing_order(minutes.account).is_substitute(signers["chair"])
+        reason = read_reason(request, is_substitute=is_substitute)
+        args = SubmitArgs(context.held.number, seen, signers, recipients, title, reason)
         if voted:
             voted.queue_ready(tx.connection, request, ticked)
         return enqueue(tx.connection, SUBMIT, args, owner=request.session.person)
@@ -175,6 +182,7 @@ def _lock(tx: Change, job: Job[SubmitArgs], minutes: Minutes, files: Typeset) ->
         head=account.export.head.digest,
         title=f"{official.kind.capitalize()} {official.title}",
     )
+    store_reason(tx, id, job.args.substitute_reason)
     entries = msgspec.to_builtins(minutes.entries)
     tx.connection.execute(editions.insert().values(paper=id, entries=entries))
 

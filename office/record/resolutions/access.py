@@ -71,7 +71,7 @@ class ResolutionsContext(Struct, frozen=True):
         resolution = _find_requested(request, voted)
         if resolution.closed and not self.held.roles & CLOSED_RECORD_READERS:
             raise UserError("resolutions.none_here")
-        if resolution.row is None or resolution.behind or not resolution.decided.passed:
+        if resolution.row is None or resolution.behind or not resolution.decided.stands:
             raise UserError("resolutions.not_now")
         return resolution
 

@@ -38,7 +38,7 @@ def adopted_in(settings: Settings, office: Engine, account: Account) -> list[Ado
         return [
             _adopted(connection, resolution)
             for resolution in resolutions
-            if resolution.decided.passed
+            if resolution.decided.stands
         ]
 
 

@@ -22,6 +22,7 @@ PREFIX = "detail-"
 # No reason lets a commune's normative resolution apply to the past:
 # Law 64/2025/QH15, Article 55(3), as amended by Law 87/2025/QH15, Article 1(21).
 FORBIDDEN = "effect_forbidden"
+SUBSTITUTE = "substitute"
 
 
 def date_checks(
@@ -82,10 +83,14 @@ def numbering_checks(pieces: Sequence[Piece]) -> Iterator[Point]:
         yield _point("numbering", name, key, key)
 
 
-def signer_checks(signer: Signer, unable: Container[str]) -> Iterator[Point]:
-    """Yield a point if the signer is among those who have left or cannot act."""
+def signer_checks(
+    signer: Signer, unable: Container[str], *, is_substitute: bool
+) -> Iterator[Point]:
+    """Yield a point if the signer has left or cannot act, and one if they replace the chair."""
     if signer.person in unable:
         yield _point("signer", signer.name, signer.person)
+    if is_substitute:
+        yield _point(SUBSTITUTE, signer.name, (signer.person, signer.capacity))
 
 
 def detail_checks(drafted: Details, paper: Details) -> Iterator[Point]:

@@ -40,18 +40,24 @@ class DraftDecision(Struct, frozen=True, kw_only=True):
     matters: tuple[Matter, ...]
     dossiers: tuple[str, ...]  # its item, and those under which the same draft was presented
     versions: tuple[int, ...] = ()  # of draft and annexes, if the vote recorded them
+    lost_ground: str = ""  # an annulled or replaced vote that it rests on
+
+    @property
+    def stands(self) -> bool:
+        """Whether it passed, and every result that it rests on still counts."""
+        return self.passed and not self.lost_ground
 
     @property
     def basis(self) -> str:
-        """A fingerprint of the votes that the text rests on. It is empty unless it passed."""
-        return self._fingerprint() if self.passed else ""
+        """A fingerprint of the votes that the text rests on. It is empty unless it stands."""
+        return self._fingerprint() if self.stands else ""
 
     def supports(self, basis: str) -> bool:
         """Return whether a stored `basis` still matches these votes.
 
         Earlier releases also put into it whether the item had several votes.
         """
-        return self.passed and basis in (self._fingerprint(), self._fingerprint((VOTES, "", VOTES)))
+        return self.stands and basis in (self._fingerprint(), self._fingerprint((VOTES, "", VOTES)))
 
     def _fingerprint(self, *more: tuple[str, str, str]) -> str:
         votes = [
@@ -100,6 +106,7 @@ def _decided(
         item=item.id,
         vote=vote.id,
         passed=decision.passed,
+        lost_ground=decision.lost_ground,
         title=title,
         at=_microseconds(opened),
         day=to_local_time(vote.declared_at or opened).date(),

@@ -24,7 +24,7 @@ from office.official.files import place_of
 from office.official.prose import words_of
 from office.outgoing.operations import STANDING, State
 from office.paperwork.recipients import named_bodies
-from office.paperwork.signers import certifier, is_council_chair
+from office.paperwork.signers import certifier
 from office.paperwork.word import origin_name
 from office.record.account import Account
 from office.record.resolutions.annexes import AttachedAnnex, attached_to, has_unread_annex
@@ -32,6 +32,7 @@ from office.record.resolutions.checks import (
     FORBIDDEN,
     NOTICE,
     PREFIX,
+    SUBSTITUTE,
     date_checks,
     detail_checks,
     gap_checks,
@@ -55,6 +56,7 @@ from office.record.resolutions.text.extraction import annexes_in
 from office.record.resolutions.text.final_text import Edit, Matter, Point, RevisedText, revise_draft
 from office.record.resolutions.text.pieces import Piece
 from office.record.resolutions.voted_draft import VotedDraft, is_supplied, lacks_voted, voted_draft
+from office.record.signing_order import certifies_for_chair
 from office.roster.queries import former_leaders
 
 COMMUNE = re.compile(r"(HĐND|nhân dân) (xã|phường|đặc khu)\b", re.IGNORECASE)
@@ -191,7 +193,13 @@ class VotedResolution:
         """Yield the points that are asked only before the text is locked."""
         yield from gap_checks(self.pieces)
         yield from numbering_checks(self.pieces)
-        yield from signer_checks(self.signer, self._unable)
+        yield from signer_checks(self.signer, self._unable, is_substitute=self.certified_by_other)
+
+    @property
+    def substitute_reason(self) -> str:
+        """The reason that was confirmed for a substitute certifier, if there is one."""
+        points = (point for point in self.checks if point.why == SUBSTITUTE)
+        return next((point.settled.reason for point in points if point.settled), "")
 
     @property
     def by_commune(self) -> bool:
@@ -310,15 +318,17 @@ class VotedResolution:
     def stage(self) -> str:
         """How far it is.
 
-        Before submission: "rejected", "reading" (its draft is being parsed), "textless", "open"
-        (points are unsettled), "returned" or "ready". Afterwards: its paper's state, or "overtaken"
-        if the votes have changed since.
+        Before submission: "rejected", "groundless" (it rests on an annulled or replaced vote),
+        "reading" (its draft is being parsed), "textless", "open" (points are unsettled), "returned"
+        or "ready". Afterwards: its paper's state, or "overtaken" if the votes have changed since.
         """
         if self.locked:
             stands = self.decided.supports(self._stored.submitted_on)
             return str(self._stored.state) if stands else "overtaken"
         if not self.decided.passed:
             return "rejected"
+        if self.decided.lost_ground:
+            return "groundless"
         unread = has_unread_annex(self.row) or lacks_details(self.row) or lacks_voted(self.row)
         if self.behind or self._stored.reading or unread:
             return "reading"
@@ -376,7 +386,7 @@ class VotedResolution:
     @property
     def certified_by_other(self) -> bool:
         """Whether somebody other than the council's chair certifies it."""
-        return not is_council_chair(self.official().signers[0])
+        return certifies_for_chair(self.account, self.signer)
 
 
 def find_voted_resolution(

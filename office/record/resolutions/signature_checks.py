@@ -19,13 +19,13 @@ from office.documents.compare.rules import diff_words
 from office.kit.database.live import read_live
 from office.kit.slice import SigningNote
 from office.official.document import Signer
-from office.outgoing.operations import State
+from office.outgoing.operations import UNISSUED, State
 from office.paperwork.figures import changed_figures
 from office.paperwork.signers import is_council_chair
 from office.record.loader import whole_account_since
 from office.record.resolutions.resolution import find_voted_resolution
 from office.record.resolutions.store import ResolutionWithText, list_resolutions, path_of
-from office.record.resolutions.sync import DECIDING, UNISSUED
+from office.record.resolutions.sync import DECIDING
 from office.record.resolutions.tables import resolutions
 from office.record.resolutions.text.final_text import Edit, net_changes
 from office.record.resolutions.voted_draft import is_supplied, voted_draft
@@ -34,7 +34,7 @@ MOST_QUOTED = 10  # changes; the page of differences has all
 
 
 def check_signing(office: Engine, settings: Settings, paper: int) -> None:
-    """Refuse to sign a resolution whose votes have changed, or that has unconfirmed points.
+    """Refuse to sign or issue a resolution with changed votes or unconfirmed points.
 
     The job that returns such a paper runs seconds later, and not at all without a worker.
     """
@@ -45,9 +45,12 @@ def check_signing(office: Engine, settings: Settings, paper: int) -> None:
         account = whole_account_since(settings, office, row.session, last)
         with office.connect() as connection:
             resolution = find_voted_resolution(connection, account, row.item)
+        if resolution and resolution.decided.lost_ground:
+            raise UserError("resolutions.groundless")
         if resolution is None or resolution.stage == "overtaken":
             raise UserError("resolutions.cannot_sign")
-        if any(point.open for point in resolution.checks):  # submitted by an earlier release
+        # An earlier release may have submitted it so. With its number it can't be returned.
+        if row.state != State.NUMBERED and any(point.open for point in resolution.checks):
             raise UserError("resolutions.unconfirmed")
 
 
@@ -55,9 +58,8 @@ def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
     """Yield notes for the signer: an unusual certifier, and what the office changed in the text."""
     with request.site.office.connect() as connection:
         rows = list_resolutions(connection, resolutions.c.paper == paper)
-    unsigned = (*UNISSUED, State.NUMBERED)  # on paper, the number may come first
     for row in rows:
-        if row.state not in unsigned or not row.locked:
+        if row.state not in UNISSUED or not row.locked:
             continue
         signers = convert(row.locked["signers"], list[Signer])
         if not row.closed and not all(map(is_council_chair, signers)):

@@ -31,6 +31,7 @@ from office.outgoing.tables import OutgoingPaper
 from office.paperwork.corrections import replaced_edition
 from office.paperwork.store import withdraw_paper
 from office.paperwork.submitting import Typeset, submit_typeset, typesetting
+from office.paperwork.substitutes import store_reason
 from office.record.account import Account
 from office.record.resolutions import sources
 from office.record.resolutions.erratum import erratum_subject
@@ -121,7 +122,10 @@ def _enter(tx: Change, resolution: VotedResolution, files: Typeset) -> int:
     if resolution.withheld:  # register, notices and mail reach people outside the closed sitting
         title, link = text("vi", "resolutions.closed_title"), list_path(session)
     subject = subject_of(session, resolution.item)
-    return submit_typeset(tx, files, subject, link, session=session, head=head, title=title)
+    id = submit_typeset(tx, files, subject, link, session=session, head=head, title=title)
+    if not resolution.closed:  # its reason may reveal the closed sitting, and stays on its page
+        store_reason(tx, id, resolution.substitute_reason)
+    return id
 
 
 def full_title(title: str) -> str:

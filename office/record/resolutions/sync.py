@@ -84,7 +84,7 @@ def follow(office: Engine, settings: Settings, account: Account, now: int) -> No
         {
             draft_decision.item: draft_decision
             for draft_decision in draft_decisions(part)
-            if draft_decision.passed
+            if draft_decision.stands
         }
         for part in (account, open_account)
     )

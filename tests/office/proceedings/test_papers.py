@@ -151,7 +151,8 @@ def test_only_who_presided_signs_the_minutes_as_presiding(clerk):
     clerk.start()
     clerk.issue(usual)
     assert clerk.rows(signers)[-1].capacity == "CHỦ TRÌ"
-    clerk.issue(other, chair="A2")
+    assert "Why a substitute signs" in clerk.post(other, "submit", chair="A2")
+    clerk.issue(other, chair="A2", substitute_reason="Chủ trì đi công tác")
     assert clerk.rows(signers)[-1].capacity.endswith("KT. CHỦ TỊCH\nPHÓ CHỦ TỊCH")
     assert "CHỦ TRÌ" not in clerk.read(other)
 
@@ -170,7 +171,7 @@ def test_a_conclusion_is_one_task_that_follows_its_notice_and_leads_the_agenda(c
     assert clerk.post(path, "note", "new", text="Rà soát", due="31/02/2026")
     assert clerk.post(path, "note", "new", text="Rà soát", assignee="UBND", due=past) == ""
     assert clerk.post(path, "note", "new", text="Thống nhất chương trình") == ""
-    paper = clerk.issue(path, chair="A2")
+    paper = clerk.issue(path, chair="A2", substitute_reason="Chủ trì đi công tác")
     assert "KT. CHỦ TỊCH" in clerk.read(path)
     first, second = clerk.rows(tasks)
     assert (first.title, first.unit, first.due) == (CONCLUSION, 8, clerk.today + timedelta(days=10))

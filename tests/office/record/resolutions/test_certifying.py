@@ -119,11 +119,15 @@ def test_a_communes_normative_resolution_has_no_heading_and_no_past_date(office,
     assert "KỲ HỌP THỨ" not in read_pdf(preview)
 
     assert not act(secretary, "roads", "details", heading="1", signer="A2", capacity="deputy")
+    assert stages(secretary)["roads"] == "Points to settle: 1"
+    assert "in place of the council's chair" in settled(secretary, page_of("roads"))
+    assert not act(secretary, "roads", "confirm", reason="Khuyết Chủ tịch")
     assert council.submit(secretary, "roads") == SIGNING
     paper = council.paper_of(papers, "roads")
     assert "KỲ HỌP THỨ 31" in printed(papers, paper)
     assert secretary.follow(secretary.open(f"/office/signing/{paper.id}")) == page_of("roads")
     assert "Article 32(5)" in secretary.page
+    assert "Reason: “Khuyết Chủ tịch”" in secretary.text()
     with papers.change() as tx:  # as a release without the choice stored it
         tx.connection.execute(resolutions.update().values(heading=None))
     assert "by0" in sheet(secretary, "roads")
@@ -172,6 +176,7 @@ def _attaches_and_lets_a_deputy_sign(papers, secretary):
     assert not act(secretary, "roads", "confirm")
     assert "presidium" in act(secretary, "roads", "details", signer="C1")
     assert not act(secretary, "roads", "details", signer="A2", capacity="deputy")
+    assert not act(secretary, "roads", "confirm", reason="Khuyết Chủ tịch")
     assert council.submit(secretary, "roads") == SIGNING
     paper = council.paper_of(papers, "roads")
     words = printed(papers, paper)
