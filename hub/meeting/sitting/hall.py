@@ -211,7 +211,7 @@ def _annulled(meeting: Meeting, room: Room) -> Vote | None:
     own = meeting.votes.get(room.vote or "")
     if own and just_annulled(own, meeting.items.get(room.item or "")):
         votes += [] if is_left_behind(meeting, own) else [own]
-    return max(votes, key=lambda vote: vote.annulled_at or 0, default=None)
+    return max(votes, key=lambda vote: vote.annulled_event, default=None)
 
 
 def _may_name(meeting: Meeting, vote: Vote) -> bool:

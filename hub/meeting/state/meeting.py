@@ -208,7 +208,7 @@ class Room(Struct, frozen=True, kw_only=True):
     scene_at: int | None = None  # when the desk last changed it during a verifiable vote
     vote: str | None = None
     left_behind: str | None = None  # the last finished vote from which the room has moved on
-    annulments_told: int = 0  # the room has moved on from results that were annulled before this
+    annulments_told: int = 0  # the last event that annulled a result from which it has moved on
     undoable: Undoable | None = None
 
 

@@ -233,6 +233,7 @@ class Vote(Struct, frozen=True, kw_only=True):
     sheet_result: SheetResult | None = None
     declared_at: int | None = None
     annulled_at: int | None = None
+    annulled_event: int = 0  # its number, since events may share a moment
     annulled_from: VoteStage | None = None
     box_lost: bool = False  # annulled because the secret box could not be opened
     box_discarded: bool = False  # its ballots were deleted after the journal lost events

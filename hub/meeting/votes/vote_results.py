@@ -142,6 +142,7 @@ def annulled(meeting: Meeting, stamp: Stamp, vote: str, **reason: object) -> Mee
         vote,
         stage=VoteStage.ANNULLED,
         annulled_at=stamp.at,
+        annulled_event=stamp.number,
         annulled_from=meeting.votes[vote].stage,
         interrupted_at=None,
         **reason,

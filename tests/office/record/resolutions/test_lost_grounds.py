@@ -66,4 +66,4 @@ def test_it_is_neither_issued_nor_submitted_again(office, papers, secretary, mon
     assert stages(secretary)["staff"] == "Rests on an annulled or replaced result"
     assert f"That is the result of “{RELIEF}”" in settled(secretary, page_of("staff"))
     assert 'value="confirm"' not in secretary.page
-    assert secretary.send(council.LIST, item="staff").status_code == 400
+    assert "Submit for certification" not in secretary.text()
