@@ -221,7 +221,8 @@ def _read(office: Engine, settings: Settings, row: ResolutionWithText) -> bool:
 def _watch(job: Job) -> None:
     """Queue the update of each session that has new results since the last run."""
     with job.office.connect() as connection:
-        seen = {row.id: row.number for row in connection.execute(select(watched))}
+        rows = connection.execute(select(watched).filter_by(with_grounds=True))
+        seen = {row.id: row.number for row in rows}
     with read_live(job.settings) as connection:
         heads = {
             meeting: journal.head(connection, meeting).number
@@ -232,7 +233,7 @@ def _watch(job: Job) -> None:
     for session, head in grown.items():
         with write(job.office) as connection:
             connection.execute(watched.delete().filter_by(id=session))
-            connection.execute(watched.insert().values(id=session, number=head))
+            connection.execute(watched.insert().values(id=session, number=head, with_grounds=True))
             if session in voted:
                 follow_soon(connection, session)
 

@@ -116,4 +116,6 @@ watched = Table(
     office,
     Column("id", Integer, primary_key=True, autoincrement=False),  # the session
     Column("number", Integer, nullable=False),
+    # False if an earlier release looked, which did not ask what a resolution rests on.
+    Column("with_grounds", Boolean, nullable=False, server_default="0"),
 )

@@ -1,14 +1,16 @@
 """Title, recipients, signer and body of a paper are changed before it is signed."""
 
 import json
+from datetime import date
 
 import pytest
 from msgspec.structs import replace
 
 from hub.catalogue import text
+from office.kit.changes import change
 from office.kit.derived_columns import derived_values
 from office.kit.forms.safety import SENDING
-from office.kit.rights.tables import unit
+from office.kit.rights.tables import suspension, unit
 from office.official.document import Official, Signer
 from office.official.files import official_docx
 from office.official.prose import blocks_of
@@ -16,6 +18,9 @@ from office.outgoing.tables import signers
 from office.paperwork.drafts import FACTS_HERE
 from office.paperwork.recipients import named_bodies
 from office.paperwork.tables import texts
+from office.roster.operations import begin_term, save_list
+from office.roster.rules import Delegate, with_role
+from tests.hub.auth.hall import THE_HUB
 from tests.hub.web.guests import forms_of
 from tests.office.paperwork.in_word import (
     answer,
@@ -298,3 +303,22 @@ def test_a_text_that_a_colleagues_word_version_has_overtaken_is_not_dropped(back
     assert clerk.fill_in(f"{PATH}/text", **typed).is_error
     assert text("vi", "paperwork.in_word_meanwhile") in clerk.text()
     assert "Hồ sơ lưu tại Văn phòng" in clerk.text()
+
+
+def test_the_deputy_of_a_suspended_head_signs_only_with_a_reason(backoffice, record):
+    clerk, first_day = backoffice.clerk, date(2026, 4, 1)
+    leaders = [
+        with_role(Delegate(person=id, name=name), role, {})
+        for id, name, role in (("A1", "Lý An", "chair"), ("A2", "Hồ Lực", "vice_chair"))
+    ]
+    with change(backoffice.office, THE_HUB, backoffice.now) as tx:
+        save_list(tx, begin_term(tx, "XIX", "2026-2031", first_day), first_day, leaders)
+    assert "substitute_reason" not in clerk.open(PATH).text
+    with change(backoffice.office, THE_HUB, backoffice.now) as tx:
+        tx.insert(suspension, person="A1", first_day=first_day, paper="01/QĐ", end_paper="")
+    clerk.open(PATH)
+    assert clerk.fill_in(f"{PATH}/submit").status_code == 400
+    assert clerk.refusal() == text("vi", "paperwork.substitute_needs_reason")
+    assert clerk.fill_in(f"{PATH}/submit", substitute_reason="Chủ tịch bị đình chỉ").is_redirect
+    assert "KT. CHỦ TỊCH" in backoffice.rows(signers, "capacity", "name")[0][0]
+    assert "Lý do: “Chủ tịch bị đình chỉ”" in said(clerk, PATH)

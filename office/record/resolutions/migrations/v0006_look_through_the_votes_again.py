@@ -1,7 +1,9 @@
 """Have each session's votes looked through again, for resolutions that have lost their ground."""
 
+import sqlalchemy as sa
 from alembic import op
 
 
 def upgrade() -> None:
-    op.execute("UPDATE resolution_watched SET number = 0")
+    column = sa.Column("with_grounds", sa.Boolean(), server_default="0", nullable=False)
+    op.add_column("resolution_watched", column)

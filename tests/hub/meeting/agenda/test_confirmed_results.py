@@ -175,3 +175,11 @@ def test_a_rating_that_was_replaced_for_one_person_is_a_lost_ground():
     hall.given_event(prepared)
     hall.given_event(SheetDeclared(vote=vote, outcomes=("none",), needed=4, base=6))
     assert lost_ground(then, hall.meeting, resolution, "last").id == rating
+
+
+def test_a_text_keeps_a_ballot_under_its_own_item_whatever_it_is_called():
+    hall = Personnel("Việc khác")
+    ballot = hall.sheet(replace(RATING, item="fees"), "none")
+    assert overturned_items(hall.meeting, ON_FEES) is None
+    hall.decide(ON_FEES)
+    blocked_by(hall, FEES, annul(ballot))

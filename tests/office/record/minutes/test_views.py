@@ -193,6 +193,9 @@ def locked_and_returned(secretary, late, papers):
     secretary.follow(write(secretary, "venue", "Địa điểm: Nhà khách."))
     late.fill_in(SUBMIT)
     assert "vừa thay đổi" in late.refusal()
+    page(late)
+    late.fill_in(SUBMIT, chair="A2")
+    assert "Lý do ký thay" in late.refusal()
     page(late, f"{MINUTES}?line=venue")
     assert "In để ký" in submit(secretary, papers, recipients="Chính phủ\nLưu: VT")
     assert [one.person for one in rows(papers, signers)] == ["S1", "A1"]
