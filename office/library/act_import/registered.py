@@ -152,5 +152,5 @@ def _parse(job: Job, paper: OutgoingPaper, issuer: str, digest: str, type: str) 
     return replace(parsed, doubts=[*parsed.doubts, "scan"]) if is_doubtful else parsed
 
 
-READ = JobKind("library.reading_resolution", _read, args=PaperArgs, heavy=True, quiet=True)
-WATCH = JobKind("library.watching_resolutions", _watch, every=timedelta(minutes=1))
+READ = JobKind("act_import.reading_resolution", _read, args=PaperArgs, heavy=True, quiet=True)
+WATCH = JobKind("act_import.watching_resolutions", _watch, every=timedelta(minutes=1))
