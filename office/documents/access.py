@@ -18,6 +18,7 @@ from sqlalchemy import (
     Connection,
     Select,
     and_,
+    case,
     exists,
     false,
     func,
@@ -34,7 +35,6 @@ from hub.web.requests import PageRequest
 from hub.web.users import Site
 from office.documents.rules import FILE_KINDS, MAIN_TEXTS, Kind, State, item_behind_closed_doors
 from office.documents.tables import (
-    VersionDetails,
     VersionWithOutline,
     documents,
     paper_items,
@@ -45,7 +45,8 @@ from office.documents.tables import (
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
-from office.kit.registry import slices
+from office.kit.hooks import Hook
+from office.kit.registry import implementations_of, slices
 from office.kit.rights.actors import post_in_force
 from office.kit.rights.tables import post, unit
 from office.kit.roles import ORGANIZERS
@@ -57,6 +58,10 @@ APPROVERS = frozenset({Role.SECRETARY, Role.PRESIDING})  # they see what is subm
 MEMBERS = frozenset({Role.DELEGATE, Role.PRESIDIUM, Role.PRESIDING})  # all sessions
 GUESTS = frozenset({Role.INVITEE, Role.BEHALF})  # the session they are invited to
 READERS = InAnySession(KEEPERS | MEMBERS | GUESTS)
+
+# Selects `document` and `reason` of the papers whose business was withdrawn, such as a draft's.
+# Their readers lose them for as long as it stays so. The office keeps them.
+WITHDRAWN_BUSINESS: Hook[Select[*tuple[Any, ...]]] = Hook()
 
 SHELF = versions.join(documents).join(renditions)  # every condition here applies to this join
 _SIBLING = versions.alias("own_version")
@@ -167,9 +172,32 @@ def may_appraise(host: Host | None, roles: frozenset[Role]) -> bool:
     return body_appraises and bool(roles & (MEMBERS | KEEPERS))
 
 
+@cached_sql
+def of_withdrawn_business() -> ColumnElement[bool]:
+    """Return the condition on `SHELF` that a document's business, such as a draft, is withdrawn."""
+    listed = (
+        documents.c.id.in_(query.with_only_columns(query.selected_columns.document))
+        for query in implementations_of(WITHDRAWN_BUSINESS)
+    )
+    return or_(false(), *listed)
+
+
+@cached_sql
+def withdrawal_reason() -> ColumnElement[str]:
+    """Return a column on `SHELF` that says why a version, or else its business, was withdrawn."""
+    subqueries = (query.subquery() for query in implementations_of(WITHDRAWN_BUSINESS))
+    reasons = (
+        select(func.max(rows.c.reason)).where(rows.c.document == documents.c.id).scalar_subquery()
+        for rows in subqueries
+    )
+    own = case((versions.c.state == State.WITHDRAWN, versions.c.withdrawn_because))
+    return func.coalesce(own, *reasons, "")
+
+
 def readable(reader: Reader) -> ColumnElement[bool]:
     """Return the condition on `SHELF` that a version is issued to the reader."""
-    return and_(versions.c.state == State.ISSUED, _addressed(reader), not_withheld(reader))
+    stands = (versions.c.state == State.ISSUED) & ~of_withdrawn_business()
+    return and_(stands, _addressed(reader), not_withheld(reader))
 
 
 @cached_sql
@@ -186,6 +214,7 @@ def to_appraise(reader: Reader) -> ColumnElement[bool]:
     return and_(
         or_(false(), *items),
         IN_FILE,
+        ~of_withdrawn_business(),
         documents.c.to_all | _is_recipient(reader),
         documents.c.session.not_in(reader.deleted),
         not_withheld(reader),
@@ -215,7 +244,9 @@ def readable_in_meeting(reader: Reader) -> ColumnElement[bool]:
 
 def withdrawn_from(reader: Reader) -> ColumnElement[bool]:
     """Return the condition on `SHELF` that the reader may know why a version was withdrawn."""
-    return and_(versions.c.state == State.WITHDRAWN, _addressed(reader), not_withheld(reader))
+    with_its_business = (versions.c.state == State.ISSUED) & of_withdrawn_business()
+    withdrawn = (versions.c.state == State.WITHDRAWN) | with_its_business
+    return and_(withdrawn, _addressed(reader), not_withheld(reader))
 
 
 @cached_sql
@@ -278,10 +309,11 @@ def version_in_office(connection: Connection, raw_value: str, reader: Reader) ->
     A reader from whom it was withdrawn gets a UserError with the reason instead.
     """
     lost = withdrawn_from(reader) & ~findable(reader) & (versions.c.id == parse_id(raw_value))
-    if withdrawn := fetch_first(connection, VersionDetails, select_versions(lost)):
+    query = select_versions(lost).add_columns(withdrawal_reason().label("because"))
+    if withdrawn := connection.execute(query).first():
         raise UserError(
             "documents.was_withdrawn",
-            because=withdrawn.withdrawn_because,
+            because=withdrawn.because,
             title=withdrawn.title,
             number=withdrawn.number,
         )

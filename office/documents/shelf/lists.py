@@ -8,21 +8,31 @@ from collections.abc import Mapping
 from itertools import groupby
 from typing import Any
 
-from sqlalchemy import ColumnElement, Connection, func, select
+from sqlalchemy import ColumnElement, Connection, func, select, true
 
 from hub.web.users import Site
 from office.documents.access import (
     SHELF,
     Reader,
+    of_withdrawn_business,
     readable,
     readable_in_meeting,
     select_versions,
+    withdrawal_reason,
     withdrawn_from,
 )
 from office.documents.appraised import AppraisedItems, appraised_items, listed_in
 from office.documents.compare.summary import changes_of
 from office.documents.rules import Kind, State
-from office.documents.tables import VersionDetails, openings, paper_items, renditions, versions
+from office.documents.tables import (
+    VersionDetails,
+    documents,
+    openings,
+    paper_items,
+    recipients,
+    renditions,
+    versions,
+)
 from office.kit.database.records import fetch_all, fetch_first
 
 FACTS = ("item", "kind", "day", "title", "body", "offline")
@@ -56,7 +66,8 @@ def withdrawal_of(connection: Connection, reader: Reader, version: int) -> dict[
     Return None if it was not withdrawn from them.
     """
     condition = withdrawn_from(reader) & (versions.c.id == version)
-    withdrawn = fetch_first(connection, VersionDetails, select_versions(condition))
+    query = select_versions(condition).add_columns(withdrawal_reason().label("because"))
+    withdrawn = connection.execute(query).first()
     if withdrawn is None:
         return None
     issued = select_versions(readable(reader) & (versions.c.document == withdrawn.document))
@@ -64,7 +75,7 @@ def withdrawal_of(connection: Connection, reader: Reader, version: int) -> dict[
         connection, VersionDetails, issued.order_by(versions.c.number.desc()).limit(1)
     )
     current = {"id": newest.id, "number": newest.number} if newest else None
-    return {"title": withdrawn.title, "reason": withdrawn.withdrawn_because, "current": current}
+    return {"title": withdrawn.title, "reason": withdrawn.because, "current": current}
 
 
 def describe_document(version: VersionDetails) -> dict[str, Any]:
@@ -78,9 +89,9 @@ def _withdrawal_reasons(
     connection: Connection, reader: Reader, listed: ColumnElement[bool]
 ) -> dict[int, str]:
     """Return the reason for each listed version that was withdrawn from the reader, by its id."""
-    reasons = select(versions.c.id, versions.c.withdrawn_because).select_from(SHELF)
+    reasons = select(versions.c.id, withdrawal_reason().label("because")).select_from(SHELF)
     query = reasons.where(withdrawn_from(reader), listed)
-    return {row.id: row.withdrawn_because for row in connection.execute(query)}
+    return {row.id: row.because for row in connection.execute(query)}
 
 
 def _document_entry(
@@ -100,7 +111,7 @@ def _document_entry(
 
 
 def count_published(site: Site) -> tuple[int, ...]:
-    """Count the issued and the withdrawn versions of all sessions, and the erased files."""
+    """Return figures that change when a version is issued, withdrawn, addressed anew or erased."""
     counts = (
         select(func.count()).where(condition).scalar_subquery()
         for condition in (
@@ -109,5 +120,13 @@ def count_published(site: Site) -> tuple[int, ...]:
             renditions.c.state == "erased",
         )
     )
+    sums = (
+        select(func.coalesce(func.sum(column), 0)).where(condition).scalar_subquery()
+        for column, condition in (
+            (documents.c.id, ~documents.c.to_all),
+            (documents.c.id, of_withdrawn_business()),
+            (recipients.c.id, true()),
+        )
+    )
     with site.office.connect() as connection:
-        return tuple(connection.execute(select(*counts)).one())
+        return tuple(connection.execute(select(*counts, *sums)).one())

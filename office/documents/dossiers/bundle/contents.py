@@ -18,7 +18,7 @@ from sqlalchemy import Connection, select
 from db.engine import chunked
 from hub.catalogue import text
 from hub.web.download import safe_name
-from office.documents.access import KEEPERS, Reader, findable
+from office.documents.access import KEEPERS, Reader, findable, of_withdrawn_business
 from office.documents.dossiers.bundle.storage import FOLDER
 from office.documents.dossiers.folders import DossierVersion, papers_where
 from office.documents.redaction.remarks import hidden_content
@@ -74,6 +74,7 @@ def members_of(connection: Connection, order: Order) -> list[Member]:
     states = set(State) - {State.WITHDRAWN} if order.unissued else {State.ISSUED}
     wanted = findable(office) & (documents.c.session == order.session)
     wanted &= versions.c.state.in_(states) & (renditions.c.state == "ready")
+    wanted &= ~of_withdrawn_business()
     papers = papers_where(connection, wanted if order.restricted else wanted & documents.c.to_all)
     digests = {digest for paper in papers for digest in (paper.latest.pdf, paper.latest.source)}
     stored = {
