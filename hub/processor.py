@@ -12,7 +12,7 @@ state until it is repaired. While the database is unreachable, commands are refu
 import asyncio
 import logging
 from collections import deque
-from collections.abc import Callable, Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from time import perf_counter, sleep
@@ -46,6 +46,7 @@ from hub.storage_monitor import STUCK_SECONDS, StorageMonitor
 from hub.writer import Check, JournalWriter, Publish, StoreBallots
 
 type CommitListener = Callable[[Meeting, Sequence[Event]], None]
+type BeforeAck = Callable[[Meeting, Sequence[Event]], Awaitable[None]]
 
 
 log = logging.getLogger(__name__)
@@ -71,6 +72,7 @@ class MeetingProcessor:
     readable = True  # the last database access succeeded
     _writing = False
     _unblock: Callable[[PendingCommand], None] | None = None
+    _before_ack: BeforeAck | None = None
     ready_at = 0.0  # perf_counter() when the current state became ready to publish
     _read_at = 0.0  # perf_counter() when the journal's head was last read
     _lost: frozenset[str] | None = frozenset()
@@ -132,6 +134,10 @@ class MeetingProcessor:
     def on_commit(self, listener: CommitListener) -> None:
         """Call `listener(meeting, events)` on the loop after every commit. It must not block."""
         self._commit_listeners.append(listener)
+
+    def before_ack(self, handler: BeforeAck) -> None:
+        """Await `handler(meeting, events)` between a commit and its answers. It must be quick."""
+        self._before_ack = handler
 
     def on_reload(self, listener: Callable[[Meeting], None]) -> None:
         """Call `listener(meeting)` when the journal diverged and was replayed from the start."""
@@ -302,6 +308,8 @@ class MeetingProcessor:
             self.metrics.unknown += bool(batch)
             await self._recover(batch)
         else:
+            if self._before_ack and result.chain.rows:
+                await self._before_ack(result.meeting, result.events)
             self._finish(batch, result)
 
     async def _run_with_timeout(self, work: Callable[[], Batch]) -> Batch:

@@ -15,7 +15,7 @@ def pages() -> list[Page]:
     """Return all routes of the portal. Raise ValueError if two have the same path."""
     all_pages = [
         Page("/choose", set_preferences),
-        Page("/static/{part}/{file:path}", serve_static, cache=3600),
+        Page("/static/{part}/{file:path}", serve_static, cache=3600, fixed=True),
     ]
     for part in PARTS:
         all_pages += import_module(f"{part}.part").ROUTES

@@ -52,6 +52,7 @@ from nghitruong.app.live import LiveMeeting
 from nghitruong.app.members import follow_results, refresh_members, refuse_against_roster
 from nghitruong.app.monitor import Monitor
 from nghitruong.app.papers import follow_papers
+from nghitruong.app.portal_notes import PortalNotes
 from nghitruong.app.presentations import monitor_presentations
 from nghitruong.app.replication import ReplicationMonitor
 from nghitruong.app.restart import restore_sign_ins
@@ -111,6 +112,7 @@ class Application:
         self.recordings = RecordingCutter(settings, self.pages.meetings)
         self.clocks = ClockMonitor(self.record, self.doors, self.meetings)
         self.texts = VoteTextMonitor(self.record.office, self.meetings)
+        self.portal_notes = PortalNotes(self.record.office, self.vote_priority.is_voting)
         self.file_store = StoreHealth(settings)
         self.portal_blocked = asyncio.Event()
         # Clear until a server has imported the office: two threads that import can deadlock.
@@ -230,7 +232,10 @@ class Application:
             partial(self._with_office, partial(refresh_members, self.site)),
             partial(self._with_office, partial(follow_results, self.site)),
             partial(self._with_office, partial(follow_papers, self.site)),
-            partial(monitor_presentations, self.record.office, self.meetings),
+            partial(self._with_office, self.portal_notes.run),
+            partial(
+                self._with_office, partial(monitor_presentations, self.record.office, self.meetings)
+            ),
             partial(self._with_office, WorkerProcess(self.settings, self.engine, self._shrink).run),
             partial(self.storage_monitor.run, self._send_heartbeats),
             *self._media_tasks(),
@@ -368,6 +373,8 @@ class Application:
         else:
             processor.load(self.snapshots.load(number) if self.snapshots else EMPTY_CHECKPOINT)
         processor.on_commit(partial(self._on_events, number))
+        processor.before_ack(partial(self.portal_notes.before_ack, number))
+        processor.on_reload(partial(self.portal_notes.queue, number))
         live = LiveMeeting(processor, self.bus, self.box, self.vote_priority)
         processor.on_unblock(partial(self.copies.unblock, live.copying))
         return live
@@ -408,6 +415,7 @@ class Application:
     def _on_events(self, number: int, meeting: Meeting, events: Sequence[Event]) -> None:
         self.enrolling.on_commit(number, meeting, events)
         self.texts.notify(events)
+        self.portal_notes.on_commit(number, meeting, events)
         self.opened.on_events((type(event).__name__ for event in events), here=True)
 
 

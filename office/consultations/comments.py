@@ -114,6 +114,7 @@ def answer(
     answer = tx.connection.execute(new).scalar_one()
     approved = comments.update().filter_by(consultation=consultation, state=State.APPROVED)
     tx.connection.execute(approved.where(comments.c.id.in_(ids)).values(answer=answer))
+    tx.touch(comments, *ids)
     drop_unused_answers(tx.connection, consultation)
 
 
@@ -130,5 +131,6 @@ def _moderated(tx: Change, state: State) -> dict[str, object]:
 def _decide(tx: Change, comment: StoredComment, **values: object) -> None:
     """Store a moderator's decision, and close the citizen's submission if there is one."""
     tx.connection.execute(comments.update().filter_by(id=comment.id).values(values))
+    tx.touch(comments, comment.id)  # the portal follows
     if comment.submission:
         store.close(tx.connection, comment.submission, tx.now)

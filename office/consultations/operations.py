@@ -57,6 +57,7 @@ def update(tx: Change, consultation: Consultation, details: Details) -> None:
     tx.update(consultations, consultation.id, unit=details.unit, closes=details.closes)
     words = {"title": details.title, "drafter": details.drafter, "about": details.about}
     tx.connection.execute(texts.update().filter_by(id=consultation.id).values(words))
+    tx.touch(texts, consultation.id)  # the portal follows
     if consultation.published_at and details.unit != consultation.unit:
         _notify_drafter(tx, consultation.id, details.unit)
 

@@ -16,9 +16,9 @@ from office.consultations.rules import WHOLE_DRAFT, Part, State, split
 from office.consultations.tables import StoredComment, answers, comments, consultations, texts
 from office.documents.access import SHELF, select_versions
 from office.documents.redaction.tables import public_copies
-from office.documents.rules import State as VersionState
 from office.documents.tables import VersionDetails, documents, versions
 from office.kit.database.records import fetch_all, fetch_first
+from office.publishing.papers import HAS_BARS, IS_TAKEN_BACK
 from office.record.resolutions.sources import KEPT
 from office.record.resolutions.text.pieces import Piece
 
@@ -27,15 +27,10 @@ _ANY_VERSION = versions.alias("any_version")
 _BLACKED_OUT = exists().where(
     _ANY_VERSION.c.document == documents.c.id,
     public_copies.c.rendition == _ANY_VERSION.c.rendition,
-    func.json_array_length(public_copies.c.bars) > 0,
+    HAS_BARS,
 )
 # The condition on `SHELF` that a version may be public. Every read asks it anew.
-MAY_BE_PUBLIC = (
-    versions.c.state.in_([state for state in VersionState if state is not VersionState.WITHDRAWN])
-    & documents.c.to_all
-    & KEPT
-    & ~_BLACKED_OUT
-)
+MAY_BE_PUBLIC = ~IS_TAKEN_BACK & KEPT & ~_BLACKED_OUT
 WITH_DRAFT = consultations.join(texts).join(SHELF, versions.c.id == consultations.c.version)
 SHOWN = consultations.c.published_at.is_not(None) & ~consultations.c.withdrawn & MAY_BE_PUBLIC
 UNANSWERED = (comments.c.state == State.APPROVED) & comments.c.answer.is_(None)

@@ -5,16 +5,26 @@ unchangeable version of something published on the portal. A slug is the last pa
 """
 
 import re
+from collections.abc import Iterator, Sequence
 from datetime import datetime
+from html import escape
 from textwrap import shorten
+from typing import Any
 
 from msgspec import Struct
 from msgspec.structs import replace
-from sqlalchemy import ColumnElement, Connection, func, select
+from sqlalchemy import ColumnElement, Connection, Row, func, select
 
+from hub.catalogue import LANGUAGES
 from hub.clock import localtime
 from office.kit.database.records import fetch_all
+from office.news.tables import State, drafts
 from office.publishing import editions
+from office.publishing.editions import Edition
+from office.publishing.reading import PublicKind, Reading
+from office.publishing.sessions import public
+from office.publishing.sessions.public import Session, Vote
+from office.publishing.tables import annulled_votes
 from office.publishing.tables import editions as stored
 
 # The kinds of edition, which are also the first segments of their public paths.
@@ -103,7 +113,7 @@ def _published(
 ) -> list[Article]:
     """Return the newest public version of each matching article, the latest article first.
 
-    Once their content is decoded, this takes one query.
+    Once their content is decoded, this takes two queries.
     """
     shown = (
         select(func.max(stored.c.id).label("newest"), func.min(stored.c.id).label("oldest"))
@@ -115,10 +125,50 @@ def _published(
     query = editions.HEADS.add_columns(shown.c.since).join(shown, shown.c.newest == stored.c.id)
     query = query.order_by(shown.c.since.desc(), shown.c.oldest.desc()).limit(limit)
     heads = fetch_all(connection, _HeadWithFirstTime, query)
-    since = {head.key: head.since for head in heads}
-    return [
-        replace(
-            edition.content, time=localtime(since[edition.key]), updated=localtime(edition.shows_at)
-        )
-        for edition in editions.opened(connection, heads, Article)
-    ]
+    since = {head.key: localtime(head.since) for head in heads}
+    opened = editions.opened(connection, heads, Article)
+    checked = _KIND.checked(Reading(connection, now), opened)
+    return [replace(article, time=since[article.key]) for article in checked]
+
+
+def _check(reading: Reading, found: Sequence[Edition[Article]]) -> Iterator[Article]:
+    """Yield each article. One about a sitting says which of its results stand no longer."""
+    connection, now = reading.connection, reading.now
+    affected = select(*drafts.c["id", "session", "votes", "state", "body"]).where(
+        drafts.c.session.in_(select(annulled_votes.c.session))
+    )
+    reports = {str(row.id): row for row in connection.execute(affected)}
+    ids = {reports[edition.key].session for edition in found if edition.key in reports}
+    held = public.sessions_among(connection, ids, now) if ids else []
+    overturned = public.all_overturned(connection, held, now) if held else []
+    for edition in found:
+        article = replace(edition.content, updated=localtime(edition.shows_at))
+        report = reports.get(edition.key)
+        for session, vote in overturned:
+            if report and report.session == session.id:
+                article = _with_correction(article, report, session, vote)
+        yield article
+
+
+def _with_correction(article: Article, report: Row[Any], session: Session, vote: Vote) -> Article:
+    """Replace an overturned result's line. If an editor has reworded it, say so on top."""
+    old, new = result_sentence(session, vote), result_sentence(session, vote, overturned=True)
+    old_html, new_html = escape(old, quote=False), escape(new, quote=False)
+    if old_html in article.html:
+        html, text = article.html.replace(old_html, new_html), article.text.replace(old, new)
+        return replace(article, html=html, text=text)
+    # The working copy gets the new line when it stops listing the vote.
+    is_reported = vote.id in report.votes or (
+        report.state != State.APPROVED and new_html in report.body
+    )
+    if not is_reported or new_html in article.html:
+        return article
+    return replace(article, html=f"<p>{new_html}</p>{article.html}", text=f"{new}\n{article.text}")
+
+
+def result_sentence(session: Session, vote: Vote, *, overturned: bool = False) -> str:
+    """Return the line with which an article reports a result."""
+    return public.word_result(LANGUAGES[0], session, vote, overturned=overturned).sentence
+
+
+_KIND = PublicKind(NEWS, Article, _check)  # standing pages are read in the same way

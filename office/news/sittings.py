@@ -10,14 +10,13 @@ from html import escape
 
 from sqlalchemy import Connection, select
 
-from hub.catalogue import LANGUAGES
 from hub.clock import localtime
 from hub.meeting.kinds import ItemStage, Stage
 from hub.meeting.votes.descriptions import ON_A_PART
 from office.kit.search.sources import joined
 from office.news import markup
 from office.news.operations import create, update
-from office.news.public import NEWS
+from office.news.public import NEWS, result_sentence
 from office.news.tables import State, drafts
 from office.news.writing import link, paragraph, section, words
 from office.publishing.sessions import public
@@ -65,8 +64,8 @@ def _corrected(
     """Replace the line of each overturned result. If an editor has reworded it, say so on top."""
     for vote in public.overturned_votes(connection, session, now):
         if vote.id in votes:
-            old = escape(_result_sentence(session, vote), quote=False)
-            new = escape(_result_sentence(session, vote, overturned=True), quote=False)
+            old = escape(result_sentence(session, vote), quote=False)
+            new = escape(result_sentence(session, vote, overturned=True), quote=False)
             body = body.replace(old, new, 1) if old in body else f"<p>{new}</p>{body}"
     return markup.clean(body)
 
@@ -80,7 +79,7 @@ def _report(
         (*votes, *(vote for vote in overturned if vote.sitting == sitting.id)),
         key=lambda vote: vote.at,
     )
-    results = [_result_sentence(session, vote, overturned=vote in overturned) for vote in reported]
+    results = [result_sentence(session, vote, overturned=vote in overturned) for vote in reported]
     items = [
         item
         for item in session.agenda
@@ -107,10 +106,6 @@ def _report(
         ),
         "votes": [vote.id for vote in votes],
     }
-
-
-def _result_sentence(session: Session, vote: Vote, *, overturned: bool = False) -> str:
-    return public.word_result(LANGUAGES[0], session, vote, overturned=overturned).sentence
 
 
 def _draft_items(votes: list[Vote]) -> set[str]:

@@ -13,17 +13,17 @@ from office.documents.tables import renditions
 from office.kit.jobs import Job, JobKind
 from office.kit.jobs.queue import give_way
 from office.kit.registry import job_kinds
+from office.publishing.papers import unmade_copies
 from office.publishing.tables import edition_files
 
 
 def _audit_all(job: Job) -> None:
-    """Check each unchecked rendition and make its public copy, yielding to other jobs in
-    between.
-    """
+    """Make the copies that the portal lacks, then check and copy each unchecked rendition."""
     is_published = renditions.c.pdf.in_(select(edition_files.c.file))
     with job.office.connect() as connection:
         ordered = UNCHECKED.order_by(is_published.desc(), renditions.c.id.desc())
         waiting = connection.scalars(ordered).all()
+        waiting = [*unmade_copies(connection), *waiting]
     for rendition in waiting:
         job.require_slot()
         audit(job, rendition)

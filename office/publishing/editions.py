@@ -8,9 +8,11 @@ it was converted for reading.
 
 publish(tx, "promises", "3-120", EditionDraft(title=title, day=day, content=promise))
 found = one(connection, "promises", "3-120", now, Promise)  # `found.content` is a Promise
+
+That is the edition as it was stored. What the public gets is read through `reading.py`.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 from enum import StrEnum, auto
 from hashlib import sha256
@@ -34,10 +36,8 @@ from office.kit.changes import Change
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.profile import current_profile, module_on
 from office.kit.database.records import Record, fetch_all
-from office.outgoing.operations import State as PaperState
-from office.outgoing.tables import outgoing
-from office.publishing.tables import acts, annulled_votes, edition_files, editions
-from office.record.life.tables import entered
+from office.kit.database.tables import redactions
+from office.publishing.tables import acts, change_count, edition_files, editions
 
 HEADS = select(*editions.c["id", "kind", "key", "version", "state", "title", "day"]).add_columns(
     editions.c.shows_at, editions.c.digest
@@ -53,6 +53,14 @@ KIND_MODULES = {
 LAST_VERSION = 2**31 - 1
 MOST_DECODED = 20_000
 _LATER = editions.alias("later")
+_STAMP = select(
+    select(change_count.c.changes).scalar_subquery(),
+    select(func.max(acts.c.id)).scalar_subquery(),
+    select(func.max(redactions.c.id)).scalar_subquery(),  # an erasure may be all that is written
+    select(func.max(editions.c.shows_at))
+    .where(editions.c.shows_at <= bindparam("now", type_=editions.c.shows_at.type))
+    .scalar_subquery(),
+)
 _decoded: dict[tuple[str, str, type], tuple[str, Any]] = {}
 
 
@@ -114,17 +122,16 @@ def kind_on(kind: str) -> bool:
 
 
 def stamp(connection: Connection, now: int) -> str:
-    """Return a text that changes whenever what is public changes. It reads only indexes."""
-    action = select(func.max(acts.c.id)).scalar_subquery()
-    hour = select(func.max(editions.c.shows_at)).where(editions.c.shows_at <= now)
-    annulled = select(func.max(annulled_votes.c.id)).scalar_subquery()
-    papers = select(func.count()).where(outgoing.c.state == PaperState.ANNULLED).scalar_subquery()
-    # An act that is removed from the library leaves the portal before its edition is erased.
-    library = select(func.sum(entered.c.id)).scalar_subquery()
-    row = connection.execute(
-        select(action, hour.scalar_subquery(), annulled, papers, library)
-    ).one()
+    """Return a text that changes whenever what is public may change. It reads only indexes."""
+    row = connection.execute(_STAMP, {"now": now}).one()
     return "-".join(str(part or 0) for part in (*row, *sorted(current_profile().modules_off)))
+
+
+def count_change(connection: Connection) -> None:
+    """Change the stamp. The end of every `change` does, so only a plain `write` must call this."""
+    counted = change_count.update().values(changes=change_count.c.changes + 1)
+    if not connection.execute(counted).rowcount:
+        connection.execute(change_count.insert().values(id=1, changes=1))
 
 
 @cached_sql
@@ -163,6 +170,15 @@ def versions(connection: Connection, kind: str, key: str, now: int) -> dict[int,
         editions.c.version
     )
     return {row.version: row.shows_at for row in connection.execute(wanted)}
+
+
+def public_heads(
+    connection: Connection, kind: str, keys: Collection[str], now: int
+) -> list[EditionHead]:
+    """Return all public versions of some things, the oldest first."""
+    wanted = HEADS.where(editions.c.kind == kind, editions.c.key.in_(list(keys)))
+    query = wanted.where(_is_public(editions, now)).order_by(editions.c.version)
+    return fetch_all(connection, EditionHead, query)
 
 
 def opened[Content](

@@ -1,23 +1,36 @@
 """Registers the overview of what is public, and the publishing of sessions."""
 
+from office.documents.redaction.tables import public_copies
+from office.kit.changes import Change
 from office.kit.hooks import Section, Slot
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.publishing import notifications, secrecy, views
 from office.publishing.audit import AUDIT
 from office.publishing.checklist import checklist
+from office.publishing.editions import count_change
 from office.publishing.panel import ONE, PATH
+from office.publishing.papers import queue_copies
 from office.publishing.resolutions.bulk import PUBLISH_ACTS, WITHDRAW_ACTS
 from office.publishing.resolutions.replaced_texts import publish_replaced
 from office.publishing.sessions import paper_section
 from office.publishing.sessions import views as session
-from office.publishing.sessions.annulments import WATCH
 from office.publishing.sessions.jobs import PREPARE
+from office.publishing.sessions.journal_notes import CATCH_UP
 from office.publishing.sessions.meeting_papers import SHARE_PAPER, file_paper
 from office.publishing.sessions.today import today
 
 OF_SESSION = f"{SESSION}/publishing"
 TICKS = 5000
+
+
+def changed(tx: Change) -> None:
+    """Outdate the portal's caches, and let it follow a replaced text or new bars."""
+    count_change(tx.connection)
+    publish_replaced(tx)
+    if blacked_out := tx.touched.get(public_copies.name):
+        queue_copies(tx.connection, blacked_out)
+
 
 SLICE = Slice(
     pages=[
@@ -44,10 +57,10 @@ SLICE = Slice(
         Section(Slot.PAPER, "publishing/paper_section.html", "publication", paper_section.load),
         Section(Slot.MEETING, "publishing/body_access.html", "access", session.meeting_access),
     ],
-    jobs=[PREPARE, WATCH, AUDIT, SHARE_PAPER, PUBLISH_ACTS, WITHDRAW_ACTS],
+    jobs=[PREPARE, CATCH_UP, AUDIT, SHARE_PAPER, PUBLISH_ACTS, WITHDRAW_ACTS],
     today=lambda request: [*today(request), *notifications.today(request)],
     made_secret=secrecy.on_made_secret,
-    changed=publish_replaced,
+    changed=changed,
     erased=secrecy.on_erased,
     checklist=checklist,
     manual="publishing",

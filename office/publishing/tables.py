@@ -74,4 +74,21 @@ annulled_votes = Table(
     sqlite_autoincrement=True,
 )
 
+# A copy from the journals too: the promises that were reworded or withdrawn in public.
+corrected_promises = Table(
+    "edition_corrected_promise",
+    office,
+    Column("session", Integer, primary_key=True, autoincrement=False),
+    Column("promise", Text, primary_key=True),
+    Column("wording", Text, nullable=False),  # the fingerprint of its words; empty if withdrawn
+)
+
+# One row, which counts the changes that may affect what is public. The portal's caches ask it.
+change_count = Table(
+    "edition_change_count",
+    office,
+    Column("id", Integer, primary_key=True, autoincrement=False),
+    Column("changes", BigInteger, nullable=False),
+)
+
 citizen_words.exempt(editions, "title", "content")  # see `petitions/redaction.py`

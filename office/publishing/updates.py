@@ -13,6 +13,7 @@ from office.feedback.public import PublicCase
 from office.kit.tables.cells import format_value
 from office.kit.tables.words import normalize_text
 from office.publishing.meetings.public import Meeting
+from office.publishing.papers import Correction
 from office.publishing.petitions.public import PublishedPetition
 from office.publishing.promises.public import PublishedPromise, Verdict
 from office.publishing.resolutions.public import PublishedResolution
@@ -35,7 +36,7 @@ class News(Struct, frozen=True):
 
 
 def of_resolution(resolution: PublishedResolution, language: str, today: date) -> News:
-    """Return a resolution's entry. It is a new one whenever its force changes."""
+    """Return a resolution's entry. It is a new one when its force changes or it is corrected."""
     days = text(
         language,
         "feeds.issued",
@@ -48,7 +49,15 @@ def of_resolution(resolution: PublishedResolution, language: str, today: date) -
     at = max([first, *map(start_of, changes)])
     summary = joined(text(language, f"resolutions.force_{resolution.force}"), days)
     event = f"{resolution.force}-{max(changes, default=resolution.day)}"
+    if letter := resolution.correction:
+        summary = joined(summary, describe_correction(letter, language))
+        at, event = max(at, start_of(letter.day)), f"{event}-corrected-{letter.day}"
     return News(resolution.path, resolution.label, summary, at, event)
+
+
+def describe_correction(letter: Correction, language: str) -> str:
+    day = format_value(letter.day)
+    return text(language, "results.corrected_by", number=letter.notation, day=day)
 
 
 def _changes(resolution: PublishedResolution, today: date) -> list[date]:
@@ -81,7 +90,8 @@ def of_promise(promise: PublishedPromise, language: str, today: date) -> News:
     # Without the days overdue, so that an entry does not change every night.
     verdict = text(language, f"ledger.verdict_{judgement.verdict}")
     reason = text(language, f"ledger.reason_{judgement.reason}", day=format_value(since))
-    summary = joined(f"{verdict}: {reason}", deadline, promise.text)
+    reworded = text(language, "promises.reworded") if promise.reworded else ""
+    summary = joined(f"{verdict}: {reason}", deadline, promise.text, reworded)
     at = max(localtime(promise.published_at), start_of(since))
     return News(promise.path, short(f"{promise.body}: {promise.text}"), summary, at, event)
 
@@ -104,13 +114,12 @@ def of_case(case: PublicCase, language: str) -> News:
 
 
 def of_meeting(meeting: Meeting, language: str) -> News:
-    """Return the entry of a meeting with delegates. It is a new one if it is cancelled."""
+    """Return the entry of a meeting with delegates. It is a new one if cancelled or moved."""
     assert meeting.published
-    off = text(language, "feeds.cancelled") if meeting.cancelled else ""
+    event = "cancelled" if meeting.cancelled else "moved" if meeting.moved else ""
+    mark = event and text(language, f"feeds.{event}")
     summary = joined(f"{meeting.starts} {format_value(meeting.day)}", meeting.venue, meeting.hosts)
-    return News(
-        meeting.path, joined(off, meeting.title), summary, meeting.published, off and "cancelled"
-    )
+    return News(meeting.path, joined(mark, meeting.title), summary, meeting.published, event)
 
 
 def attends(delegate: Delegate, meeting: Meeting) -> bool:

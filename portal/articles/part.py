@@ -16,7 +16,7 @@ ROUTES = [
     Page("/pages", views.pages, cache=SECONDS),
     Page("/pages/{slug}", partial(views.article, PAGES), cache=SECONDS),
     Page("/pages/{key}/photos/{file}.jpg", partial(views.photo, PAGES)),
-    Page(views.STYLE, views.style, cache=3600),
+    Page(views.STYLE, views.style, cache=3600, fixed=True),
     data_page("/feeds/news.atom", views.feed),
     Page(sitemap.PATH, sitemap.sitemap, cache=60),
     Page("/robots.txt", sitemap.robots, cache=3600),

@@ -23,7 +23,7 @@ STYLE = "/news/article.css"
 NEXT_DAYS = 10
 OTHER_NEWS = 3
 # A withdrawn photo must soon leave browsers and proxies. Zalo and Facebook show it on their sites.
-PHOTO_HEADERS = {"cache-control": "max-age=600", "cross-origin-resource-policy": "cross-origin"}
+PHOTO_HEADERS = {"cache-control": "no-cache", "cross-origin-resource-policy": "cross-origin"}
 
 
 def news(request: PortalRequest) -> Response:

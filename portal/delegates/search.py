@@ -20,7 +20,8 @@ def entries(request: PortalRequest) -> Iterator[Entry]:
         published = meetings(connection, request.now)
     for meeting in published:
         cancelled = request.t("delegates.cancelled") if meeting.cancelled else ""
-        about = joined(cancelled, f"{meeting.day:%d/%m/%Y}", meeting.starts, meeting.venue)
+        moved = request.t("feeds.moved") if meeting.moved else ""
+        about = joined(cancelled, moved, f"{meeting.day:%d/%m/%Y}", meeting.starts, meeting.venue)
         text = joined(meeting.hosts, group_title(meeting.group))
         kind = "reception" if meeting.kind == "reception" else "meeting"
         yield Entry(kind, meeting.title, meeting.path, about, text, meeting.day)

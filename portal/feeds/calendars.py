@@ -11,6 +11,7 @@ from msgspec.structs import replace
 
 from hub.meeting.base import SECOND
 from office.kit.ical import Appointment, build_calendar
+from office.kit.search.sources import joined
 
 if TYPE_CHECKING:
     from office.publishing.meetings.public import Meeting
@@ -68,9 +69,8 @@ def _end_of(sitting: Sitting) -> str:
 
 def _meeting(public: PublicData, meeting: Meeting) -> Appointment:
     starts = f"{meeting.day}T{meeting.starts}" if meeting.starts else str(meeting.day)
-    event = _event(
-        public, meeting, meeting.title, starts, meeting.ends and f"{meeting.day}T{meeting.ends}"
-    )
+    title = joined(public.request.t("feeds.moved") if meeting.moved else "", meeting.title)
+    event = _event(public, meeting, title, starts, meeting.ends and f"{meeting.day}T{meeting.ends}")
     online = public.request.t("feeds.online") if meeting.online else ""
     where = meeting.venue, "" if meeting.place in meeting.venue else meeting.place, online
     return replace(event, place=", ".join(filter(None, where)), cancelled=meeting.cancelled)

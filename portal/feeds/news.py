@@ -22,7 +22,7 @@ def resolutions(public: PublicData) -> Iterator[News]:
 
 
 def sessions(public: PublicData) -> Iterator[News]:
-    """Yield an entry for each published session, and one for each of its votes."""
+    """Yield an entry for each published session, and one for each vote, also if overturned."""
     for session in public.sessions:
         assert session.published
         day = session.starts and format_value(date.fromisoformat(session.starts[:10]))
@@ -37,6 +37,10 @@ def sessions(public: PublicData) -> Iterator[News]:
             result = word_result(public.request.language, session, vote)
             summary = joined(session.mark, result.summary, session.cited_name, form)
             yield News(vote.path, vote.title, summary, vote.at)
+    for session, vote in public.overturned:
+        result = word_result(public.request.language, session, vote, overturned=True)
+        summary = joined(session.mark, result.summary, session.cited_name)
+        yield News(vote.place_in_list, vote.title, summary, vote.at)
 
 
 def promises(public: PublicData) -> Iterator[News]:

@@ -30,7 +30,7 @@ Begun = list[tuple[date, str]]  # each term with its first day, the latest first
 EARLIER = "earlier"  # than every term that has a public session
 WAIT_SECONDS = 10
 MOST_OF_A_PART = 1000  # results, so that a common word costs no more than a rare one
-FRESH = 10 * SECOND  # a part may also hide something or change its state without a new edition
+FRESH = 10 * SECOND  # a citizen's report or a new day changes entries, but not the stamp
 
 
 class Index:

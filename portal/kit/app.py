@@ -26,6 +26,7 @@ from portal.kit.portal import Portal
 from portal.kit.preferences import read_preferences
 from portal.kit.rendering import error_response
 from portal.kit.requests import PortalRequest
+from portal.kit.stamps import Stamps
 from portal.kit.streams import Streams
 
 SECURITY_HEADERS = HEADERS | {
@@ -36,6 +37,7 @@ SECURITY_HEADERS = HEADERS | {
 CORS_HEADERS = {"access-control-allow-origin": "*", "cross-origin-resource-policy": "cross-origin"}
 PREFLIGHT_HEADERS = {"access-control-allow-headers": "content-type, x-api-key"}
 READ_METHODS = ("GET", "HEAD")
+UNKNOWN = "?"  # in place of a stamp that could not be read; it matches none
 
 
 class PortalApp:
@@ -54,7 +56,8 @@ class PortalApp:
         self._read_pool = HandlerPool(threads=4, max_pending=512)
         self._write_pool = HandlerPool(threads=80, max_pending=512)
         self._form_budget = FormBudget()
-        self._renders: dict[CacheKey, asyncio.Task[Response | EncodedResponse]] = {}
+        self._stamps = Stamps(portal)
+        self._renders: dict[tuple[CacheKey, str], asyncio.Task[Response | EncodedResponse]] = {}
         self._headers = dict(SECURITY_HEADERS)
         url = portal.settings.portal_url
         if url.startswith("https:") and not url.startswith("https://localhost"):
@@ -74,7 +77,7 @@ class PortalApp:
         if wants_stream and key.path in self._stream_pages:
             await self._stream(Request(scope, receive), key._replace(query=b""), send)
             return
-        cached = self._portal.cache.get(key) if scope["method"] in READ_METHODS else None
+        cached = await self._from_cache(key) if scope["method"] in READ_METHODS else None
         with suppress(ClientDisconnect):
             response = cached or await self._dispatch(Request(scope, receive), key)
             if isinstance(response, Response):
@@ -93,6 +96,14 @@ class PortalApp:
         self._read_pool.close()
         self._write_pool.close()
         self._stream_pool.close()
+        self._stamps.close()
+
+    async def _from_cache(self, key: CacheKey) -> EncodedResponse | None:
+        """Return a cached page, unless the office has changed anything since it was drawn."""
+        cached = self._portal.cache.get(key)
+        if cached is None or (cached.stamp and cached.stamp != await self._stamps.read()):
+            return None
+        return cached.response
 
     async def _stream(self, request: Request, key: CacheKey, send: Send) -> None:
         """Serve a page's updates as server-sent events."""
@@ -145,14 +156,18 @@ class PortalApp:
     async def _render_once(
         self, page: Page, request: PortalRequest, key: CacheKey
     ) -> Response | EncodedResponse:
-        """Let concurrent requests for the same page share one rendering."""
-        if key not in self._renders:
-            self._renders[key] = asyncio.create_task(self._render_and_cache(page, request, key))
-            self._renders[key].add_done_callback(lambda _: self._renders.pop(key))
-        return await asyncio.shield(self._renders[key])
+        """Let concurrent requests for a page share one rendering, while the office is the same."""
+        stamp = "" if page.fixed else await self._stamps.read() or UNKNOWN
+        if (which := (key, stamp)) not in self._renders:
+            # The stamp may already count an edition whose hour came while it was read.
+            request = replace(request, now=self._portal.now())
+            render = asyncio.create_task(self._render_and_cache(page, request, key, stamp))
+            render.add_done_callback(lambda _: self._renders.pop(which))
+            self._renders[which] = render
+        return await asyncio.shield(self._renders[which])
 
     async def _render_and_cache(
-        self, page: Page, request: PortalRequest, key: CacheKey
+        self, page: Page, request: PortalRequest, key: CacheKey, stamp: str
     ) -> Response | EncodedResponse:
         """Render a page, and cache it if it succeeded and was not invalidated meanwhile."""
         assert page.get
@@ -165,7 +180,7 @@ class PortalApp:
         encoded = self._finalize(response, page)
         assert isinstance(encoded, EncodedResponse), "a cached page is answered whole, not streamed"
         if not cache.invalidated_since(key.path, before):
-            cache.put(key, encoded, page.cache)
+            cache.put(key, encoded, page.cache, stamp)
         return encoded
 
     def _finalize(self, response: Response, page: Page | None) -> Response | EncodedResponse:

@@ -68,10 +68,11 @@ def encode_response(response: Response) -> EncodedResponse:
     )
 
 
-class _Entry(NamedTuple):
+class Cached(NamedTuple):
+    response: EncodedResponse
+    stamp: str  # the office's, from before the page was drawn; empty for a fixed page
     expires: float
     size: int
-    response: EncodedResponse
 
 
 class Cache:
@@ -80,21 +81,21 @@ class Cache:
     def __init__(self, clock: Callable[[], float], max_bytes: int = MAX_BYTES) -> None:
         self._clock = clock
         self._free = max_bytes
-        self._entries: OrderedDict[CacheKey, _Entry] = OrderedDict()
+        self._entries: OrderedDict[CacheKey, Cached] = OrderedDict()
         self._by_path: dict[str, set[CacheKey]] = {}
         self._lock = Lock()  # handlers invalidate from their threads
         self._invalidated: deque[str] = deque(maxlen=256)
         self.generation = 0
 
-    def get(self, key: CacheKey) -> EncodedResponse | None:
+    def get(self, key: CacheKey) -> Cached | None:
         with self._lock:
             entry = self._entries.get(key)
             if entry is None or entry.expires <= self._clock():
                 return None
             self._entries.move_to_end(key)
-            return entry.response
+            return entry
 
-    def put(self, key: CacheKey, response: EncodedResponse, seconds: int) -> None:
+    def put(self, key: CacheKey, response: EncodedResponse, seconds: int, stamp: str = "") -> None:
         """Cache a response for some seconds, evicting the least recently used. Skip a very large
         one.
         """
@@ -104,7 +105,7 @@ class Cache:
             return
         with self._lock:
             self._drop(key)
-            self._entries[key] = _Entry(self._clock() + seconds, size, response)
+            self._entries[key] = Cached(response, stamp, self._clock() + seconds, size)
             self._by_path.setdefault(key.path, set()).add(key)
             self._free -= size
             while self._free < 0:

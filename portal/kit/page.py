@@ -25,7 +25,8 @@ class Page(Struct, frozen=True):
     path: str
     get: Handler | None = None
     post: Handler | None = None
-    cache: int = 0  # seconds for which the response to a GET is cached
+    cache: int = 0  # seconds for which a GET's response is cached, unless the office changes
+    fixed: bool = False  # it shows nothing of the office's data, so its cache need not ask
     photos: bool = False  # the form may include files
     for_apps: bool = False  # allow cross-origin reads and posts
     refusing: ErrorHandler | None = None  # renders errors in an API's own format

@@ -3,12 +3,10 @@
 from threading import Lock
 from weakref import WeakKeyDictionary
 
-from sqlalchemy import func, select
 from starlette.responses import Response, StreamingResponse
 
 from hub.errors import UserError
 from hub.meeting.base import SECOND
-from office.kit.database.tables import redactions
 from office.publishing.editions import stamp
 from portal.kit.cache import EncodedResponse, encode_response
 from portal.kit.portal import Portal
@@ -21,7 +19,6 @@ AN_HOUR = 600  # downloads from one address
 FRESH = 60 * SECOND  # progress and deadlines move without a new edition
 WAIT_SECONDS = 5
 PIECE = 1 << 16
-_LAST_REDACTION = select(func.max(redactions.c.id))
 
 
 class FileCache:
@@ -36,8 +33,7 @@ class FileCache:
 
     def file(self, path: str, write: Write, public: PublicData) -> EncodedResponse:
         """Return a dataset's file, written anew if what is public may have changed."""
-        redaction = public.connection.scalar(_LAST_REDACTION)  # an erasure must not wait
-        state = stamp(public.connection, public.now), public.now // FRESH, redaction
+        state = stamp(public.connection, public.now), public.now // FRESH
         if not self._has(path, state):
             if not self._writing.acquire(timeout=WAIT_SECONDS):
                 raise UserError("kit.busy")

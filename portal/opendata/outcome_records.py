@@ -7,8 +7,11 @@ the council. Feedback is citizens' reports of problems on site, each of which is
 import re
 from collections.abc import Iterable, Iterator
 
+from msgspec import UnsetType
+
 from office.official.document import Block, Paragraph, Table
 from office.official.inline_styles import display_block
+from office.publishing.papers import Correction
 from office.publishing.petitions.public import statuses_by_key
 from office.publishing.resolutions.public import PublishedResolution
 from portal.opendata.formats import DataRecord, pick_fields
@@ -35,6 +38,7 @@ def resolution(public: PublicData, published: PublishedResolution) -> DataRecord
             f"tasks_{name}": entry
             for name, entry in published.tally(public.today)._asdict().items()
         },
+        **correction_of(published.correction),
         "articles": [
             {"number": number, "text": "\n".join(_words(display_block(block)) for block in blocks)}
             for number, blocks in articles
@@ -44,6 +48,11 @@ def resolution(public: PublicData, published: PublishedResolution) -> DataRecord
         ],
         "tasks": [pick_fields(task, _TASK) for task in published.tasks],
     }
+
+
+def correction_of(letter: Correction | UnsetType) -> DataRecord:
+    """Return the field that names the paper which corrects another, if there is one."""
+    return {"corrected_by": pick_fields(letter, "notation day")} if letter else {}
 
 
 def _by_article(blocks: Iterable[Block]) -> list[tuple[str, list[Block]]]:
@@ -76,6 +85,7 @@ def promises(public: PublicData) -> Iterator[DataRecord]:
             "days_late": judgement.days_late,
             "verdict": judgement.verdict,
             "reason": judgement.reason,
+            "reworded": bool(promise.reworded),
             "tasks": [pick_fields(task, _TASK) for task in promise.tasks],
         }
 

@@ -24,6 +24,7 @@ from office.publishing.sessions.public import (
     Session,
     TermRecord,
     Vote,
+    all_overturned,
     by_term,
     current_delegates,
     current_term,
@@ -73,6 +74,11 @@ class PublicData:
     @cached_property
     def votes(self) -> list[tuple[Session, Vote]]:
         return [(session, vote) for session in self.sessions for vote in session.votes]
+
+    @cached_property
+    def overturned(self) -> list[tuple[Session, Vote]]:
+        """The published votes that were annulled or replaced. They are not among `votes`."""
+        return all_overturned(self.connection, self.sessions, self.now)
 
     @cached_property
     def delegates(self) -> list[Delegate]:

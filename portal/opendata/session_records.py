@@ -20,6 +20,7 @@ from office.publishing.sessions.public import (
     word_result,
 )
 from portal.opendata.formats import DataRecord, pick_fields
+from portal.opendata.outcome_records import correction_of
 from portal.opendata.published import PublicData
 
 SESSION = "id name council term number kind venue starts ends stage mark version published"
@@ -48,9 +49,25 @@ def session(public: PublicData, held: Session) -> DataRecord:
     return public.record(held, SESSION) | {
         "sittings": [pick_fields(sitting, _SITTING) for sitting in held.sittings],
         "agenda": [public.record(item, ITEM) for item in held.agenda],
-        "documents": [public.record(document, _DOCUMENT) for document in held.documents],
+        "documents": [
+            public.record(document, _DOCUMENT) | correction_of(document.correction)
+            for document in held.documents
+        ],
         "questions": [public.record(question, _QUESTION) for question in held.questions],
+        "overturned_votes": [
+            _overturned(public, held, vote)
+            for _, vote in public.overturned
+            if vote.session == held.id
+        ],
     }
+
+
+def _overturned(public: PublicData, held: Session, vote: Vote) -> DataRecord:
+    """Return the record of an annulled or replaced vote, which has no result and no figures."""
+    summary = word_result(LANGUAGES[0], held, vote, overturned=True).summary
+    named = pick_fields(vote, "session id item title form at")
+    marked = {"status": "overturned", "summary": summary}
+    return named | {"url": public.url(vote.place_in_list)} | described(held, vote) | marked
 
 
 def sessions(public: PublicData) -> list[DataRecord]:
@@ -105,7 +122,10 @@ def _figures(record: TermRecord, key: str) -> DataRecord:
 
 
 def meetings(public: PublicData) -> list[DataRecord]:
-    return [public.record(meeting, MEETING) for meeting in public.meetings]
+    return [
+        public.record(meeting, MEETING) | {"moved": bool(meeting.moved)}
+        for meeting in public.meetings
+    ]
 
 
 def votes(public: PublicData) -> Iterator[DataRecord]:
@@ -122,6 +142,9 @@ def votes(public: PublicData) -> Iterator[DataRecord]:
             | {"term": held.term}
             | described(held, vote)
         )
+    empty = dict.fromkeys(f"{VOTE} {VOTE_ADDED}".split())
+    for held, vote in public.overturned:
+        yield empty | {"term": held.term} | _overturned(public, held, vote)
 
 
 def described(held: Session, vote: Vote) -> DataRecord:

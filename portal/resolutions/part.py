@@ -120,14 +120,16 @@ def _text_named(request: PortalRequest, resolution: public.PublishedResolution, 
 
 
 def paper(request: PortalRequest) -> Response:
-    """Send the resolution's signed PDF, or raise NotFound if it has none."""
+    """Send the resolution's signed PDF, or with `?correction=1` its letter of correction."""
     with request.office.connect() as connection:
         resolution = _get_resolution(connection, request)
-    if not resolution.pdf:
+    file, name = resolution.pdf, resolution.key
+    if request.query.get("correction"):
+        file = resolution.correction.pdf if resolution.correction else ""
+        name = f"{name}-dinh-chinh"
+    if not file:
         raise NotFound
-    return file_response(
-        stored_content(request.settings, resolution.pdf), f"{resolution.key}.pdf", inline=True
-    )
+    return file_response(stored_content(request.settings, file), f"{name}.pdf", inline=True)
 
 
 def _get_resolution(connection: Connection, request: PortalRequest) -> public.PublishedResolution:

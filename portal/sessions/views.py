@@ -134,8 +134,12 @@ def speeches(request: PortalRequest) -> Response:
 
 
 def votes(request: PortalRequest) -> Response:
+    """List a session's votes. An annulled or replaced one keeps its place, without figures."""
     session = get_session(request)
-    return _listed(request, session, "votes", session.votes)
+    with request.office.connect() as connection:
+        overturned = overturned_votes(connection, session, request.now)
+    rows = sorted((*session.votes, *overturned), key=lambda vote: vote.at)
+    return _listed(request, session, "votes", rows)
 
 
 def _listed(

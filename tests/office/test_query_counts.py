@@ -75,6 +75,7 @@ ROWS = {
         "body": {"kind": "standing", "unit": 1, "name": "Thường trực"},
         "sent_at": NOW,
     },
+    "edition_corrected_promise": {"promise": "1"},
     "written_ballot": {"person": "HG001"},
     "written_question": {"person": "HG017", "stage": "submitted"},
 }

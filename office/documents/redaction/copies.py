@@ -10,14 +10,15 @@ from collections.abc import Iterable
 from msgspec import convert
 from sqlalchemy import Connection, select
 
-from db.engine import write
 from hub.errors import UserError
 from office.documents.content import Area, Findings
-from office.documents.pipeline.erasure import discard
+from office.documents.pipeline.erasure import HUB, discard
 from office.documents.redaction.bars import MOST_BARS, Bar
 from office.documents.redaction.tables import PublicCopy, public_copies
 from office.documents.tables import renditions
+from office.kit.changes import change
 from office.kit.database.records import fetch_first
+from office.kit.files.tables import files
 from office.kit.jobs import Job, JobKind, Retry
 from office.kit.jobs.args import RenditionArgs
 
@@ -31,10 +32,17 @@ def bars_of(copy: PublicCopy | None) -> list[Bar]:
 
 
 def set_copy(connection: Connection, rendition: int, **values: object) -> None:
-    """Update a rendition's public copy with these values, or insert it."""
-    updated = public_copies.update().filter_by(rendition=rendition).values(values)
-    if not connection.execute(updated).rowcount:
+    """Update a rendition's public copy with these values, or insert it.
+
+    The bars of the file that gives way are remembered, because that may be on the portal.
+    """
+    if (copy := copy_of(connection, rendition)) is None:
         connection.execute(public_copies.insert().values(rendition=rendition, **values))
+        return
+    former = copy.former | ({copy.file: copy.bars} if copy.file else {})
+    kept = connection.scalars(select(files.c.digest).where(files.c.digest.in_(former)))
+    values["former"] = {digest: former[digest] for digest in kept}
+    connection.execute(public_copies.update().filter_by(rendition=rendition).values(values))
 
 
 def set_bars(connection: Connection, rendition: int, bars: Iterable[Bar]) -> None:
@@ -53,10 +61,11 @@ def make_copy(job: Job, rendition: int) -> None:
     if not (wanted and pdf) or wanted.file:
         return
     file = _black_out(job, rendition, pdf, bars_of(wanted))
-    with write(job.office) as connection:
-        current = copy_of(connection, rendition)
+    with change(job.office, HUB, job.now) as tx:
+        current = copy_of(tx.connection, rendition)
         if current == wanted:
-            set_copy(connection, rendition, file=file, made=sorted({*wanted.made, file}))
+            set_copy(tx.connection, rendition, file=file, made=sorted({*wanted.made, file}))
+            tx.touch(public_copies, rendition)  # the portal follows
     discard(job.office, job.settings, [*wanted.made, file])  # whichever nothing refers to
     if current and current != wanted and not current.file:
         raise Retry("redaction.changed_meanwhile")

@@ -21,6 +21,8 @@ public_copies = Table(
     Column("file", ForeignKey(files.c.digest), index=True),  # NULL until it is made
     Column("bars", JSON, nullable=False, default=[]),  # of `Bar`
     Column("made", JSON, nullable=False, default=[]),  # every copy so far, for erasing
+    # The bars of the earlier copies that are still kept, such as published ones, by digest.
+    Column("former", JSON, nullable=False, server_default="{}"),
 )
 
 
@@ -33,6 +35,7 @@ class PublicCopy(Record, frozen=True):
     file: str | None
     bars: list[list[Any]]  # each a `Bar`
     made: list[str]
+    former: dict[str, list[list[Any]]]
 
 
 # Renditions from before files were cleaned. A row goes if nothing is hidden in the file.

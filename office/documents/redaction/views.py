@@ -11,7 +11,6 @@ from typing import Any
 from sqlalchemy import ColumnElement, Connection, select
 from starlette.responses import Response
 
-from db.engine import write
 from hub.catalogue import LANGUAGES, text
 from hub.errors import UserError
 from hub.web.requests import PageRequest
@@ -24,6 +23,7 @@ from office.documents.queries import get_page
 from office.documents.redaction import remarks
 from office.documents.redaction.bars import Bar, find_phrase, parse_area
 from office.documents.redaction.copies import MAKE_COPY, bars_of, copy_of, set_bars, set_copy
+from office.documents.redaction.tables import public_copies
 from office.documents.rules import State
 from office.documents.tables import VersionDetails, documents, pages, versions
 from office.kit.changes import change
@@ -81,8 +81,10 @@ def save(request: PageRequest) -> Response:
         with request.site.office.connect() as connection:  # searching may take seconds
             version = _get_issued_version(connection, request)
             added = _new_bars(connection, request, version)
-        with write(request.site.office) as connection:
-            _apply_action(connection, request, _get_issued_version(connection, request), added)
+        with change(request.site.office, request.acting_user, request.now) as tx:
+            version = _get_issued_version(tx.connection, request)
+            _apply_action(tx.connection, request, version, added)
+            tx.touch(public_copies, version.rendition)  # the portal follows
     except UserError as error:
         return edit(request, error)
     number = _page_number(request, version)

@@ -9,7 +9,6 @@ from urllib.parse import urlencode
 
 from starlette.responses import Response
 
-from db.engine import write
 from hub.errors import NotFound, UserError
 from hub.settings import Settings
 from hub.web.requests import PageRequest
@@ -20,6 +19,7 @@ from office.feedback.photos.storage import awaits_review, photos_of
 from office.feedback.previews import preview_url
 from office.feedback.rules import format_code
 from office.feedback.tables import CasePhoto, photos
+from office.kit.changes import change
 from office.kit.files import viruses
 from office.kit.files.content import read_stored_file, save_file, send_file
 from office.kit.formats import parse_id
@@ -68,10 +68,11 @@ def review(request: PageRequest) -> Response:
         )
     except UserError as error:
         return page(request, error)
-    with write(request.site.office) as connection:
-        connection.execute(
+    with change(request.site.office, request.acting_user, request.now) as tx:
+        tx.connection.execute(
             photos.update().filter_by(id=photo.id).values(boxes=boxes, covered=public)
         )
+        tx.touch(photos, photo.id)  # the portal follows
     return request.redirect(f"{store.PATH}/{photo.feedback}/photos{_queue_position(request)}")
 
 

@@ -5,6 +5,7 @@ Its notation is its official number. An edition is one stored, unchangeable vers
 published on the portal.
 """
 
+from collections.abc import Iterator, Sequence
 from datetime import date
 
 from msgspec import Struct
@@ -17,7 +18,10 @@ from office.ledger.work import work_for
 from office.official.document import Block
 from office.official.prose import blocks_of
 from office.publishing import editions
-from office.publishing.outcomes.work import PublishedTask, current
+from office.publishing.editions import Edition
+from office.publishing.outcomes.proofs import StandingProofs
+from office.publishing.outcomes.work import PublishedTask, current, with_standing_proofs
+from office.publishing.reading import PublicKind, Reading
 from office.supervision.rules import conclusion_subject
 from office.supervision.tables import papers
 
@@ -55,15 +59,21 @@ def issued_numbers(connection: Connection) -> dict[str, str]:
     return {str(row.supervision): row.notation for row in rows}
 
 
+def _check(reading: Reading, stored: Sequence[Edition[Conclusion]]) -> Iterator[Conclusion]:
+    """Yield the conclusions that still have the number under which they were published."""
+    numbers, proofs = issued_numbers(reading.connection), StandingProofs(reading.connection)
+    for edition in stored:
+        if numbers.get(edition.key) == edition.content.notation:
+            tasks = with_standing_proofs(edition.content.tasks, proofs)
+            yield replace(edition.content, version=edition.version, tasks=tasks)
+
+
+_KIND = PublicKind(CONCLUSIONS, Conclusion, _check)
+
+
 def conclusions(connection: Connection, now: int) -> list[Conclusion]:
-    """Return the public conclusions as they were published, the latest first."""
-    published = editions.every(connection, CONCLUSIONS, now, Conclusion)
-    numbers = issued_numbers(connection) if published else {}
-    return [
-        edition.content
-        for edition in published
-        if numbers.get(edition.key) == edition.content.notation
-    ]
+    """Return the public conclusions with their tasks as they were published, the latest first."""
+    return _KIND.every(connection, now)
 
 
 def conclusion(connection: Connection, key: str, now: int, version: int = 0) -> Conclusion | None:
@@ -71,13 +81,11 @@ def conclusion(connection: Connection, key: str, now: int, version: int = 0) -> 
 
     A `version` that is named is returned as it was published, with the figures of its day.
     """
-    edition = editions.one(connection, CONCLUSIONS, key, now, Conclusion, version)
-    if edition is None or issued_numbers(connection).get(key) != edition.content.notation:
-        return None
-    tasks = edition.content.tasks
-    if not version:
-        tasks = current(work_for(connection, [conclusion_subject(int(key))]), tasks)
-    return replace(edition.content, version=edition.version, tasks=tasks)
+    found = _KIND.one(connection, key, now, version)
+    if found is None or version:
+        return found
+    work = work_for(connection, [conclusion_subject(int(key))])
+    return replace(found, tasks=current(work, found.tasks))
 
 
 def versions(connection: Connection, key: str, now: int) -> dict[int, date]:

@@ -4,19 +4,23 @@ These are voters' meetings, and the days on which a delegate receives citizens. 
 stored, unchangeable version of something published on the portal.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterator, Sequence
 from datetime import date, datetime, timedelta
 from functools import cache
-from typing import Literal
+from typing import Literal, NamedTuple
 
-from msgspec import Struct
+from msgspec import UNSET, Struct, UnsetType
 from msgspec.structs import replace
-from sqlalchemy import Connection
+from sqlalchemy import Connection, select
 
 from hub.clock import localtime
 from office.kit.rights.ability import Action, list_obstacles
+from office.letters.reception.tables import days
+from office.petitions.meetings.rules import Stage
+from office.petitions.tables import meetings as voter_meetings
 from office.places.queries import gazetteer
-from office.publishing import editions
+from office.publishing.editions import Edition
+from office.publishing.reading import PublicKind, Reading
 from office.publishing.sessions.public import delegate_key
 
 HALF_A_WORKING_DAY = timedelta(hours=4)
@@ -41,6 +45,7 @@ class Meeting(Struct, frozen=True, kw_only=True):
     cancelled: bool = False
     version: int = 0  # these two are its edition's, set on reading
     published: datetime | None = None
+    moved: bool | UnsetType = UNSET  # to another time or venue since; set on reading too
 
     @property
     def path(self) -> str:
@@ -49,9 +54,7 @@ class Meeting(Struct, frozen=True, kw_only=True):
 
 def meetings(connection: Connection, now: int) -> list[Meeting]:
     """Return all public meetings in the order of time, past and cancelled ones too."""
-    if not editions.kind_on(MEETINGS):
-        return []
-    result = _read(connection, editions.every(connection, MEETINGS, now, Meeting), now)
+    result = _KIND.every(connection, now)
     return sorted(result, key=lambda entry: (entry.day, entry.starts, entry.key))
 
 
@@ -77,8 +80,7 @@ def meetings_not_over(connection: Connection, now: int) -> list[Meeting]:
 
 def meeting(connection: Connection, key: str, now: int, version: int = 0) -> Meeting | None:
     """Return a public meeting, in its newest version unless one is named, or None."""
-    edition = editions.one(connection, MEETINGS, key, now, Meeting, version)
-    return _read(connection, [edition], now)[0] if edition else None
+    return _KIND.one(connection, key, now, version)
 
 
 def communes_meant(connection: Connection, raw_value: str, day: date) -> set[str]:
@@ -88,19 +90,55 @@ def communes_meant(connection: Connection, raw_value: str, day: date) -> set[str
     return {known.on(commune, day).title for commune in named}
 
 
-def _read(
-    connection: Connection, stored: Iterable[editions.Edition[Meeting]], now: int
-) -> list[Meeting]:
-    """Return the editions' meetings. A coming reception does not name a host who cannot hold it."""
-    today = localtime(now).date()
+class _Plan(NamedTuple):
+    """When and where the office has a meeting now."""
+
+    day: date
+    starts: str
+    ends: str
+    venue: str
+    cancelled: bool
+
+
+def _plans(connection: Connection) -> dict[str, _Plan]:
+    """Return by key the plans of the meetings and days of reception."""
+    cancelled = voter_meetings.c.state.in_((Stage.CANCELLED, Stage.DECLINED))
+    queries = {
+        "voters": select(*voter_meetings.c["id", "day", "hour", "ends", "venue"], cancelled),
+        "reception": select(*days.c["id", "day", "starts", "ends", "place", "cancelled"]),
+    }
+    return {
+        f"{kind}-{id}": _Plan(*plan)
+        for kind, query in queries.items()
+        for id, *plan in connection.execute(query)
+    }
+
+
+def _check(reading: Reading, stored: Sequence[Edition[Meeting]]) -> Iterator[Meeting]:
+    """Yield each meeting, marked if it was called off or moved. The office deletes none.
+
+    A coming reception does not name a host who cannot hold it.
+    """
+    connection, today = reading.connection, localtime(reading.now).date()
+    plans = _plans(connection)
     unable = cache(
         lambda day: set(map(delegate_key, list_obstacles(connection, Action.SERVE, day)))
     )
-    result = []
     for edition in stored:
-        published = localtime(edition.shows_at)
-        meeting = replace(edition.content, version=edition.version, published=published)
+        meeting = edition.content
+        as_published = _Plan(meeting.day, meeting.starts, meeting.ends, meeting.venue, False)
+        plan = plans.get(edition.key, as_published)
+        cancelled = meeting.cancelled or plan.cancelled
+        meeting = replace(
+            meeting,
+            version=edition.version,
+            published=localtime(edition.shows_at),
+            cancelled=cancelled,
+            moved=UNSET if cancelled or plan == as_published else True,
+        )
         if meeting.delegate and meeting.day >= today and meeting.delegate in unable(meeting.day):
             meeting = replace(meeting, hosts="", delegate="")
-        result.append(meeting)
-    return result
+        yield meeting
+
+
+_KIND = PublicKind(MEETINGS, Meeting, _check)

@@ -22,7 +22,7 @@ from office.kit.today import Todo
 from office.ledger.tables import promises
 from office.petitions.tables import petitions
 from office.publishing.conclusions.public import CONCLUSIONS, conclusions, issued_numbers
-from office.publishing.editions import HEADS, State, every
+from office.publishing.editions import HEADS, State, every, kind_on
 from office.publishing.outcomes.public_texts import apply_edits, read_edits
 from office.publishing.panel import ONE
 from office.publishing.petitions.shapes import PETITIONS
@@ -103,7 +103,7 @@ def _renumbered(connection: Connection) -> Iterator[tuple[str, str, str]]:
 
 def _reissued(connection: Connection) -> Iterator[tuple[str, str, str]]:
     """Yield the conclusions that were public under an annulled number."""
-    if not (last := _last_decisions(connection, CONCLUSIONS)):
+    if not (kind_on(CONCLUSIONS) and (last := _last_decisions(connection, CONCLUSIONS))):
         return
     public = {conclusion.key for conclusion in conclusions(connection, END_OF_TIME)}
     for key, notation in issued_numbers(connection).items():

@@ -19,6 +19,7 @@ from office.kit.shortcuts import or_404
 from office.petitions.answering.evidence import EVIDENCE as OF_ANSWERS
 from office.petitions.tables import petitions
 from office.privacy.reporters import mask_personal_data
+from office.publishing.editions import count_change
 from office.publishing.kinds import kinds
 from office.publishing.outcomes.proofs import FIT, public_copy
 from office.publishing.outcomes.tables import proofs
@@ -104,6 +105,7 @@ def save(request: PageRequest) -> Response:
         connection.execute(proofs.delete().where(offered.is_offered))
         if rows:
             connection.execute(proofs.insert(), rows)
+        count_change(connection)
     return request.redirect(offered.back)
 
 

@@ -5,6 +5,7 @@ None is public unless a clerk has chosen it.
 
 from collections import defaultdict
 from collections.abc import Iterable
+from functools import cached_property
 from io import BytesIO
 
 from msgspec import Struct
@@ -96,3 +97,18 @@ def lapsed_choices(connection: Connection) -> list[int]:
     of_answer = of_answer.where(_ATTACHED, attachments.c.id == proofs.c.attachment)
     gone = ~query.exists() & ~of_answer.exists()
     return list(connection.scalars(select(proofs.c.attachment).where(gone)))
+
+
+class StandingProofs:
+    """The files that are still chosen and attached. They are read when the first is asked for."""
+
+    def __init__(self, connection: Connection) -> None:
+        self._connection = connection
+
+    @cached_property
+    def _files(self) -> set[str]:
+        chosen = select(proofs.c.file).join(attachments, attachments.c.id == proofs.c.attachment)
+        return set(self._connection.scalars(chosen.where(_ATTACHED)))
+
+    def among(self, published: Iterable[Proof]) -> tuple[Proof, ...]:
+        return tuple(proof for proof in published if proof.file in self._files)

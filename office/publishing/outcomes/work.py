@@ -15,7 +15,7 @@ from sqlalchemy import Connection, select
 from office.kit.database.records import fetch_all
 from office.ledger.rules import Work
 from office.privacy.reporters import mask_personal_data
-from office.publishing.outcomes.proofs import Proof, proofs_of
+from office.publishing.outcomes.proofs import Proof, StandingProofs, proofs_of
 from office.tasks import rules
 from office.tasks.tables import TaskReport, reports, tasks
 
@@ -28,6 +28,10 @@ class PublishedStatement(Struct, frozen=True):
     notation: str
     text: str
     proofs: tuple[Proof, ...] = ()
+
+    def with_standing(self, proofs: StandingProofs) -> PublishedStatement:
+        """Return the statement without the files that were taken back since it was published."""
+        return replace(self, proofs=proofs.among(self.proofs)) if self.proofs else self
 
 
 class PublishedTask(Struct, frozen=True, kw_only=True):
@@ -77,6 +81,16 @@ def current(work: Iterable[Work], published: Iterable[PublishedTask]) -> tuple[P
         if (edition := known.get(task.id))
         else task
         for task in map(_without_texts, work)
+    )
+
+
+def with_standing_proofs(
+    published: Iterable[PublishedTask], proofs: StandingProofs
+) -> tuple[PublishedTask, ...]:
+    """Return published tasks without the files that were taken back since."""
+    return tuple(
+        replace(task, report=task.report.with_standing(proofs)) if task.report else task
+        for task in published
     )
 
 

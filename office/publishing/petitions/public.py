@@ -5,10 +5,11 @@ is its code, such as `KN-0012`. An answer is "returned" if it was sent back to t
 it. An edition is one stored, unchangeable version of something published on the portal.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from typing import Any
 
+from msgspec.structs import replace
 from sqlalchemy import Connection, select
 
 from hub.clock import localtime
@@ -19,11 +20,13 @@ from office.petitions import tables
 from office.petitions.evaluation.places import places_of
 from office.petitions.rules import Source, State
 from office.privacy.reporters import mask_personal_data
-from office.publishing import editions
+from office.publishing.editions import Edition
+from office.publishing.outcomes.proofs import StandingProofs
 from office.publishing.outcomes.public_texts import apply_edits, read_edits
-from office.publishing.outcomes.work import current
+from office.publishing.outcomes.work import current, with_standing_proofs
 from office.publishing.petitions.drafts import GIVEN, SENT
 from office.publishing.petitions.shapes import PETITIONS, PetitionProgress, Place, PublishedPetition
+from office.publishing.reading import PublicKind, Reading
 
 __all__ = [
     "PetitionProgress",
@@ -41,25 +44,29 @@ _ROW = tables.petitions.c
 _CODES = select(_ROW.code).where(SENT).order_by(_ROW.number)
 
 
+def _check(
+    reading: Reading, stored: Sequence[Edition[PublishedPetition]]
+) -> Iterator[PublishedPetition]:
+    """Yield the petitions that are still with a body or answered, and their standing files."""
+    codes = _CODES.where(_ROW.code == stored[0].key) if len(stored) == 1 else _CODES
+    sent, proofs = set(reading.connection.scalars(codes)), StandingProofs(reading.connection)
+    for petition in (edition.content for edition in stored if edition.key in sent):
+        answers = tuple(answer.with_standing(proofs) for answer in petition.answers)
+        yield replace(petition, answers=answers, tasks=with_standing_proofs(petition.tasks, proofs))
+
+
+_KIND = PublicKind(PETITIONS, PublishedPetition, _check)
+
+
 def petitions(connection: Connection, now: int) -> list[PublishedPetition]:
     """Return the public petitions, the latest first."""
-    if not editions.kind_on(PETITIONS):
-        return []
-    results, sent = (
-        editions.every(connection, PETITIONS, now, PublishedPetition),
-        connection.scalars(_CODES),
-    )
-    sent_codes = set(sent)
-    return [edition.content for edition in results if edition.key in sent_codes]
+    return _KIND.every(connection, now)
 
 
 def find_by_keys(connection: Connection, keys: Iterable[str], now: int) -> list[PublishedPetition]:
     """Return those of some petitions that are public."""
-    sent_codes = connection.scalars(_CODES.where(_ROW.code.in_(list(keys)))).all()
-    result = (
-        editions.one(connection, PETITIONS, key, now, PublishedPetition) for key in sent_codes
-    )
-    return [edition.content for edition in result if edition]
+    codes = connection.scalars(_CODES.where(_ROW.code.in_(list(keys)))).all()
+    return list(filter(None, (_KIND.one(connection, code, now) for code in codes)))
 
 
 def under_number(connection: Connection, number: int, now: int) -> list[PublishedPetition]:
@@ -72,9 +79,9 @@ def under_number(connection: Connection, number: int, now: int) -> list[Publishe
 
 def course(connection: Connection, key: str, now: int, version: int = 0) -> PetitionProgress | None:
     """Return a published petition with how it stands now, or None if it is not public."""
-    edition = editions.one(connection, PETITIONS, key, now, PublishedPetition, version)
+    petition = _KIND.one(connection, key, now, version)
     query = select(tables.petitions).filter_by(code=key).where(SENT)
-    if not edition or not (stored := fetch_first(connection, tables.Petition, query)):
+    if not petition or not (stored := fetch_first(connection, tables.Petition, query)):
         return None
     tied = threads(connection, petition=stored.id)
     work = {
@@ -87,10 +94,10 @@ def course(connection: Connection, key: str, now: int, version: int = 0) -> Peti
     asked = (thread.question for thread in tied if thread.question)
     return PetitionProgress(
         **_status_fields(stored),
-        petition=edition.content,
+        petition=petition,
         answers=tuple((entry.day, entry.state == "returned") for entry in given),
-        places=tuple(_places(connection, stored, edition.content, localtime(now).date())),
-        tasks=current(work.values(), edition.content.tasks),
+        places=tuple(_places(connection, stored, petition, localtime(now).date())),
+        tasks=current(work.values(), petition.tasks),
         questions=tuple((entry.session, PartKey.parse(entry.id).part) for entry in asked),
     )
 

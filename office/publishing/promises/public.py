@@ -4,17 +4,25 @@ The ledger is the register of the promises made in answer to delegates, and of t
 edition is one stored, unchangeable version of something published on the portal.
 """
 
+from collections.abc import Iterator, Sequence
 from datetime import date
 
+from msgspec import UNSET
 from msgspec.structs import replace
 from sqlalchemy import Connection
 
 from hub.clock import localtime
+from office.kit.fingerprints import fingerprint_of
 from office.ledger.rules import Verdict, Work, count_verdicts, kept_on
 from office.publishing import editions
-from office.publishing.outcomes.work import current
+from office.publishing.editions import Edition
+from office.publishing.outcomes.proofs import StandingProofs
+from office.publishing.outcomes.public_texts import read_edits
+from office.publishing.outcomes.work import current, with_standing_proofs
 from office.publishing.promises.drafts import in_ledger
 from office.publishing.promises.shapes import PROMISES, Outcome, PublishedPromise
+from office.publishing.reading import PublicKind, Reading
+from office.publishing.sessions.journal_notes import WITHDRAWN, promise_wordings
 
 __all__ = [
     "Outcome",
@@ -27,13 +35,40 @@ __all__ = [
 ]
 
 
+def _check(
+    reading: Reading, stored: Sequence[Edition[PublishedPromise]]
+) -> Iterator[PublishedPromise]:
+    """Yield the promises that still stand, and mark those that were reworded since."""
+    connection = reading.connection
+    ledger = {entry.key: (entry, work) for entry, work in in_ledger(connection)}
+    wordings, proofs = promise_wordings(connection), StandingProofs(connection)
+    edits = read_edits(connection)
+    for edition in (edition for edition in stored if edition.key in ledger):
+        live, work = ledger[edition.key]
+        # The hub's note is there at once, whereas the ledger reads the journal a little later.
+        wording = wordings.get((live.session, live.id), fingerprint_of(live.text))
+        if wording == WITHDRAWN:
+            continue
+        shown = _frozen(edition) if reading.dated else _current(edition, live, work)
+        is_same = (
+            wording == fingerprint_of(shown.text) or edits[live.path].get(wording) == shown.text
+        )
+        tasks = with_standing_proofs(shown.tasks, proofs)
+        yield replace(shown, tasks=tasks, reworded=UNSET if is_same else True)
+
+
+def _within(newest: PublishedPromise, earlier: PublishedPromise) -> PublishedPromise:
+    """Return an earlier version, with the words that were published in place of its own."""
+    has_correction = earlier.reworded and not newest.reworded
+    return replace(earlier, corrected_text=newest.text) if has_correction else earlier
+
+
+_KIND = PublicKind(PROMISES, PublishedPromise, _check, _within)
+
+
 def promises(connection: Connection, now: int) -> list[PublishedPromise]:
-    """Return the public promises, the latest first. One that the ledger has dropped is left out."""
-    if not editions.kind_on(PROMISES):
-        return []
-    results = editions.every(connection, PROMISES, now, PublishedPromise)
-    live = {entry.key: (entry, work) for entry, work in in_ledger(connection)} if results else {}
-    return [_current(edition, *live[edition.key]) for edition in results if edition.key in live]
+    """Return the public promises, the latest first."""
+    return _KIND.every(connection, now)
 
 
 def promise(
@@ -43,11 +78,7 @@ def promise(
 
     A `version` that is named is returned as it was published, with the figures of its day.
     """
-    if edition := editions.one(connection, PROMISES, key, now, PublishedPromise, version):
-        for live, work in in_ledger(connection):
-            if live.key == key:
-                return _frozen(edition) if version else _current(edition, live, work)
-    return None
+    return _KIND.one(connection, key, now, version)
 
 
 def versions(connection: Connection, key: str, now: int) -> dict[int, date]:
@@ -56,7 +87,7 @@ def versions(connection: Connection, key: str, now: int) -> dict[int, date]:
     return {version: localtime(at).date() for version, at in result.items()}
 
 
-def _frozen(edition: editions.Edition[PublishedPromise]) -> PublishedPromise:
+def _frozen(edition: Edition[PublishedPromise]) -> PublishedPromise:
     """Return an edition's promise with the progress that it had when it was published."""
     # Earlier releases also stored the tasks of linked articles and petitions, without their titles.
     titled = tuple(task for task in edition.content.tasks if task.title)
@@ -70,7 +101,7 @@ def _frozen(edition: editions.Edition[PublishedPromise]) -> PublishedPromise:
 
 
 def _current(
-    edition: editions.Edition[PublishedPromise], live: PublishedPromise, work: list[Work]
+    edition: Edition[PublishedPromise], live: PublishedPromise, work: list[Work]
 ) -> PublishedPromise:
     """Return an edition's promise with the ledger's present deadline, links and progress."""
     return replace(

@@ -8,7 +8,7 @@ version of something published on the portal.
 from datetime import date
 from enum import StrEnum, auto
 
-from msgspec import Struct
+from msgspec import UNSET, Struct, UnsetType
 
 from office.ledger.rules import Judgement, Reason, Verdict, judge_promise
 from office.ledger.verdicts import describe
@@ -69,6 +69,9 @@ class PublishedPromise(Struct, frozen=True, kw_only=True):
     articles: tuple[tuple[str, str], ...] = ()  # a resolution's key, and an article's number
     version: int = 0
     published_at: int = 0
+    # Set on reading: its words were corrected since, and the new ones once they are published.
+    reworded: bool | UnsetType = UNSET
+    corrected_text: str | UnsetType = UNSET
 
     @property
     def key(self) -> str:

@@ -16,7 +16,6 @@ from msgspec import UNSET, UnsetType, convert
 from msgspec.structs import replace
 from sqlalchemy import Connection, select, true
 
-from office.documents.redaction.tables import PUBLIC_FILE
 from office.documents.tables import renditions
 from office.kit.database.records import Record, fetch_all
 from office.ledger.rules import Work
@@ -28,8 +27,10 @@ from office.petitions.triage.phrases import TokenizedText, parse_phrases
 from office.petitions.usual_fields import subjects
 from office.publishing.outcomes.tables import english_titles, guidance, wordings
 from office.publishing.outcomes.work import build_public_tasks
+from office.publishing.papers import Correction, FiledPaper, corrections, filed_papers
 from office.publishing.resolutions.library_texts import with_text
 from office.publishing.resolutions.shapes import Origin, PublishedResolution, Relation, Wording
+from office.publishing.resolutions.signed_papers import SignedPaper
 from office.record.archive.holdings import slug
 from office.record.life.force import force_of
 from office.record.life.issuers import former_territory
@@ -55,6 +56,7 @@ class _RecordedResolution(Record, frozen=True):
     id: int
     session: int
     item: str
+    paper: int
     pdf: str | None
     by_hand: bool
 
@@ -151,25 +153,36 @@ class Register:
             origin=self._origin(issued_resolution),
             text_digest=self._digests.get(issued_resolution.key) or UNSET,
         )
-        if row := self._recorded.get(issued_resolution.key):
-            paper = {"pdf": self._public_pdf(row.pdf), "scanned": row.by_hand}
-            return replace(resolution, session=row.session, item=row.item, **paper)
-        return resolution
+        row, paper = self._recorded.get(issued_resolution.key), self.signed_paper(key)
+        if not (row and paper):
+            return resolution
+        resolution = replace(resolution, session=row.session, item=row.item, scanned=row.by_hand)
+        return replace(resolution, pdf=paper.to_publish, correction=paper.correction or UNSET)
 
     def limits(self, key: str) -> tuple[Limit, ...]:
         """Return the limits of time and place that belong beside its force."""
         return tuple(force_of(self._effects.history, self.open[key].key, self._today).limits)
 
-    def _public_pdf(self, signed: str | None) -> str:
-        """Return the digest of the file that is public for a signed PDF, or "".
+    def signed_paper(self, key: str) -> SignedPaper | None:
+        """Return how a recorded resolution's signed paper stands, or None for any other act."""
+        row = self._recorded.get(self.open[key].key)
+        if row is None:
+            return None
+        return SignedPaper(row.pdf or "", self._filed[row.pdf], self._corrections.get(row.paper))
 
-        A resolution is also filed as a document, where it is cleaned and can be blacked out.
-        """
-        if not signed:
-            return ""
-        filed = select(PUBLIC_FILE).select_from(renditions).filter_by(source=signed, state="ready")
-        row = self._connection.execute(filed.order_by(renditions.c.id.desc())).first()
-        return (row[0] or "") if row else signed
+    @cached_property
+    def _filed(self) -> dict[str | None, list[FiledPaper]]:
+        """The copies in the dossiers of the recorded resolutions' signed files, by digest."""
+        of_resolutions = OPEN.with_only_columns(outgoing.c.pdf).order_by(None).correlate(None)
+        is_copy = renditions.c.source.in_(of_resolutions) & (renditions.c.state == "ready")
+        found = defaultdict(list)
+        for paper in filed_papers(self._connection, is_copy):
+            found[paper.source].append(paper)
+        return found
+
+    @cached_property
+    def _corrections(self) -> dict[int, Correction]:
+        return corrections(self._connection)
 
     def draft(self, key: str) -> PublishedResolution:
         """Return a resolution as it would be published, with its texts and tasks."""

@@ -18,12 +18,13 @@ from office.publishing.resolutions.shapes import RESOLUTIONS, PublishedResolutio
 
 def draft_of(resolution: PublishedResolution) -> EditionDraft:
     sources: list[PublishedResolution | Wording] = [resolution, *resolution.wordings]
+    letter = resolution.correction.pdf if resolution.correction else ""
     return EditionDraft(
         title=resolution.label,
         day=resolution.day,
         content=resolution,
         items=[(source.session, source.item) for source in sources if source.session],
-        files=[*filter(None, [resolution.pdf]), *files_of(resolution.tasks)],
+        files=[*filter(None, [resolution.pdf, letter]), *files_of(resolution.tasks)],
     )
 
 

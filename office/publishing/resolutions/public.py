@@ -6,8 +6,10 @@ is the whole text as issued or after an amendment. An edition is one stored, unc
 something published on the portal.
 """
 
-from collections.abc import Collection, Container, Iterable, Iterator
+from collections.abc import Collection, Container, Iterable, Iterator, Sequence
 from datetime import date
+from functools import partial
+from itertools import takewhile
 
 from msgspec import UNSET
 from msgspec.structs import replace
@@ -25,7 +27,10 @@ from office.library.search.provisions import load_provisions
 from office.library.sections import section_anchor
 from office.library.tables import passages
 from office.publishing import editions
-from office.publishing.outcomes.work import current
+from office.publishing.editions import Edition
+from office.publishing.outcomes.proofs import StandingProofs
+from office.publishing.outcomes.work import current, with_standing_proofs
+from office.publishing.reading import PublicKind, Reading
 from office.publishing.resolutions.drafts import Register, library_key
 from office.publishing.resolutions.library_texts import with_text
 from office.publishing.resolutions.shapes import RESOLUTIONS, PublishedResolution, Relation, Wording
@@ -53,23 +58,13 @@ def resolutions(
 
     A text from the library is loaded only if it was amended.
     """
-    results = editions.every(connection, RESOLUTIONS, now, PublishedResolution)
-    results = [edition for edition in results if imported or not edition.content.origin]
-    if not results:
-        return []
-    keys = {edition.key for edition in results}
-    register = Register(connection, localtime(now).date(), keys)
-    keys &= register.open.keys()
-    results.sort(
+    stored = editions.every(connection, RESOLUTIONS, now, PublishedResolution)
+    stored = [edition for edition in stored if imported or not edition.content.origin]
+    stored.sort(
         key=lambda edition: (edition.day, edition.key.partition("-")[0].zfill(6)), reverse=True
     )
-    found = (
-        _current(edition, register, keys, tasks=tasks) for edition in results if edition.key in keys
-    )
-    return [
-        with_text(connection, entry, entry.act) if entry.act and entry.wordings else entry
-        for entry in found
-    ]
+    kind = replace(_KIND, check=partial(_check_list, tasks=tasks))
+    return kind.checked(Reading(connection, now), stored)
 
 
 def resolution(
@@ -79,24 +74,84 @@ def resolution(
 
     A `version` that is named keeps the force and the figures of its day.
     """
-    edition = editions.one(connection, RESOLUTIONS, key, now, PublishedResolution, version)
-    if edition is None:
-        return None
-    if version and edition.content.text_digest:
-        # A clerk who replaced the imported text may have done so to take something out.
-        newest = editions.one(connection, RESOLUTIONS, key, now, PublishedResolution)
-        if not (newest and newest.content.text_digest):
-            edition = replace(edition, content=replace(edition.content, text_digest=UNSET))
-    register = Register(connection, localtime(now).date(), [key])
-    if key not in register.open:
-        return None
-    others = (relation.key for relation in register.heading(key).relations)
-    public = {other for other in others if library_key(other) and versions(connection, other, now)}
-    today = with_text(connection, _current(edition, register, public), register.open[key].key)
-    if not version:
-        return today
-    relations = tuple(_public_relations(edition.content.relations, public))
-    return replace(_frozen(edition), wordings=today.wordings, relations=relations)
+    return _KIND.one(connection, key, now, version)
+
+
+def _check_list(
+    reading: Reading, stored: Sequence[Edition[PublishedResolution]], *, tasks: bool
+) -> Iterator[PublishedResolution]:
+    """Yield the resolutions that may still be public. They name only each other."""
+    connection, keys = reading.connection, {edition.key for edition in stored}
+    register = Register(connection, localtime(reading.now).date(), keys)
+    keys &= register.open.keys()
+    proofs = StandingProofs(connection)
+    for edition in (edition for edition in stored if edition.key in keys):
+        shown = _standing(_current(edition, register, keys, tasks=tasks), register, proofs)
+        yield with_text(connection, shown, shown.act) if shown.act and shown.wordings else shown
+
+
+def _check_whole(
+    reading: Reading, stored: Sequence[Edition[PublishedResolution]]
+) -> Iterator[PublishedResolution]:
+    """Yield the resolutions that may still be public, with their whole texts."""
+    connection, now = reading.connection, reading.now
+    register = Register(connection, localtime(now).date(), [edition.key for edition in stored])
+    for found in (edition for edition in stored if edition.key in register.open):
+        edition = _without_replaced_text(reading, found)
+        others = (relation.key for relation in register.heading(edition.key).relations)
+        public = {key for key in others if library_key(key) and versions(connection, key, now)}
+        shown = _current(edition, register, public)
+        shown = with_text(connection, shown, register.open[edition.key].key)
+        if reading.dated:
+            relations = tuple(_public_relations(edition.content.relations, public))
+            shown = replace(_frozen(edition), wordings=shown.wordings, relations=relations)
+        yield _standing(shown, register, StandingProofs(connection))
+
+
+def _without_replaced_text(
+    reading: Reading, edition: Edition[PublishedResolution]
+) -> Edition[PublishedResolution]:
+    """Drop an earlier version's imported text if a clerk has published another in its place.
+
+    That may have been done to take something out.
+    """
+    if not (reading.dated and edition.content.text_digest):
+        return edition
+    shape = PublishedResolution
+    newest = editions.one(reading.connection, RESOLUTIONS, edition.key, reading.now, shape)
+    if newest and newest.content.text_digest:
+        return edition
+    return replace(edition, content=replace(edition.content, text_digest=UNSET))
+
+
+def _standing(
+    published: PublishedResolution, register: Register, proofs: StandingProofs
+) -> PublishedResolution:
+    """Return a resolution without the files and texts that were taken back since.
+
+    An amended text holds the words of each amendment so far, so it goes with any of them.
+    """
+
+    def may_quote(wording: Wording) -> bool:
+        paper = wording.key in register.open and register.signed_paper(wording.key)
+        return not (paper and paper.withholds_text)
+
+    wordings = tuple(takewhile(may_quote, published.wordings))
+    tasks = with_standing_proofs(published.tasks, proofs)
+    shown = replace(published, wordings=wordings, tasks=tasks)
+    paper = register.signed_paper(published.key)
+    return paper.applied_to(shown) if paper else shown
+
+
+def _within(newest: PublishedResolution, earlier: PublishedResolution) -> PublishedResolution:
+    """Return an earlier version with the newest one's letter of correction and right scan."""
+    earlier = replace(earlier, correction=newest.correction)
+    if earlier.pdf_awaited and newest.pdf:
+        earlier = replace(earlier, pdf=newest.pdf, pdf_awaited=UNSET)
+    return earlier
+
+
+_KIND = PublicKind(RESOLUTIONS, PublishedResolution, _check_whole, _within)
 
 
 def searchable_act(resolution: PublishedResolution) -> str:
@@ -153,13 +208,13 @@ def versions(connection: Connection, key: str, now: int) -> dict[int, date]:
     return {version: localtime(at).date() for version, at in result.items()}
 
 
-def _frozen(edition: editions.Edition[PublishedResolution]) -> PublishedResolution:
+def _frozen(edition: Edition[PublishedResolution]) -> PublishedResolution:
     """Return an edition's resolution as it was published, with its version and time."""
     return replace(edition.content, version=edition.version, published_at=edition.shows_at)
 
 
 def _current(
-    edition: editions.Edition[PublishedResolution],
+    edition: Edition[PublishedResolution],
     register: Register,
     public: Container[str],
     *,

@@ -15,6 +15,7 @@ from msgspec import UNSET, Struct, UnsetType
 from office.official.document import Block, Official, Paragraph, Style
 from office.official.inline_styles import display_block
 from office.publishing.outcomes.work import PublishedTask, Tally, tally
+from office.publishing.papers import Correction
 from office.publishing.resolutions.comparison import Passage, passages
 from office.record.life.relation import Limit
 
@@ -91,6 +92,10 @@ class PublishedResolution(Struct, frozen=True, kw_only=True):
     text_digest: str | UnsetType = UNSET  # of its text in the library, which no edition copies
     act: str | UnsetType = UNSET  # its key in the register; added when it is read
     limits: tuple[Limit, ...] | UnsetType = UNSET  # of its force; added when it is read
+    correction: Correction | UnsetType = UNSET  # its letter of correction
+    # Added when it is read: its paper is blacked out or taken back, so it has no text.
+    text_withheld: bool | UnsetType = UNSET
+    pdf_awaited: bool | UnsetType = UNSET  # its barred copy or its right scan is not public yet
 
     @property
     def kind(self) -> str:

@@ -9,7 +9,8 @@ from msgspec import Struct, convert, to_builtins
 from msgspec.structs import replace
 from sqlalchemy import Connection, func, select
 
-from office.documents.access import Reader, not_withheld, select_versions
+from hub.catalogue import text
+from office.documents.access import select_versions
 from office.documents.redaction.copies import bars_of, copy_of
 from office.documents.redaction.remarks import hidden_content, still_hides
 from office.documents.redaction.tables import PUBLIC_FILE, public_copies
@@ -20,6 +21,7 @@ from office.kit.database.records import fetch_all
 from office.kit.files.tables import files
 from office.publishing.editions import State as EditionState
 from office.publishing.editions import edition_condition
+from office.publishing.papers import IS_TAKEN_BACK, is_wrong_scan
 from office.publishing.sessions.file_notes import VersionWithPublicFile
 from office.publishing.sessions.public import SESSIONS
 from office.publishing.sessions.tables import choices
@@ -47,14 +49,17 @@ class Choice(Struct, frozen=True, kw_only=True):
 
 
 def proposed_choice(connection: Connection, session: int, *, of_a_body: bool) -> Choice:
-    """Return the last choice, or else the usual one, with the resolutions issued since."""
+    """Return the last choice, or else the usual one, with new resolutions and replaced scans."""
     if kept := connection.scalar(select(choices.c.choice).filter_by(session=session)):
         choice = convert(kept, Choice)
     else:
         in_full = not (of_a_body or current_profile().is_commune)
         choice = Choice(names=in_full, sound=in_full)
     signed = signed_resolutions(connection, session) - choice.declined
-    return replace(choice, documents=choice.documents | signed)
+    wrong = select(versions.c.document).where(versions.c.id.in_(choice.documents), is_wrong_scan())
+    scanned_again = select(versions.c.id).filter_by(reason=text("vi", "outgoing.scan_replaced"))
+    scans = connection.scalars(scanned_again.where(versions.c.document.in_(wrong.correlate(None))))
+    return replace(choice, documents=choice.documents.union(signed, scans))
 
 
 def signed_resolutions(connection: Connection, session: int) -> frozenset[int]:
@@ -75,7 +80,7 @@ def keep_choice(connection: Connection, session: int, choice: Choice) -> None:
 def on_offer(connection: Connection, session: int) -> list[OfferedVersion]:
     """Return the newest issued version of each document that is addressed to all delegates."""
     issued = (documents.c.session == session) & (versions.c.state == State.ISSUED)
-    open_to_all = documents.c.to_all & not_withheld(Reader(person="", roles=frozenset()))
+    open_to_all = ~IS_TAKEN_BACK & (renditions.c.state != "erased")
     wanted = select_versions(issued & open_to_all).add_columns(PUBLIC_FILE.label("file"))
     wanted = wanted.join(files, files.c.digest == func.coalesce(PUBLIC_FILE, renditions.c.pdf))
     wanted = wanted.add_columns(files.c.size).order_by(documents.c.id, versions.c.number)

@@ -1,7 +1,7 @@
-"""Lists the documents that hide content, or whose file on the portal is not their public copy.
+"""Lists the documents that hide content.
 
-Hidden content is what a file holds but its pages do not show. A public copy is the file as cleaned
-or blacked out for the portal. The overview is the office's publishing page.
+Hidden content is what a file holds but its pages do not show. The overview is the office's
+publishing page.
 """
 
 from collections.abc import Iterator
@@ -14,7 +14,7 @@ from hub.web.requests import PageRequest
 from office.documents.access import Reader, findable, reader_of, select_versions
 from office.documents.redaction.audit import UNCHECKED
 from office.documents.redaction.remarks import still_hides
-from office.documents.redaction.tables import PUBLIC_FILE, audits, public_copies
+from office.documents.redaction.tables import PUBLIC_FILE, audits
 from office.documents.rules import State
 from office.documents.tables import documents, renditions, versions
 from office.kit.council.cached_sql import cached_sql
@@ -26,47 +26,34 @@ from office.publishing.sessions.public import sessions
 PATH = "/office/publishing#documents"
 
 _HIDES = exists().where(audits.c.rendition == renditions.c.id, audits.c.checked)
-_HAS_COPY = renditions.c.id.in_(select(public_copies.c.rendition))
-
-
-class _CheckedVersion(VersionWithPublicFile, frozen=True):
-    hides: bool  # it has hidden content, or could not be checked
 
 
 class AffectedFile(NamedTuple):
-    version: _CheckedVersion
+    version: VersionWithPublicFile
     session: str  # its name, if the document is on the portal
 
 
 @cached_sql
 def _candidates(reader: Reader) -> Select[*tuple[Any, ...]]:
-    """Return the query for the reader's versions that have a finding or a public copy."""
-    wanted = select_versions(findable(reader) & (_HIDES | _HAS_COPY))
+    """Return the query for the reader's versions that hide content or could not be checked."""
+    wanted = select_versions(findable(reader) & _HIDES)
     light = (column for column in wanted.selected_columns if column.name != "outline")
-    wanted = wanted.with_only_columns(*light, PUBLIC_FILE.label("file"), _HIDES.label("hides"))
+    wanted = wanted.with_only_columns(*light, PUBLIC_FILE.label("file"))
     return wanted.order_by(documents.c.session.desc(), versions.c.id)
 
 
 def affected(connection: Connection, request: PageRequest) -> list[AffectedFile]:
-    """Return the documents that hide content, then those whose public file is outdated."""
-    candidates = fetch_all(connection, _CheckedVersion, _candidates(reader_of(request)))
+    """Return the documents that hide content, those on the portal first."""
+    candidates = fetch_all(connection, VersionWithPublicFile, _candidates(reader_of(request)))
     if not candidates:
         return []
     public = sessions(connection, request.now)
     names = {id: session.name for session in public for id in session.document_ids}
-    files = {paper.id: paper.file for session in public for paper in session.documents}
     hiding = [
-        version
-        for version in candidates
-        if version.hides and (version.id in names or version.state == State.ISSUED)
+        version for version in candidates if version.id in names or version.state == State.ISSUED
     ]
     hiding.sort(key=lambda version: version.id not in names)
-    outdated = [
-        version
-        for version in candidates
-        if not version.hides and files.get(version.id, version.file) != version.file
-    ]
-    return [AffectedFile(version, names.get(version.id, "")) for version in (*hiding, *outdated)]
+    return [AffectedFile(version, names.get(version.id, "")) for version in hiding]
 
 
 def load(request: PageRequest) -> dict[str, object]:
@@ -86,7 +73,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     due = [
         affected_file
         for affected_file in affected_files
-        if still_hides(affected_file.version.remarks) or not affected_file.version.hides
+        if still_hides(affected_file.version.remarks)
     ]
     if due:
         language = request.user.language

@@ -5,7 +5,7 @@ list of delegates published with one session, and the roster is the council's pr
 them. A result is overturned if it was annulled or replaced by a later vote.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 
 from msgspec.structs import replace
@@ -16,15 +16,16 @@ from office.documents import tables as shelf
 from office.documents.fulltext.search import PageMatch, find_in_pages
 from office.documents.redaction.tables import PUBLIC_FILE, audits
 from office.kit.search.rules import parse
-from office.outgoing.operations import State
-from office.outgoing.tables import outgoing
 from office.publishing import editions
+from office.publishing.editions import EditionHead
+from office.publishing.reading import PublicKind, Reading
+from office.publishing.sessions.journal_notes import annulled_results
 from office.publishing.sessions.members import by_roster, delegate_key, public_roster
-from office.publishing.sessions.parted import key_changes, with_key_changes
-from office.publishing.sessions.removals import within, without_documents, without_overturned
+from office.publishing.sessions.removals import within
 from office.publishing.sessions.results import round_of, word_kind, word_result, word_subjects
 from office.publishing.sessions.shapes import (
     CHOICES,
+    SESSIONS,
     Candidate,
     ConveningNotice,
     Delegate,
@@ -38,12 +39,11 @@ from office.publishing.sessions.shapes import (
     Topic,
     Vote,
 )
+from office.publishing.sessions.sources import check
 from office.publishing.sessions.terms import TermRecord, by_term, record_of, terms_of
-from office.publishing.tables import annulled_votes
 from office.roster.rules import Roster, is_same_term
 
 __all__ = [
-    "ANNULLED_PAPERS",
     "CHOICES",
     "SESSIONS",
     "Candidate",
@@ -59,6 +59,7 @@ __all__ = [
     "TermRecord",
     "Topic",
     "Vote",
+    "all_overturned",
     "annulled_results",
     "by_term",
     "current_delegates",
@@ -71,6 +72,7 @@ __all__ = [
     "round_of",
     "session",
     "sessions",
+    "sessions_among",
     "terms_of",
     "versions",
     "was_annulled",
@@ -79,38 +81,31 @@ __all__ = [
     "word_subjects",
 ]  # fmt: skip
 
-SESSIONS = "sessions"
-_ANNULLED = select(annulled_votes)
-# The versions of documents that are the signed file of a paper whose number is annulled.
-ANNULLED_PAPERS = (
-    select(shelf.versions.c.id)
-    .select_from(shelf.versions.join(shelf.documents).join(shelf.renditions))
-    .join(outgoing, outgoing.c.pdf == shelf.renditions.c.source)
-    .where(outgoing.c.state == State.ANNULLED, outgoing.c.notation == shelf.documents.c.number)
-    .correlate(None)
-)
+_KIND = PublicKind(SESSIONS, Session, check, within)
+MOST_REMEMBERED = 1000
+_overturned_in: dict[tuple[str, frozenset[str]], list[Vote]] = {}  # by an edition's digest
 
 
 def sessions(connection: Connection, now: int) -> list[Session]:
     """Return the public sessions, the latest first. Their content is decoded only once."""
-    results = editions.every(connection, SESSIONS, now, Session)
-    results.sort(key=lambda edition: (edition.day, edition.content.id), reverse=True)
-    return _read(connection, *results)
+    stored = editions.every(connection, SESSIONS, now, Session)
+    stored.sort(key=lambda edition: (edition.day, edition.content.id), reverse=True)
+    return _KIND.checked(Reading(connection, now), stored)
+
+
+def sessions_among(connection: Connection, ids: Iterable[int], now: int) -> list[Session]:
+    """Return those of some sessions that are public, without decoding the others."""
+    heads = editions.public_heads(connection, SESSIONS, list(map(str, ids)), now)
+    newest = list({head.key: head for head in heads}.values())
+    return _KIND.checked(Reading(connection, now), editions.opened(connection, newest, Session))
 
 
 def session(connection: Connection, id: int | str, now: int, version: int = 0) -> Session | None:
     """Return a public session, in its newest version unless one is named.
 
-    No version has an annulled paper, an annulled or replaced result, or what the newest lacks.
+    No version has a paper or a result that was taken back, or what the newest lacks.
     """
-    edition = newest = editions.one(connection, SESSIONS, str(id), now, Session)
-    if newest and version not in (0, newest.version):
-        edition = editions.one(connection, SESSIONS, str(id), now, Session, version)
-    if not (edition and newest):
-        return None
-    (whole,) = _read(connection, edition)
-    remaining = whole if edition is newest else within(newest.content, whole)
-    return whole if remaining == whole else replace(remaining, abridged=True)
+    return _KIND.one(connection, str(id), now, version)
 
 
 def find_pages(
@@ -133,14 +128,6 @@ def find_pages(
     return [(papers[place.version], place) for place in pages]
 
 
-def annulled_results(connection: Connection) -> dict[int, set[str]]:
-    """Return the annulled and replaced results of each published session."""
-    result: dict[int, set[str]] = {}
-    for row in connection.execute(_ANNULLED):
-        result.setdefault(row.session, set()).add(row.vote)
-    return result
-
-
 def versions(connection: Connection, id: int | str, now: int) -> dict[int, datetime]:
     """Return when each public version of a session appeared, the oldest first."""
     result = editions.versions(connection, SESSIONS, str(id), now)
@@ -159,18 +146,39 @@ def was_annulled(connection: Connection, id: int, vote: str, now: int) -> bool:
 
 
 def overturned_votes(connection: Connection, held: Session, now: int) -> list[Vote]:
-    """Return a session's votes that were once published and have been annulled or replaced.
+    """Return a session's votes that were once published and have been annulled or replaced."""
+    return [vote for _, vote in all_overturned(connection, [held], now)]
 
-    Those of an item that has been taken off are left out.
+
+def all_overturned(
+    connection: Connection, held: Sequence[Session], now: int
+) -> list[tuple[Session, Vote]]:
+    """Return the overturned votes of some sessions, except those of items that were taken off.
+
+    They have their figures, which no page shows.
     """
-    gone = annulled_results(connection).get(held.id, set())
-    stored = (
-        editions.one(connection, SESSIONS, str(held.id), now, Session, version)
-        for version in (versions(connection, held.id, now) if gone else ())
-    )
-    votes = {vote.id: vote for edition in stored if edition for vote in edition.content.votes}
-    items = {"", *held.item_by_id}
-    return [vote for vote in votes.values() if vote.id in gone and vote.item in items]
+    results = annulled_results(connection)
+    affected = {str(session.id): session for session in held if session.id in results}
+    if not affected:
+        return []
+    found = {}
+    for head in editions.public_heads(connection, SESSIONS, affected, now):
+        session = affected[head.key]
+        for vote in _votes_among(connection, head, frozenset(results[session.id])):
+            if not vote.item or vote.item in session.item_by_id:
+                found[session.id, vote.id] = session, vote
+    return list(found.values())
+
+
+def _votes_among(connection: Connection, head: EditionHead, ids: frozenset[str]) -> list[Vote]:
+    """Return those of some votes that an edition holds, without decoding it each time."""
+    if (votes := _overturned_in.get((head.digest, ids))) is None:
+        if len(_overturned_in) > MOST_REMEMBERED:
+            _overturned_in.clear()
+        stored = editions.opened(connection, [head], Session)
+        votes = [vote for edition in stored for vote in edition.content.votes if vote.id in ids]
+        _overturned_in[head.digest, ids] = votes
+    return votes
 
 
 def delegates(published: Sequence[Session]) -> list[Delegate]:
@@ -212,20 +220,3 @@ def _roster(connection: Connection, published: Sequence[Session], now: int) -> R
     """Return today's roster, or None if no roll is published or the roster is incomplete."""
     latest = next((session for session in published if session.delegates), None)
     return public_roster(connection, latest, localtime(now).date()) if latest else None
-
-
-def _read(connection: Connection, *stored: editions.Edition[Session]) -> list[Session]:
-    """Return the editions' sessions without overturned results and annulled papers.
-
-    Delegates have their present keys.
-    """
-    results, papers = annulled_results(connection), set(connection.scalars(ANNULLED_PAPERS))
-    changes = key_changes(connection)
-    read = []
-    for edition in stored:
-        content = without_overturned(edition.content, results.get(edition.content.id, ()))
-        content = with_key_changes(without_documents(content, papers), edition.day, changes)
-        read.append(
-            replace(content, version=edition.version, published=localtime(edition.shows_at))
-        )
-    return read

@@ -3,7 +3,7 @@
 The stored version never changes, so this is done each time it is read.
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 
 from msgspec.structs import replace
 
@@ -27,11 +27,6 @@ def without_votes(session: Session, gone: Collection[str]) -> Session:
             replace(item, vote="") if item.vote in gone else item for item in session.agenda
         ),
     )
-
-
-def without_documents(session: Session, gone: Collection[int]) -> Session:
-    left = tuple(document for document in session.documents if document.id not in gone)
-    return replace(session, documents=left)
 
 
 def without_overturned(session: Session, noted: Collection[str]) -> Session:
@@ -60,8 +55,13 @@ def without_overturned(session: Session, noted: Collection[str]) -> Session:
 
 def within(newest: Session, session: Session) -> Session:
     """Return an earlier version with only those things that the newest still has."""
+    remaining = _remaining(newest, session)
+    return session if remaining == session else replace(remaining, abridged=True)
+
+
+def _remaining(newest: Session, session: Session) -> Session:
     session = without_votes(session, session.vote_by_id.keys() - newest.vote_by_id.keys())
-    speeches = newest.speech_by_id
+    speeches, awaited = newest.speech_by_id, {paper.id for paper in newest.awaited}
     closed = {sitting.id for sitting in newest.sittings if sitting.closed}
     topics, questions, promises = (
         {entry.id for entry in some} for some in (newest.topics, newest.questions, newest.promises)
@@ -73,7 +73,8 @@ def within(newest: Session, session: Session) -> Session:
             _closed(sitting) if sitting.id in closed else sitting for sitting in session.sittings
         ),
         agenda=tuple(item for item in session.agenda if item.id in newest.item_by_id),
-        documents=tuple(_documents(session, newest)),
+        documents=tuple(_documents(session.documents, newest)),
+        awaited=tuple(paper for paper in session.awaited if paper.id in awaited),
         speeches=tuple(
             _speech(speech, speeches[speech.id])
             for speech in session.speeches
@@ -90,13 +91,15 @@ def within(newest: Session, session: Session) -> Session:
     )
 
 
-def _documents(session: Session, newest: Session) -> Iterator[PublishedDocument]:
+def _documents(
+    earlier: Iterable[PublishedDocument], newest: Session
+) -> Iterator[PublishedDocument]:
     """Yield the documents that the newest version still has or replaces, with its files.
 
     A passage that is blacked out later must not stay readable in an earlier version.
     """
     current = {entry.id: entry for entry in newest.documents}
-    for document in session.documents:
+    for document in earlier:
         if now := current.get(document.id):
             yield replace(document, file=now.file, size=now.size)
         elif document.id in newest.document_ids:

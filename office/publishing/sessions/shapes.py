@@ -10,12 +10,14 @@ hash; that of a file names it in the file store.
 from datetime import date, datetime
 from functools import cached_property
 
-from msgspec import Struct
+from msgspec import UNSET, Struct, UnsetType
 
 from hub.meeting.kinds import Form, ItemKind, ItemStage, RequestKind, Stage
 from hub.meeting.sitting.terms import name_with_term
 from hub.meeting.votes.descriptions import Description
+from office.publishing.papers import Correction
 
+SESSIONS = "sessions"
 CHOICES = ("for", "against", "abstain", "not_voted", "absent")  # in the legal order
 
 
@@ -74,6 +76,7 @@ class PublishedDocument(Struct, frozen=True, kw_only=True):
     size: int
     file: str  # the digest of a kept PDF
     replaces: tuple[int, ...] = ()  # its public predecessors, which earlier editions keep
+    correction: Correction | UnsetType = UNSET  # set on reading
 
     @property
     def path(self) -> str:
@@ -175,6 +178,11 @@ class Vote(Struct, frozen=True, kw_only=True):
     def path(self) -> str:
         return f"/sessions/{self.session}/votes/{self.id}"
 
+    @property
+    def place_in_list(self) -> str:
+        """Where it stays on record once it is annulled or replaced, and has lost its own page."""
+        return f"/sessions/{self.session}/votes#vote-{self.id}"
+
 
 class Topic(Struct, frozen=True, kw_only=True):
     """A group of issues for questioning."""
@@ -226,6 +234,7 @@ class SpokenPromise(Struct, frozen=True, kw_only=True):
     text: str
     due: str
     at: datetime
+    reworded: bool | UnsetType = UNSET  # since it was published; set on reading
 
 
 class Delegate(Struct, frozen=True, kw_only=True):
@@ -281,6 +290,8 @@ class Session(Struct, frozen=True, kw_only=True, dict=True):
     annulled: tuple[str, ...] = ()  # the ids of votes that it held, and that count no longer
     outdated: bool = False  # a result was annulled or replaced after it was made
     abridged: bool = False  # a later version has taken something off
+    # Not among `documents`: their barred copy or their right scan is not public yet.
+    awaited: tuple[PublishedDocument, ...] = ()
 
     @property
     def path(self) -> str:
@@ -290,6 +301,12 @@ class Session(Struct, frozen=True, kw_only=True, dict=True):
     def cited_name(self) -> str:
         """The name with the term, for wherever it is read away from the session's own pages."""
         return self.name if self.body else name_with_term(self.name, self.term)
+
+    @property
+    def is_behind(self) -> bool:
+        """Whether a new version would show a correction that this one can only mark."""
+        reworded = any(promise.reworded for promise in self.promises)
+        return self.outdated or reworded or bool(self.awaited)
 
     @cached_property
     def item_by_id(self) -> dict[str, Item]:

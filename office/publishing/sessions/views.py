@@ -238,7 +238,9 @@ def _page_values(
     """Return the values that the pages for choosing and previewing share."""
     public = session(connection, context.number, request.now)
     annulled = [context.meeting.votes[id].title for id in public.annulled] if public else []
-    offer = _offer(context.number, context.meeting.session.name, is_behind=bool(annulled))
+    offer = _offer(
+        context.number, context.meeting.session.name, is_behind=bool(public and public.is_behind)
+    )
     choices_shown = {
         "held": context,
         "choice": _proposed(connection, context),

@@ -3,6 +3,7 @@
 An edition is one stored, unchangeable version of something published on the portal.
 """
 
+from collections.abc import Iterator, Sequence
 from datetime import date
 
 from msgspec import Struct
@@ -10,7 +11,8 @@ from msgspec.structs import replace
 from sqlalchemy import Connection, select
 
 from office.calendars.tables import choices
-from office.publishing import editions
+from office.publishing.editions import Edition
+from office.publishing.reading import PublicKind, Reading
 
 WEEKS = "weeks"
 
@@ -42,11 +44,16 @@ class Week(Struct, frozen=True, kw_only=True):
         return f"/schedule/{self.key}"
 
 
+def _check(reading: Reading, stored: Sequence[Edition[Week]]) -> Iterator[Week]:
+    """Yield each week less the lines that were taken back since."""
+    in_force = set(reading.connection.scalars(select(choices.c.id)))
+    for week in (edition.content for edition in stored):
+        yield replace(week, lines=tuple(line for line in week.lines if line.choice in in_force))
+
+
+_KIND = PublicKind(WEEKS, Week, _check)
+
+
 def weeks(connection: Connection, now: int) -> list[Week]:
-    """Return the published weeks, the latest first, less the lines that were taken back since."""
-    in_force = set(connection.scalars(select(choices.c.id)))
-    published = (edition.content for edition in editions.every(connection, WEEKS, now, Week))
-    return [
-        replace(week, lines=tuple(line for line in week.lines if line.choice in in_force))
-        for week in published
-    ]
+    """Return the published weeks, the latest first."""
+    return _KIND.every(connection, now)

@@ -10,7 +10,7 @@ from hub.meeting.base import HALL
 from hub.meeting.kinds import SceneKind
 from hub.meeting.state.meeting import Scene
 from hub.meeting.viewers import ViewerKind
-from office.publishing.sessions.annulments import overturned
+from office.publishing.sessions.journal_notes import overturned
 from office.publishing.sessions.removals import without_overturned
 from office.publishing.sessions.serializers import SessionSerializer
 from office.record.account import Account

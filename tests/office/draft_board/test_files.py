@@ -8,12 +8,15 @@ import pytest
 from msgspec.structs import replace
 from sqlalchemy import select
 
-from office.documents.access import Reader, select_versions, to_appraise
+from hub.meeting.people import Role
+from office.documents.access import Reader, findable, select_versions, to_appraise
 from office.documents.dossiers.paths import issue_path, item_path, list_path, widen_path
 from office.documents.operations import address, issue, mark_paper_item, move
 from office.documents.rules import State
+from office.documents.shelf.lists import count_published, shelf_of
 from office.documents.tables import documents, recipients, renditions, versions
 from office.kit.rights.tables import post, unit
+from office.publishing.sessions.choices import on_offer
 from office.tasks.doing.links import LINKS
 from office.tasks.reports import judge
 from office.tasks.tables import reports
@@ -234,3 +237,29 @@ def test_a_draft_for_delegates_only_is_ready_until_another_delegate_joins(filed)
     assert council.clerk.fill_in(f"{LIST}/issue").is_redirect
     assert council.house.rows(documents, "to_all") == [(False,), (False,)]
     assert council.house.rows(recipients, "person").count(("A99",)) == 2
+
+
+@pytest.mark.both_databases
+def test_a_withdrawn_draft_closes_for_its_readers_until_it_is_restored(filed):
+    council, delegate = filed, Reader(person="A20", roles=frozenset({Role.DELEGATE}), session=1)
+    with council.change() as tx:
+        issue(tx, 2)
+
+    def held():
+        with council.house.office.connect() as connection:
+            shelf = shelf_of(connection, delegate, 1)
+            found = list(connection.scalars(select_versions(findable(delegate))))
+            public = [version.id for version in on_offer(connection, 1)]
+        return len(shelf["documents"]), shelf["withdrawn"], found, public
+
+    assert held() == (1, {}, [2], [2])
+    known_to_tablets = count_published(council.house.site)
+    council.send("/office/drafts/1/withdraw", reason="Cần thêm thời gian")
+    assert held() == (0, {2: "Cần thêm thời gian"}, [], [])
+    assert appraised_by(council, "A10") == []
+    assert count_published(council.house.site) != known_to_tablets
+    assert council.clerk.open("/shelf/versions/2/pdf").status_code == 200  # the office keeps it
+    council.send("/office/drafts/1/restore")
+    assert held() == (1, {}, [2], [2])
+    council.send("/office/drafts/1/withdraw", reason="Thôi hẳn")
+    assert held() == (0, {2: "Thôi hẳn"}, [], [])

@@ -17,6 +17,7 @@ MARKED = {
     "portal_look": "name title name_en title_en address phone email works lacks help tested_by "
     "level place modules_off responsible data_protection",
     "edition_annulled_vote": "vote",
+    "edition_corrected_promise": "wording",
     "document_paper_item": "item",
     "resolution": "item",
     "resolution_text": "title notation",
@@ -48,6 +49,12 @@ MARKED = {
     "feedback_switch": "hotline text_number",
     "api_key": "purpose digest",
 } | {table: columns for module in PLANTS for table, columns in module.MARKED.items()}
+# Compared with what was published, so that a correction is marked. They are never shown.
+COMPARED = {
+    "ledger_promise": "text",
+    "voter_meeting": "hour ends venue",
+    "reception_day": "starts ends place",
+}
 # The search quotes the pages of the very files that are published.
 _PUBLIC_FILES = select(edition_files.c.file).join(editions).where(editions.c.state == "published")
 PUBLIC_PAGES = pages.c.rendition.in_(
@@ -62,13 +69,21 @@ def spoil_the_rest(engine: Engine) -> None:
         for table in office.tables.values():
             if table is changed_rows:
                 continue
-            marked = MARKED.get(table.name, "").split()
+            marked = f"{MARKED.get(table.name, '')} {COMPARED.get(table.name, '')}".split()
             texts = (it for it in table.c if isinstance(it.type, Text) and it.name not in marked)
             free = [it for it in texts if not (it.primary_key or it.foreign_keys)]
             if free:
                 spoilt = {it: it + f" zzcot_{table.name}_{it.name}" for it in free}
                 private = ~PUBLIC_PAGES if table is pages else true()
                 connection.execute(table.update().where(private).values(spoilt))
+
+
+def spoil_the_compared(engine: Engine) -> None:
+    with write(engine) as connection:
+        for name, columns in COMPARED.items():
+            table = office.tables[name]
+            spoilt = {it: table.c[it] + f" zzcot_{name}_{it}" for it in columns.split()}
+            connection.execute(table.update().values(spoilt))
 
 
 def spoil_the_log(connection) -> None:

@@ -29,7 +29,7 @@ from tests.office.documents.redaction.files import hiding_everywhere
 from tests.office.documents.redaction.importing import issue_file
 from tests.office.publishing.council import Council, portal_on, soon
 from tests.office.publishing.crawling import answer_to, crawl, first_event, guesses, routes_of
-from tests.office.publishing.marked import spoil_the_rest
+from tests.office.publishing.marked import spoil_the_compared, spoil_the_rest
 from tests.office.publishing.planting import amend_and_prove, data_key, give_tasks, plant
 from tests.office.publishing.plants import PLANTS
 from tests.office.publishing.plants.citizen_inbox import COMPETENT_BODY
@@ -40,6 +40,7 @@ from tests.office.record.archive.sessions import RESOLUTION
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(240), pytest.mark.no_cover]
 EMBARGOED = "Báo cáo zzchuadengio"
 WORD = re.compile(rf"\b{PLANTED}[a-z_]{{3,}}\b".encode(), re.I)
+CORRECTABLE = re.compile(rb"/promises/|/meetings/")
 STREAMS = [it.path for it in pages() if it.streams]
 # Any other route must answer with content in the crawl: plant what a new one needs.
 NOT_CRAWLED = {
@@ -159,6 +160,15 @@ def test_every_route_sends_what_is_marked_public_and_nothing_else(council) -> No
         assert {path: first_event(citizen, path) for path in STREAMS} == events
     assert_nothing_planted(again)
     assert [path for path in sent if again[path] != sent[path]] == []
+    spoil_the_compared(papers.office)
+    with portal_on(*asked) as citizen:
+        citizen.headers.update(key)
+        corrected = {
+            path: answer_to(citizen, path)
+            for path, (_, content) in sent.items()
+            if CORRECTABLE.search(path.encode() + content)
+        }
+    assert_nothing_planted(corrected)
 
 
 @pytest.mark.long

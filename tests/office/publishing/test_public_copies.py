@@ -1,5 +1,6 @@
 """What a citizen gets of a document that is blacked out, signed, or from an earlier release."""
 
+import re
 from io import BytesIO
 
 import docx
@@ -74,15 +75,21 @@ def test_a_passage_blacked_out_after_publishing_leaves_every_version(council):
     assert "Không thấy cụm từ" in decide(council, version, act="phrase", phrase="Lan").text
     assert decide(council, version, act="phrase", phrase=SECRET.upper()).status_code == 303
     assert council.publishes(stale).status_code == 400
-    assert "vẫn là tệp cũ" in clerk.open(LIST).text
+    assert council.reads(f"/sessions/1/documents/{version}").status_code == 404
+    assert SECRET not in council.reads("/search?q=con+lai").text
 
-    publish(council, version)
+    work_off(papers, MAKE_COPY)
     copy = public_pdf(council, version)
     assert SECRET.encode() not in everything_in(copy)
     assert SECRET not in council.reads("/search?q=con+lai").text
     assert [lightest_in_area(one) < 16 for one in images_in(copy)] == [True, True]
     assert [text_of(copy).count(it) for it in ("BẢN SAO", "con lai", "Ket luan")] == [3, 1, 1]
+    publish(council, version)
     assert public_pdf(council, version, "?version=1") == copy
+    clerk.open(public_copy_path(version))
+    decide(council, version, remove=re.search(r'name="remove" value="([^"]+)', clerk.page)[1])
+    work_off(papers, MAKE_COPY)
+    assert public_pdf(council, version) == copy  # what it uncovers has not been reviewed
     assert "Tài liệu cần xem lại" not in clerk.open(LIST).text
     rendition = rendition_of(papers, version)
     assert SECRET in text_of(read_stored_file(papers.settings, rendition.pdf))  # for the delegates
@@ -144,10 +151,11 @@ def test_published_documents_are_checked_after_the_upgrade(council):
         enqueue(connection, AUDIT)
     work_off(papers, AUDIT)
     listed = clerk.open(LIST).text
-    for words in ("Có vạch đen", "Trang 1 có chữ", "Có sửa đổi", "Track Changes", "Có tác giả"):
+    for words in ("Có vạch đen", "Trang 1 có chữ", "Có sửa đổi", "Track Changes"):
         assert words in listed
-    assert "Bình thường" not in listed
-    assert "3 tài liệu còn nội dung ẩn" in clerk.open("/office").text
+    assert not [title for title in ("Bình thường", "Có tác giả") if title in listed]
+    assert SECRET.encode() not in everything_in(public_pdf(council, old[2]))
+    assert "2 tài liệu còn nội dung ẩn" in clerk.open("/office").text
     after = [rendition_of(papers, one) for one in old]
     assert [(it.source, it.pdf) for it in after] == [(it.source, it.pdf) for it in before]
 

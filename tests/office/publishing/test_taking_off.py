@@ -5,14 +5,16 @@ import asyncio
 import pytest
 
 from db.engine import write
+from hub.meeting.base import Command
+from hub.meeting.questioning.promises import RewordPromise, WithdrawPromise
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, RepeatVote
 from office.documents.pipeline.erasure import erase
-from office.kit.jobs import enqueue
 from office.ledger.sync import follow
-from office.publishing.sessions.annulments import WATCH
-from tests.hub.meeting.sentences import CHAIR
+from office.publishing.sessions.journal_notes import CATCH_UP, queue_catch_up
+from office.publishing.tables import annulled_votes
+from tests.hub.meeting.sentences import CHAIR, SECRETARY
 from tests.office.documents.dossiers.sittings import work_off
 from tests.office.documents.papers import papers_in
 from tests.office.publishing.council import PAGE, PREVIEW, Council, portal_on, soon
@@ -76,15 +78,16 @@ class Sitting(Planted):
         return self
 
 
-def annuls(council: Council, vote: str) -> None:
-    async def at_the_desk() -> None:
-        async with council.office.hub.screen(CHAIR, "desk") as desk:
-            await desk.ask(AnnulVote(vote=vote, reason="Đếm nhầm"))
+def at_the_desk(council: Council, who: str, command: Command) -> None:
+    async def send() -> None:
+        async with council.office.hub.screen(who, "desk") as desk:
+            await desk.ask(command)
 
-    asyncio.run(at_the_desk())
-    with write(council.papers.office) as connection:
-        enqueue(connection, WATCH)
-    work_off(council.papers, WATCH)
+    asyncio.run(send())
+
+
+def annuls(council: Council, vote: str) -> None:
+    at_the_desk(council, CHAIR, AnnulVote(vote=vote, reason="Đếm nhầm"))
 
 
 def test_an_annulled_result_goes_by_itself_and_the_office_is_told(office) -> None:
@@ -100,13 +103,45 @@ def test_an_annulled_result_goes_by_itself_and_the_office_is_told(office) -> Non
         assert "same as the public version" not in council.clerk.open(PREVIEW).text
         assert not any(path in council.reads(it).text for it in files)
         assert "1 lần biểu quyết bị hủy" in council.reads("/sessions/1").text
-        assert "vote has been annulled" in council.clerk.open("/office").text
+        assert "has been corrected: review" in council.clerk.open("/office").text
         assert "Changed since" in council.clerk.open("/office/publishing").text
         assert f"since it was published: {RESOLUTION}" in council.clerk.open(PAGE).text
         council.publishes(council.previews())
-        assert "vote has been annulled" not in council.clerk.open("/office").text
+        assert "has been corrected: review" not in council.clerk.open("/office").text
         for cited in (council.reads(path), council.reads(f"{path}?version=1")):
             assert (cited.status_code, "đã bị hủy" in cited.text) == (410, True)
+        with write(papers.office) as connection:  # as if the hub had stopped before its note
+            connection.execute(annulled_votes.delete())
+        queue_catch_up(papers.office)
+        work_off(papers, CATCH_UP)
+        assert council.reads(path).status_code == 410
+
+
+def test_a_promise_that_is_reworded_or_withdrawn_at_the_desk_is_so_on_the_portal(office) -> None:
+    record = Planted()
+    record.opened()
+    record.questioned()
+    stored(office.hub.data, record)
+    id = next(iter(record.meeting.questioning.promises))
+    pages = "/sessions/1/questioning?version=1", "/promises", f"/promises/1-{id}?version=1"
+    with papers_in(office.hub.data) as papers:
+        council = Council(office, papers, record)
+
+        def showing(words: str) -> list[bool]:
+            return [words in council.reads(page).text for page in pages]
+
+        follow(papers.office, papers.settings)
+        council.publishes(council.previews())
+        council.publishes_all("promises")
+        assert showing("đã được đính chính") == [False] * 3
+        reworded = RewordPromise(promise=id, text="Sang năm có nước.", body="Sở", reason="Nhầm")
+        at_the_desk(council, SECRETARY, reworded)
+        assert (showing("đã được đính chính"), showing("Sang năm")) == ([True] * 3, [False] * 3)
+        follow(papers.office, papers.settings)
+        council.publishes_all("promises")
+        assert (showing("Sang năm"), showing(PROMISED)) == ([True] * 3, [False, False, True])
+        at_the_desk(council, SECRETARY, WithdrawPromise(promise=id, reason="Không phải lời hứa"))
+        assert showing("Sang năm") == showing(PROMISED) == [False] * 3
 
 
 def test_the_portal_shows_only_the_repeat_and_says_what_it_replaced(office) -> None:

@@ -55,15 +55,6 @@ def test_attendance_adds_up_over_sessions() -> None:
     ]  # fmt: skip
 
 
-@pytest.mark.slow
-def test_the_clerk_is_told_of_a_withdrawn_document_that_is_public(council) -> None:
-    link = 'href="/office/sessions/1/publishing"'
-    council.publishes(council.previews(document=["1"]))
-    assert link not in council.clerk.open("/office").text
-    council.papers.withdraw(1)
-    assert link in council.clerk.open("/office").text
-
-
 def test_a_correction_that_names_no_constituency_keeps_it() -> None:
     record = Planted()
     seen = replace(record.states[-1].people["A7"], constituency=None)

@@ -7,6 +7,7 @@ import pytest
 
 from hub.meeting.base import SECOND
 from office.documents.pipeline.erasure import erase
+from office.documents.tables import documents
 from office.publishing.sessions.jobs import PREPARE
 from tests.days import day_ahead
 from tests.office.documents.dossiers.sittings import work_off
@@ -34,12 +35,10 @@ def test_slips_publish_nothing_and_a_withdrawal_takes_all_back(council: Council)
     assert council.publishes(again).status_code == 303
     assert council.reads(f"{SESSION}/documents/1").content.startswith(b"%PDF")
     assert "Version 1 has been public" in clerk.open("/office/publishing").text
-    assert "still on the portal" not in clerk.open("/office").text
     council.papers.withdraw(1)
-    assert "still on the portal" in clerk.open("/office").text
+    assert council.reads(f"{SESSION}/documents/1").status_code == 404
     council.publishes(council.previews())
     assert council.reads(f"{SESSION}/documents/1?version=1").status_code == 404
-    assert "still on the portal" not in clerk.open("/office").text
     clerk.open(PAGE)
     clerk.fill_in(WITHDRAW)
     assert {council.reads(SESSION + it).status_code for it in ("", "?version=1")} == {404}
@@ -101,7 +100,8 @@ def test_only_the_preview_is_said_to_equal_the_public_version(council: Council) 
     clerk, same = council.clerk, "This preview is the same as the public version."
     council.publishes(council.previews(document=["1", "2"]))
     council.previews()
-    council.papers.withdraw(2)
+    with council.papers.change() as tx:
+        tx.update(documents, 2, title="Chất vấn, bản sửa tên")
     assert f"{same} It lacks any change made since" in clerk.open(PREVIEW).text
     council.previews()
     assert same not in clerk.page

@@ -108,4 +108,3 @@ def _annulling_takes_the_file_off(council, signed):
         recall(tx, paper, "Ký nhầm bản")
     assert [council.reads(path).status_code for path in addresses] == [404, 404]
     assert file not in council.reads("/sessions/1").text
-    assert "still on the portal" not in council.clerk.open("/office").text

@@ -137,8 +137,7 @@ def check_its_cancelling(reader, meeting: int) -> None:
     assert "còn lịch cũ" not in clerk.open("/office").text
     with street.change() as tx:
         store.move(tx, store.read(tx.connection, meeting), Stage.CANCELLED)
-    assert "còn lịch cũ" in clerk.open("/office").text
-    publish_all(clerk)
+    assert "còn lịch cũ" not in clerk.open("/office").text
     assert "Đã hủy" in reader.read("/meetings")
     assert "STATUS:CANCELLED" in reader.guest.open(f"{ASKER}.ics").text
 

@@ -1,0 +1,94 @@
+"""Tells the office's database of annulled results and corrected promises, for the portal."""
+
+import asyncio
+import logging
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+
+from sqlalchemy import Engine
+
+from hub.meeting.base import Event
+from hub.meeting.personnel.sheet_results import SheetDeclared
+from hub.meeting.questioning.promises import PromiseReworded, PromiseWithdrawn
+from hub.meeting.state.meeting import Meeting
+from hub.meeting.votes.effective_results import results_of
+from hub.meeting.votes.vote_results import ResultDeclared, VoteAnnulled
+
+log = logging.getLogger(__name__)
+
+WAIT_SECONDS = 1.0  # a busy office holds up the chair's command for no longer
+RETRY_SECONDS = 5.0
+
+
+class PortalNotes:
+    """Notes each session's latest corrections, and tries again while the office is away."""
+
+    def __init__(self, office: Engine, is_voting: Callable[[], bool]) -> None:
+        self._office = office
+        self._is_voting = is_voting
+        self._waiting: dict[int, Meeting] = {}
+        self._wakeup = asyncio.Event()
+        self._all_noted = asyncio.Event()
+
+    def queue(self, number: int, meeting: Meeting) -> None:
+        """Have the corrections of this state of a session noted."""
+        self._waiting[number] = meeting
+        self._all_noted.clear()
+        self._wakeup.set()
+
+    def on_commit(self, number: int, meeting: Meeting, events: Sequence[Event]) -> None:
+        """Follow other hubs' corrections too, so that the last note is of the latest state."""
+        if _any_corrects(meeting, events):
+            self.queue(number, meeting)
+
+    async def before_ack(self, number: int, meeting: Meeting, events: Sequence[Event]) -> None:
+        """Note a correction before anybody learns of it, unless an open vote would have to wait."""
+        if _any_corrects(meeting, events) and not self._is_voting():
+            self.queue(number, meeting)
+            with suppress(TimeoutError):
+                await asyncio.wait_for(self._all_noted.wait(), WAIT_SECONDS)
+
+    async def run(self) -> None:
+        """Write the notes until cancelled."""
+        has_caught_up = False
+        while True:
+            self._wakeup.clear()
+            try:
+                await self._note_waiting()
+                has_caught_up = has_caught_up or await asyncio.to_thread(self._catch_up)
+            except Exception as error:  # the office's database may be down
+                log.warning("the portal was not told of corrections: %s", type(error).__name__)
+                await asyncio.sleep(RETRY_SECONDS)
+            else:
+                await self._wakeup.wait()
+
+    async def _note_waiting(self) -> None:
+        while self._waiting:
+            number, meeting = next(iter(self._waiting.items()))
+            await asyncio.to_thread(self._note, number, meeting)
+            if self._waiting[number] is meeting:
+                del self._waiting[number]
+        self._all_noted.set()
+
+    def _note(self, number: int, meeting: Meeting) -> None:
+        from office.publishing.sessions.journal_notes import note  # a hub starts without the office
+
+        note(self._office, number, meeting)
+
+    def _catch_up(self) -> bool:
+        from office.publishing.sessions.journal_notes import queue_catch_up
+
+        queue_catch_up(self._office)
+        return True
+
+
+def _any_corrects(meeting: Meeting, events: Sequence[Event]) -> bool:
+    """Return whether an event annuls or replaces a result, or changes a promise."""
+    if any(
+        isinstance(event, VoteAnnulled | PromiseReworded | PromiseWithdrawn) for event in events
+    ):
+        return True
+    declared = {event.vote for event in events if isinstance(event, ResultDeclared | SheetDeclared)}
+    return bool(declared) and any(
+        replacement.later in declared for replacement in results_of(meeting).replacements
+    )
