@@ -6,8 +6,10 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
-from office.documents.operations import address
+from hub.catalogue import text
+from office.documents.operations import add_version, address, issue, move
 from office.documents.redaction.tables import public_copies
+from office.documents.rules import State
 from office.documents.tables import renditions
 from office.kit.derived_columns import empty_text_values
 from office.kit.files.content import save_file
@@ -21,6 +23,8 @@ from office.publishing.editions import count_change
 from office.publishing.meetings.offers import draft_of, planned_meetings
 from office.publishing.meetings.public import MEETINGS
 from office.publishing.papers import FiledPaper
+from office.publishing.sessions.choices import Choice, keep_choice, proposed_choice
+from office.publishing.sessions.today import behind
 from office.publishing.tables import annulled_votes
 from tests.hub.auth.hall import CLERK
 from tests.hub.meeting.sentences import START
@@ -71,6 +75,22 @@ def test_a_restricted_or_withdrawn_paper_leaves_every_address(guest, street, pap
     papers.withdraw(paper.id)
     assert is_public() == {False}
     assert showing(guest, DOCUMENT, *listing) == [False] * len(listing)
+
+
+def test_a_sessions_wrong_scan_keeps_its_place_and_the_right_one_is_ticked(guest, street, papers):
+    [wrong], reason = (
+        published(street.house, sound=False).documents,
+        text("vi", "outgoing.scan_replaced"),
+    )
+    rendition = papers.rendition(["Bản đúng"])
+    with street.change() as tx:
+        keep_choice(tx.connection, 1, Choice(documents=frozenset({wrong.id})))
+        move(tx, wrong.id, State.WITHDRAWN, reason)
+        issue(tx, right := add_version(tx, 1, rendition, reason))
+        assert right in proposed_choice(tx.connection, 1, of_a_body=False).documents
+        assert behind(tx.connection, tx.now) == [1]
+    read(guest, wrong.path, 404)
+    assert f"{DOCUMENT}: Tệp đã đăng được gỡ để thay" in read(guest, "/sessions/1/documents")
 
 
 def test_an_annulled_result_stays_on_record_without_its_figures(guest, street):

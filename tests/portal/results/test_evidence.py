@@ -123,3 +123,17 @@ def test_a_pdf_with_hidden_content_is_refused_with_the_cause(public, street, mon
     clerk.browser.cookies["nt-language"] = "vi"
     assert choose(clerk, reported(public, street)["bien-ban.pdf"][0]) == 400
     assert "Trang 1, 2 có chữ hoặc hình bị che" in clerk.refusal()
+
+
+@pytest.mark.slow
+def test_an_unticked_file_leaves_every_version_at_once(public, street):
+    guest, clerk = public.guest(), street.house.clerk
+    issue(street, "a", "Về đê điều")
+    files = reported(public, street)
+    pdf, jpg = files["bien-ban.pdf"][0], files["zzanh.jpg"][0]
+    choose(clerk, pdf, jpg)
+    publish(public, "resolutions", KEY)
+    kept, unticked = checked_links(guest)
+    choose(clerk, pdf)
+    assert [guest.browser.get(it).status_code for it in (kept, unticked)] == [200, 404]
+    assert unticked not in guest.open(f"{PAGE}?version=1").text
