@@ -61,15 +61,15 @@ class Council:
     def open(self, person: Person, path: str) -> Page:
         """Open a page, with its redirects. It may be refused, but must not fail or leak."""
         self.people.keep_signed_in(person)
-        page = self._land(person, Page(person.browser.get(path)))
+        page = self.land(person, Page(person.browser.get(path)))
         if person.doors and SIGN_IN.match(page.path):  # somebody has signed the device out
             person.signed_in_at = 0
             self.people.keep_signed_in(person)
-            page = self._land(person, Page(person.browser.get(path)))
+            page = self.land(person, Page(person.browser.get(path)))
         self._check(person, page, page=path)
         return page
 
-    def _land(self, person: Person, page: Page) -> Page:
+    def land(self, person: Person, page: Page) -> Page:
         for _ in range(MAX_REDIRECTS):
             target = page.response.next_request
             if target is None or target.url.netloc != page.response.url.netloc:
@@ -147,7 +147,7 @@ class Council:
         if is_accepted(answer):
             self.accepted[route] += 1
             self.secrets.follow(step.number, route, sending.action, sending.values)
-        landed = self._land(person, answer)
+        landed = self.land(person, answer)
         if landed is not answer:
             self._check(person, landed)
             if landed.status > 400:  # a form may lead to its refusal

@@ -7,7 +7,7 @@ from sqlalchemy import select
 
 from hub.auth import accounts
 from hub.auth.audit import ActingUser
-from hub.auth.service import Door
+from hub.auth.service import MINUTE, Door
 from hub.meeting.people import Role
 from nghitruong.cli.demo import open_demonstration
 from office.kit.changes import change
@@ -15,9 +15,11 @@ from office.kit.notices.tables import mailbox
 from tests.office.roster.lists import import_list
 from tests.office.secretariat import Visitor
 from tests.simulation.people import People
-from tests.simulation.server import Clock, Server, local_settings, seed_secrets
+from tests.simulation.server import FIRST_DAY, Clock, Server, local_settings, seed_secrets
 
 STARTS = ("demo", "empty")
+FULL_DEMO = "full-demo"  # whose jobs have also made its documents and published its session
+DEMO_JOBS_TAKE = 10 * MINUTE
 STAFF = {"admin": Role.ADMINISTRATOR, "lan": Role.CLERK, "minh": Role.CLERK}
 ROSTER = """DANH SÁCH ĐẠI BIỂU HĐND TỈNH MẪU BÌNH KHÓA X, NHIỆM KỲ 2026-2031;;;;
 STT;Họ và tên;Chức vụ;Tổ đại biểu;Email;Ngày sinh
@@ -38,13 +40,18 @@ def install(start: str, data: Path) -> None:
     seed_secrets(start)
     clock = Clock()
     data.mkdir()
-    if start == "demo":
+    if start == FULL_DEMO:
+        clock.now -= DEMO_JOBS_TAKE
+    if start != "empty":
         open_demonstration(local_settings(data)).close()
     with closing(Server(data, clock)) as server:
         if start == "empty":
             _add_people(server)
         _add_mailboxes(server)
         server.settle()
+        while clock.now < FIRST_DAY:
+            clock.now += MINUTE // 12
+            server.settle()
 
 
 def _add_people(server: Server) -> None:

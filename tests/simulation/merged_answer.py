@@ -10,13 +10,12 @@ from hub.auth.audit import ActingUser
 from office.kit.changes import change
 from office.petitions import store
 from office.petitions.likeness import lineage
-from tests.form_walk import Page
-from tests.simulation import offers
 from tests.simulation.checks import audit
 from tests.simulation.council import Council
 from tests.simulation.marks import name_mark, text_mark
 from tests.simulation.people import CITIZEN
-from tests.simulation.steps import Sending, Step
+from tests.simulation.script import choose_offer, fill_in
+from tests.simulation.steps import Step
 from tests.simulation.values import Typist
 from tests.simulation.year import Year
 
@@ -27,31 +26,19 @@ class Script:
     def __init__(self, council: Council) -> None:
         self.council, self.year, self.number = council, Year(council, 0), 0
 
-    def send(self, person: str, path: str, button: tuple[str, str] = ("", ""), **typed) -> None:
+    def send(self, person: str, path: str, press: str = "", **typed) -> None:
         """Send the page's form that has these fields, ticking what it asks to confirm."""
         council, self.number = self.council, self.number + 1
         page = council.open(council.people.present[person], path)
-        offer = _offer(page, button, set(typed))
+        offer = choose_offer(page, rf"^{path.partition('?')[0]}\S* {press} ", set(typed))
         typist = Typist(random.Random(0), self.number, council.clock.today, [], Counter(), 0)
-        values = typist.keep(offer.form) | {name: [value] for name, value in typed.items()}
+        sending = fill_in(offer, typist, typed)
         if ticks := page.tree.xpath("//input[@type='checkbox'][@name='confirmed']/@value"):
-            values["confirmed"] = ticks
-        sending = Sending(action=offer.action, button=button, label=offer.label, values=values)
+            sending.values["confirmed"] = ticks
         step = Step(number=self.number, kind="form", now=council.clock.now + 1, person=person)
         step.page, step.sendings, accepted = path, [sending], council.accepted.total()
         self.year.take(step)
         assert council.accepted.total() > accepted, (path, list(council.faults.values()))
-
-
-def _offer(page: Page, button: tuple[str, str], fields: set[str]) -> offers.Offer:
-    return next(
-        offer
-        for offer in offers.offers_on(page)
-        if offer.form
-        and offer.button == button
-        and offer.action.startswith(page.path.partition("?")[0])
-        and fields <= {control.get("name") for control in offer.form.controls}
-    )
 
 
 def play(council: Council) -> None:
@@ -69,8 +56,8 @@ def play(council: Council) -> None:
     code, step = next(iter(council.secrets.receipts.items()))
     answer = {"text": f"Đã đến nhà ông Lê {name_mark(step).title()}.", "claim": "explained"}
     answer["day"] = format(today, "%d/%m/%Y")
-    script.send(CLERK, "/office/petitions/1/answer", ("act", "draft"), **answer)
-    script.send(CLERK, "/office/petitions/1/answer", ("act", "send"))
+    script.send(CLERK, "/office/petitions/1/answer", "act=draft", **answer)
+    script.send(CLERK, "/office/petitions/1/answer", "act=send")
     script.send(CLERK, "/office/petitions/1/evaluate", result="explained")
     audit(council, verifies=False)
     script.send(CLERK, "/office/erasure", code=code)

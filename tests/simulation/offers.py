@@ -1,15 +1,18 @@
 """What a page offers to send: each button of each form, and each place that takes uploads."""
 
 import re
+from collections.abc import Mapping
 from dataclasses import dataclass
 from urllib.parse import urlsplit
 
 from lxml.html import HtmlElement
 
-from tests.form_walk import Form, Page
+from tests.form_walk import Form, Page, Values
 from tests.simulation.files import content_of
 from tests.simulation.people import Person
 from tests.simulation.steps import Sending
+
+type Files = Mapping[str, tuple[str, bytes]]  # a name and the content, by field
 
 UPLOAD = ("upload", "")
 DOWNLOADS = {"xlsx": "template", "docx": "docx|word|template", "json": "json|plan"}
@@ -56,19 +59,29 @@ def send(person: Person, page: Page, offer: Offer, sending: Sending) -> Page:
         field: (name, content_of(name, offer.action, _offered_file(person, page, name)))
         for field, name in sending.files.items()
     }
+    return post(person, offer, sending, files)
+
+
+def post(person: Person, offer: Offer, sending: Sending, files: Files) -> Page:
     if offer.form is None:
         return _upload(person, offer, *files["file"])
+    values = values_of(offer, sending)
+    shown = offer.form.values()
+    changed = [name for name, typed in sending.values.items() if typed != shown.get(name)]
+    data = offer.form.described(values, changed)
+    return Page(person.browser.post(offer.action, data=data, files=files or None))
+
+
+def values_of(offer: Offer, sending: Sending) -> Values:
+    """Return the hidden fields, the typed ones and the pressed button."""
     values = {}
-    for one in offer.form.controls:
+    for one in offer.form.controls if offer.form else ():
         if one.get("name") and one.get("type") == "hidden":
             values.setdefault(one.get("name"), []).append(one.get("value", ""))
     pressed = {offer.button[0]: [offer.button[1]]} if offer.button[0] else {}
     for name, typed in (*sending.values.items(), *pressed.items()):
         values.setdefault(name, []).extend(typed)
-    shown = offer.form.values()
-    changed = [name for name, typed in sending.values.items() if typed != shown.get(name)]
-    data = offer.form.described(values, changed)
-    return Page(person.browser.post(offer.action, data=data, files=files or None))
+    return values
 
 
 def _upload(person: Person, offer: Offer, name: str, content: bytes) -> Page:

@@ -7,6 +7,7 @@ import os
 import shutil
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from time import monotonic
@@ -62,7 +63,11 @@ class Runs:
 
     def play_script(self, start: str, script: Callable[[Council], None]) -> list[Fault]:
         """Return the faults that a script's own steps lead to."""
-        return _in_child(_play_script, self._installed(start), script)
+        return self.call(start, partial(_play_script, script))
+
+    def call[T](self, start: str, function: Callable[[Council], T]) -> T:
+        """Return what a function makes of a council of its own."""
+        return _in_child(_call, self._installed(start), function)
 
     def _installed(self, start: str) -> Path:
         data = self._folder / start
@@ -126,10 +131,14 @@ def _play(installed: Path, seed: int, options: Options) -> Outcome:
         return Outcome(len(steps), reported, set(+council.accepted))
 
 
-def _play_script(installed: Path, script: Callable[[Council], None]) -> list[Fault]:
+def _call[T](installed: Path, function: Callable[[Council], T]) -> T:
     with _council(installed) as council:
-        script(council)
-        return list(council.faults.values())
+        return function(council)
+
+
+def _play_script(script: Callable[[Council], None], council: Council) -> list[Fault]:
+    script(council)
+    return list(council.faults.values())
 
 
 def _last_line(fault: Fault) -> str:

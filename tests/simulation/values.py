@@ -53,6 +53,12 @@ class Typist:
             values[name] = [*self._tick(ticks), *map(self._enter, fields)]
         return values
 
+    def complete(self, form: Form) -> Values:
+        """Return the same controls' present values, with the empty required ones filled in."""
+        filled, kept = self.fill(form), self.keep(form)
+        required = {_name(one) for one in _visible(form) if _is_required(one)}
+        return kept | {name: filled[name] for name in required if not any(kept[name])}
+
     def keep(self, form: Form) -> Values:
         """Return the values that the same controls have now."""
         shown = form.values()
