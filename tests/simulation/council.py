@@ -18,6 +18,7 @@ from tests.startup import error_log
 
 MAX_REDIRECTS = 5
 SIGN_IN = re.compile(r"/(sign-in|pair)")
+REFUSAL = re.compile(r"(refus|error)(?!\w*=0?(&|$))")  # in an address, unless it counts none
 RECEIPT_CODE = "//*[@id='receipt-code'] | //p[@class='code']"
 OLD_NOTICE, NOTICE_CLOSED = re.compile(r"/office/notices/\d+"), "/office/notices?closed"
 MODULE_OFF = "thuộc một phân hệ đang tắt"  # its notices are hidden until it is on again
@@ -198,7 +199,7 @@ def opens(page: Page) -> bool:
 
 def is_accepted(answer: Page) -> bool:
     location = answer.response.headers.get("location", "")
-    is_refused = SIGN_IN.match(location) or re.search("refus|error", location)
+    is_refused = SIGN_IN.match(location) or REFUSAL.search(location)
     return answer.status < 400 and not is_refused and not has_errors(answer)
 
 

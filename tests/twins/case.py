@@ -19,7 +19,7 @@ from tests.simulation.marks import text_mark
 from tests.simulation.meetings import Sitting
 from tests.simulation.people import DEPARTMENT, STAFF
 from tests.simulation.routes import PORTAL
-from tests.simulation.script import Typed, choose_offer, fill_in
+from tests.simulation.script import Typed, choose_offer, fill_in, name_of
 from tests.simulation.server import seed_secrets
 from tests.simulation.steps import Step
 from tests.simulation.values import Typist
@@ -28,6 +28,7 @@ from tests.simulation.values import Typist
 ADMIN, CLERK, CHAIR, SECRETARY, TECHNICIAN = "QT01", "VP01", "HG001", "HG006", "KT01"
 HEAD, DELEGATE, DEPUTY, OFFICIAL, GUEST = "HG010", "HG002", "HG085", "syt.khoi", "KM01"
 SESSION = 1  # which is sitting
+OUTCOME = re.compile(r"[?&](act|did|done|saved|said|undo|undone)\b")  # says what a form has done
 COMPLAINTS = "//*[@role='alert' or @aria-invalid='true' or contains(@class, 'error')]"
 
 
@@ -88,7 +89,7 @@ class Case:
     def open(self, person: str, path: str) -> Page:
         """Open a page. It will be compared, with the pages that it links to."""
         page = self.council.open(self.council.people.present[person], path)
-        self.visited.append((person, page.path))
+        self._visit(person, page)
         return page
 
     def link(self, person: str, where: str | Page, pattern: str) -> str:
@@ -98,6 +99,12 @@ class Case:
         found = [path for path, label in links.items() if re.search(pattern, f"{path} {label}")]
         assert found, f"{page.path} has no link “{pattern}” among {[*page.links('//main//a')]}"
         return found[0]
+
+    def is_offered(self, person: str, path: str, press: str) -> bool:
+        """Return whether a page has a button, as when only one council has news to publish."""
+        return any(
+            re.search(press, name_of(it)) for it in offers.offers_on(self.open(person, path))
+        )
 
     def send(
         self,
@@ -130,7 +137,7 @@ class Case:
         said = (f"{name}={value}" for name, chosen in values for value in chosen)
         self.sent.append(" ".join([route, offer.action, *said]))
         if landed is not answer:
-            self.visited.append((person, landed.path))
+            self._visit(person, landed)
         self.visited += [(DEPARTMENT, link) for link in re.findall(SHARED_LINK, landed.text)]
         self.settle()
         return landed
@@ -172,6 +179,10 @@ class Case:
     def settle(self) -> None:
         self.council.server.settle()
         self.council.people.refresh()
+
+    def _visit(self, person: str, page: Page) -> None:
+        path = page.path.partition("?")[0] if OUTCOME.search(page.path) else page.path
+        self.visited.append((person, path))
 
     def _next_step(self) -> random.Random:
         """Move the clock, and give this step the same random values in both councils."""

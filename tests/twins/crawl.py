@@ -41,7 +41,7 @@ ROWS_OF_A_KIND = {CITIZEN: 12}  # the others open one, besides those that a case
 SKIPPED = re.compile(
     r"[?&](?!(view|version|session|item|workspace)=)|[?].*&.*&"
     r"|/(export|import|template|docx|xlsx|support|join|broadcast|map)\b|/data/.*\.(zip|rdf|ttl)"
-    r"|^/office/(admin/health|devices|notices/\d|jobs/\d)|^/my/notices/\d|^/office.*/(pdf|file)$"
+    r"|^/office/(admin/health|devices|notices/\d|jobs/\d)|^/my/notices/\d|^/feeds/search|^/office.*/(pdf|file)$"
 )
 NEW_ROW = re.compile(r"(?<!\d)[1-9]0\d{3}(?!\d)")  # see `number_rows_from`
 SCREENS = ViewerKind.HALL, ViewerKind.CLERK, ViewerKind.FLOOR, ViewerKind.PUBLIC

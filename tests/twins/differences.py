@@ -3,6 +3,7 @@
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator
+from os.path import commonprefix
 from typing import NamedTuple
 
 from tests.form_walk import kind_of
@@ -73,7 +74,10 @@ def _describe(unexplained: list[Difference], cases: list[type[Case]]) -> list[st
     """Return each line once, with a few of its pages and all its readers."""
     places, described = defaultdict(list), []
     for place, sign, line in unexplained:
-        places[sign, line].append(place)
+        others = (it.line for it in unexplained if it.place == place and it.sign != sign)
+        same = max((len(commonprefix([line, other])) for other in others), default=0)
+        is_long = same > SHOWN_CHARACTERS // 2
+        places[sign, f"{line[:40]} … {line[same - 40 :]}" if is_long else line].append(place)
     for (sign, line), seen in places.items():
         names = {kind_of(place.name.replace(":", " ", 1)): place.name for place in seen}
         readers = dict.fromkeys(place.reader for place in seen)

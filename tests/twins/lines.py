@@ -14,13 +14,17 @@ STATUS, HISTORY = "answers ", "history: "
 INLINE = {"a", "abbr", "b", "bdi", "br", "code", "del", "em", "i", "input", "ins", "mark", "small"}
 INLINE |= {"span", "strong", "sub", "sup", "svg", "time", "u", "wbr"}
 UNSEEN = {"script", "style", "svg", "template"}
-PORT = re.compile(r"(?<=127\.0\.0\.1|localhost):\d+")  # each council has its own
+# Each council has its own ports, and numbers its notices as they come.
+ACCIDENTAL = re.compile(r"(?<=127\.0\.0\.1|localhost):\d+|(?<=/notices/)\d+")
 TEXT = re.compile("text/|xml|turtle")
 
 
 def lines_of(page: Page) -> list[str]:
     """Return the status, and then what the page or file says."""
-    return [PORT.sub("", line) for line in _lines(page)]
+    status, *lines = (ACCIDENTAL.sub("", line) for line in _lines(page))
+    if page.text and (asked := re.search(r"search\?q=(\w+)$", page.path)):  # without its filters
+        lines = [line for line in lines if asked[1] in re.sub("<.*?>", "", line).lower()]
+    return [status, *lines]
 
 
 def _lines(page: Page) -> list[str]:
@@ -45,12 +49,12 @@ def _lines(page: Page) -> list[str]:
 def json_lines(value, path: str = "") -> Iterator[str]:
     """Yield a line for each object with its plain values, so that one new row is one new line."""
     if isinstance(value, dict):
-        nested = {key: it for key, it in value.items() if isinstance(it, dict | list)}
-        if plain := [f"{key}={it}" for key, it in value.items() if key not in nested]:
+        nested = {key: it for key, it in value.items() if isinstance(it, dict | list | tuple)}
+        if plain := [f"{key}={it}" for key, it in value.items() if key not in (*nested, "token")]:
             yield f"{path}: {', '.join(plain)}"
         for key, inner in nested.items():
             yield from json_lines(inner, f"{path}.{key}")
-    elif isinstance(value, list):
+    elif isinstance(value, list | tuple):
         for inner in value:
             yield from json_lines(inner, path)
     else:
