@@ -102,9 +102,8 @@ class Case:
 
     def is_offered(self, person: str, path: str, press: str) -> bool:
         """Return whether a page has a button, as when only one council has news to publish."""
-        return any(
-            re.search(press, name_of(it)) for it in offers.offers_on(self.open(person, path))
-        )
+        offered = offers.offers_on(self.open(person, path))
+        return any(re.search(press, name_of(offer)) for offer in offered)
 
     def send(
         self,

@@ -3,7 +3,7 @@
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator
-from os.path import commonprefix
+from itertools import takewhile
 from typing import NamedTuple
 
 from tests.form_walk import kind_of
@@ -70,12 +70,16 @@ def _fits(stays: Stays, difference: Difference, case: type[Case]) -> bool:
     )
 
 
+def _same_start(line: str, other: str) -> int:
+    return len(list(takewhile(lambda pair: pair[0] == pair[1], zip(line, other, strict=False))))
+
+
 def _describe(unexplained: list[Difference], cases: list[type[Case]]) -> list[str]:
     """Return each line once, with a few of its pages and all its readers."""
     places, described = defaultdict(list), []
     for place, sign, line in unexplained:
         others = (it.line for it in unexplained if it.place == place and it.sign != sign)
-        same = max((len(commonprefix([line, other])) for other in others), default=0)
+        same = max((_same_start(line, other) for other in others), default=0)
         is_long = same > SHOWN_CHARACTERS // 2
         places[sign, f"{line[:40]} … {line[same - 40 :]}" if is_long else line].append(place)
     for (sign, line), seen in places.items():
