@@ -18,6 +18,7 @@ from tests.startup import error_log
 
 MAX_REDIRECTS = 5
 SIGN_IN = re.compile(r"/(sign-in|pair)")
+REFUSAL = re.compile(r"(refus|error)(?!\w*=0?(&|$))")  # in an address, unless it counts none
 RECEIPT_CODE = "//*[@id='receipt-code'] | //p[@class='code']"
 OLD_NOTICE, NOTICE_CLOSED = re.compile(r"/office/notices/\d+"), "/office/notices?closed"
 MODULE_OFF = "thuộc một phân hệ đang tắt"  # its notices are hidden until it is on again
@@ -61,15 +62,15 @@ class Council:
     def open(self, person: Person, path: str) -> Page:
         """Open a page, with its redirects. It may be refused, but must not fail or leak."""
         self.people.keep_signed_in(person)
-        page = self._land(person, Page(person.browser.get(path)))
+        page = self.land(person, Page(person.browser.get(path)))
         if person.doors and SIGN_IN.match(page.path):  # somebody has signed the device out
             person.signed_in_at = 0
             self.people.keep_signed_in(person)
-            page = self._land(person, Page(person.browser.get(path)))
+            page = self.land(person, Page(person.browser.get(path)))
         self._check(person, page, page=path)
         return page
 
-    def _land(self, person: Person, page: Page) -> Page:
+    def land(self, person: Person, page: Page) -> Page:
         for _ in range(MAX_REDIRECTS):
             target = page.response.next_request
             if target is None or target.url.netloc != page.response.url.netloc:
@@ -147,7 +148,7 @@ class Council:
         if is_accepted(answer):
             self.accepted[route] += 1
             self.secrets.follow(step.number, route, sending.action, sending.values)
-        landed = self._land(person, answer)
+        landed = self.land(person, answer)
         if landed is not answer:
             self._check(person, landed)
             if landed.status > 400:  # a form may lead to its refusal
@@ -198,7 +199,7 @@ def opens(page: Page) -> bool:
 
 def is_accepted(answer: Page) -> bool:
     location = answer.response.headers.get("location", "")
-    is_refused = SIGN_IN.match(location) or re.search("refus|error", location)
+    is_refused = SIGN_IN.match(location) or REFUSAL.search(location)
     return answer.status < 400 and not is_refused and not has_errors(answer)
 
 
