@@ -1,4 +1,4 @@
-"""Tells the office's database of annulled results and corrected promises, for the portal."""
+"""Tells the office's database of what a sitting takes back, for the portal and the ledger."""
 
 import asyncio
 import logging
@@ -10,6 +10,7 @@ from sqlalchemy import Engine
 from hub.meeting.base import Event
 from hub.meeting.personnel.sheet_results import SheetDeclared
 from hub.meeting.questioning.promises import PromiseReworded, PromiseWithdrawn
+from hub.meeting.questioning.questions import QuestionWithdrawn
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.effective_results import results_of
 from hub.meeting.votes.vote_results import ResultDeclared, VoteAnnulled
@@ -18,6 +19,7 @@ log = logging.getLogger(__name__)
 
 WAIT_SECONDS = 1.0  # a busy office holds up the chair's command for no longer
 RETRY_SECONDS = 5.0
+CORRECTIONS = VoteAnnulled, PromiseReworded, PromiseWithdrawn, QuestionWithdrawn
 
 
 class PortalNotes:
@@ -71,9 +73,11 @@ class PortalNotes:
         self._all_noted.set()
 
     def _note(self, number: int, meeting: Meeting) -> None:
-        from office.publishing.sessions.journal_notes import note  # a hub starts without the office
+        from office.ledger.sync import drop_withdrawn  # a hub starts without the office
+        from office.publishing.sessions.journal_notes import note
 
         note(self._office, number, meeting)
+        drop_withdrawn(self._office, number, meeting)
 
     def _catch_up(self) -> bool:
         from office.publishing.sessions.journal_notes import queue_catch_up
@@ -83,10 +87,8 @@ class PortalNotes:
 
 
 def _any_corrects(meeting: Meeting, events: Sequence[Event]) -> bool:
-    """Return whether an event annuls or replaces a result, or changes a promise."""
-    if any(
-        isinstance(event, VoteAnnulled | PromiseReworded | PromiseWithdrawn) for event in events
-    ):
+    """Return whether an event takes back or replaces a result, a promise or a question."""
+    if any(isinstance(event, CORRECTIONS) for event in events):
         return True
     declared = {event.vote for event in events if isinstance(event, ResultDeclared | SheetDeclared)}
     return bool(declared) and any(

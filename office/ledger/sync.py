@@ -15,6 +15,8 @@ from db.engine import write
 from hub.clock import localtime, machine_time
 from hub.errors import UserError
 from hub.meeting.base import SECOND
+from hub.meeting.questioning.promises import withdrawn_in_private
+from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.question_state import QuestionStage
 from hub.record.shapes import Export
 from hub.record.sketch import council_journals
@@ -23,7 +25,7 @@ from office.documents.access import secret_items_marker
 from office.kit.changes import Change, change
 from office.kit.database.live import read_live
 from office.kit.database.rows import Values
-from office.kit.jobs import Job, JobKind
+from office.kit.jobs import Job, JobKind, enqueue
 from office.ledger.suggestions import propose_links
 from office.ledger.tables import FROM_HEARING, promises, proposals, questions, watched
 from office.petitions.tables import petitions
@@ -196,6 +198,25 @@ def _forget(connection: Connection, session: int) -> None:
 def forget_session(tx: Change, session: int) -> None:
     """Drop a session's copy when an item becomes a state secret. The rest is copied again."""
     _forget(tx.connection, session)
+
+
+def drop_withdrawn(office: Engine, session: int, meeting: Meeting) -> None:
+    """Delete the copies of what a session has just withdrawn, and have the rest copied again."""
+    said = meeting.questioning
+    gone = [id for id, question in said.questions.items() if question.withdrawn]
+    gone += [
+        id
+        for id, promise in said.promises.items()
+        if promise.withdrawn and not withdrawn_in_private(meeting, promise)
+    ]
+    if not (gone or said.promises):
+        return
+    with change(office, HUB, machine_time()) as tx:
+        tx.touch(promises)
+        for table in (questions, promises):
+            copies = table.c.id.in_(f"{session}:{id}" for id in gone)
+            tx.connection.execute(table.delete().where(copies))
+        enqueue(tx.connection, FOLLOW)
 
 
 def _follow(job: Job) -> None:

@@ -83,6 +83,13 @@ corrected_promises = Table(
     Column("wording", Text, nullable=False),  # the fingerprint of its words; empty if withdrawn
 )
 
+withdrawn_questions = Table(
+    "edition_withdrawn_question",
+    office,
+    Column("session", Integer, primary_key=True, autoincrement=False),
+    Column("question", Text, primary_key=True),
+)
+
 # One row, which counts the changes that may affect what is public. The portal's caches ask it.
 change_count = Table(
     "edition_change_count",

@@ -78,6 +78,7 @@ ROWS = {
         "sent_at": NOW,
     },
     "edition_corrected_promise": {"promise": "1"},
+    "edition_withdrawn_question": {"question": "1"},
     "written_ballot": {"person": "HG001"},
     "written_question": {"person": "HG017", "stage": "submitted"},
 }

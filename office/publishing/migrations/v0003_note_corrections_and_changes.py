@@ -18,3 +18,9 @@ def upgrade() -> None:
         sa.Column("wording", sa.Text(), nullable=False),
         sa.PrimaryKeyConstraint("session", "promise", name=op.f("pk_edition_corrected_promise")),
     )
+    op.create_table(
+        "edition_withdrawn_question",
+        sa.Column("session", sa.Integer(), autoincrement=False, nullable=False),
+        sa.Column("question", sa.Text(), nullable=False),
+        sa.PrimaryKeyConstraint("session", "question", name=op.f("pk_edition_withdrawn_question")),
+    )

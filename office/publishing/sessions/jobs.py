@@ -165,8 +165,13 @@ def _minutes(connection: Connection, account: Account, session: Session) -> Minu
     if account.secret or any(sitting.closed for sitting in session.sittings):
         return None
     minutes = minutes_of(connection, account, "vi")
-    lines = tuple(line.text for line in lines_of(minutes.valid) if line.text)
-    return Minutes(lines, signed=bool(minutes.course.issued))
+    lines = [line for line in lines_of(minutes.valid) if line.text]
+    keys = (line.key.partition(":") for line in lines)
+    return Minutes(
+        tuple(line.text for line in lines),
+        signed=bool(minutes.course.issued),
+        questions=tuple(id for kind, _, id in keys if kind == "question"),
+    )
 
 
 def _document(paper: OfferedVersion, earlier: list[VersionDetails]) -> PublishedDocument:

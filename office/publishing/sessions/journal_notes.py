@@ -1,7 +1,7 @@
 """Copies into the office's database what a session's journal has corrected or taken back.
 
-The portal reads no journal. So the hub notes annulled and replaced results, and reworded and
-withdrawn promises, as soon as it has recorded them.
+The portal reads no journal. So the hub notes annulled and replaced results, reworded and withdrawn
+promises, and withdrawn questions, as soon as it has recorded them.
 """
 
 from contextlib import suppress
@@ -22,19 +22,25 @@ from office.kit.fingerprints import fingerprint_of
 from office.kit.jobs import Job, JobKind, enqueue
 from office.publishing.editions import State, count_change
 from office.publishing.sessions.shapes import SESSIONS
-from office.publishing.tables import annulled_votes, corrected_promises, editions
+from office.publishing.tables import (
+    annulled_votes,
+    corrected_promises,
+    editions,
+    withdrawn_questions,
+)
 
 WITHDRAWN = ""  # in place of a promise's wording
 _PUBLISHED = select(editions.c.key).filter_by(kind=SESSIONS, state=State.PUBLISHED).distinct()
 _CORRECTING = (
     *("ResultDeclared", "SheetDeclared", "VoteAnnulled"),
-    *("PromiseReworded", "PromiseWithdrawn"),
+    *("PromiseReworded", "PromiseWithdrawn", "QuestionWithdrawn"),
 )
 
 
 class _Notes(NamedTuple):
     votes: set[str]
     promises: dict[str, str]
+    questions: set[str]
 
 
 def annulled_results(connection: Connection) -> dict[int, set[str]]:
@@ -49,6 +55,11 @@ def promise_wordings(connection: Connection) -> dict[tuple[int, str], str]:
     """Return by session and id the fingerprint of each reworded promise, or `WITHDRAWN`."""
     rows = connection.execute(select(corrected_promises))
     return {(row.session, row.promise): row.wording for row in rows}
+
+
+def questions_taken_back(connection: Connection) -> set[tuple[int, str]]:
+    """Return the session and id of each question that its asker has withdrawn."""
+    return {(row.session, row.question) for row in connection.execute(select(withdrawn_questions))}
 
 
 def overturned(meeting: Meeting) -> set[str]:
@@ -81,9 +92,14 @@ def _corrected_promises(meeting: Meeting) -> dict[str, str]:
     return result
 
 
+def _notes_of(meeting: Meeting) -> _Notes:
+    questions = {id for id, each in meeting.questioning.questions.items() if each.withdrawn}
+    return _Notes(overturned(meeting), _corrected_promises(meeting), questions)
+
+
 def note(office: Engine, session: int, meeting: Meeting) -> None:
     """Store a session's corrections. It takes the write lock only if they have changed."""
-    notes = _Notes(overturned(meeting), _corrected_promises(meeting))
+    notes = _notes_of(meeting)
     with office.connect() as connection:
         if _stored(connection, session) == notes:
             return
@@ -92,20 +108,24 @@ def note(office: Engine, session: int, meeting: Meeting) -> None:
 
 
 def _stored(connection: Connection, session: int) -> _Notes:
-    votes = connection.scalars(select(annulled_votes.c.vote).filter_by(session=session))
+    votes = set(connection.scalars(select(annulled_votes.c.vote).filter_by(session=session)))
     promises = select(*corrected_promises.c["promise", "wording"]).filter_by(session=session)
-    return _Notes(set(votes), {row.promise: row.wording for row in connection.execute(promises)})
+    wordings = {row.promise: row.wording for row in connection.execute(promises)}
+    questions = select(withdrawn_questions.c.question).filter_by(session=session)
+    return _Notes(votes, wordings, set(connection.scalars(questions)))
 
 
 def _store(connection: Connection, session: int, notes: _Notes) -> None:
     """Replace a session's notes. A result stands again when its replacement is annulled."""
-    for table in (annulled_votes, corrected_promises):
+    for table in (annulled_votes, corrected_promises, withdrawn_questions):
         connection.execute(table.delete().filter_by(session=session))
     for vote in sorted(notes.votes):
         connection.execute(annulled_votes.insert().values(session=session, vote=vote))
     for promise, wording in notes.promises.items():
         row = {"session": session, "promise": promise, "wording": wording}
         connection.execute(corrected_promises.insert(), row)
+    for question in sorted(notes.questions):
+        connection.execute(withdrawn_questions.insert().values(session=session, question=question))
     count_change(connection)
 
 
@@ -134,7 +154,7 @@ def _note_from_journal(job: Job, session: int) -> bool:
         return True
     with read_live(job.settings) as journals:
         replayed, _ = replay_rows(session, EMPTY_CHECKPOINT, journal.read(journals, session, 0))
-    notes = _Notes(overturned(replayed.meeting), _corrected_promises(replayed.meeting))
+    notes = _notes_of(replayed.meeting)
     with write(job.office) as connection:
         if _last_correcting(job.settings, session) != last:  # the hub's note may be newer
             return False

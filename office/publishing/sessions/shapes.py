@@ -257,6 +257,7 @@ class Minutes(Struct, frozen=True):
 
     lines: tuple[str, ...]
     signed: bool
+    questions: tuple[str, ...] = ()  # the ids of those that it quotes
 
 
 class Session(Struct, frozen=True, kw_only=True, dict=True):
@@ -288,7 +289,7 @@ class Session(Struct, frozen=True, kw_only=True, dict=True):
     version: int = 0  # this and the rest are set on reading
     published: datetime | None = None
     annulled: tuple[str, ...] = ()  # the ids of votes that it held, and that count no longer
-    outdated: bool = False  # a result was annulled or replaced after it was made
+    outdated: bool = False  # a result, or something in its minutes, was taken back since
     abridged: bool = False  # a later version has taken something off
     # Not among `documents`: their barred copy or their right scan is not public yet.
     awaited: tuple[PublishedDocument, ...] = ()

@@ -14,7 +14,12 @@ from office.publishing import papers
 from office.publishing.editions import Edition
 from office.publishing.papers import Correction, FiledPaper
 from office.publishing.reading import Reading
-from office.publishing.sessions.journal_notes import WITHDRAWN, annulled_results, promise_wordings
+from office.publishing.sessions.journal_notes import (
+    WITHDRAWN,
+    annulled_results,
+    promise_wordings,
+    questions_taken_back,
+)
 from office.publishing.sessions.parted import key_changes, with_key_changes
 from office.publishing.sessions.removals import without_overturned
 from office.publishing.sessions.shapes import PublishedDocument, Session
@@ -25,10 +30,13 @@ def check(reading: Reading, stored: Sequence[Edition[Session]]) -> Iterator[Sess
     connection = reading.connection
     results, wordings = annulled_results(connection), promise_wordings(connection)
     dossiers = _Dossiers(connection, [edition.content.id for edition in stored])
-    changes = key_changes(connection)
+    changes, withdrawn = key_changes(connection), questions_taken_back(connection)
     for edition in stored:
         session = without_overturned(edition.content, results.get(edition.content.id, ()))
         session = _with_present_promises(dossiers.applied_to(session), wordings)
+        quoted = session.minutes.questions if session.minutes else ()
+        if any((session.id, question) in withdrawn for question in quoted):
+            session = _without_draft_minutes(session)
         session = with_key_changes(session, edition.day, changes)
         yield replace(session, version=edition.version, published=localtime(edition.shows_at))
 
@@ -43,7 +51,14 @@ def _with_present_promises(session: Session, wordings: dict[tuple[int, str], str
             promises.append(replace(promise, reworded=UNSET if is_same else True))
     if not wordings or tuple(promises) == session.promises:
         return session
-    return replace(session, promises=tuple(promises))
+    return _without_draft_minutes(replace(session, promises=tuple(promises)))
+
+
+def _without_draft_minutes(session: Session) -> Session:
+    """Hide minutes that quote what was taken back. Signed ones never change."""
+    if session.minutes is None or session.minutes.signed:
+        return session
+    return replace(session, minutes=None, outdated=True)
 
 
 class _Dossiers:

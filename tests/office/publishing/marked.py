@@ -18,6 +18,7 @@ MARKED = {
     "level place modules_off responsible data_protection",
     "edition_annulled_vote": "vote",
     "edition_corrected_promise": "wording",
+    "edition_withdrawn_question": "question",
     "document_paper_item": "item",
     "resolution": "item",
     "resolution_text": "title notation",

@@ -18,9 +18,10 @@ from hub.meeting.speaking.undo import Undo
 from hub.meeting.state.election_state import Post
 from hub.meeting.votes.amendments import ProposeAmendment, WithdrawAmendment
 from hub.meeting.votes.series import DropSeries, Part, PrepareSeries, PutBack, TakeOut
-from tests.twins.case import CHAIR, DELEGATE, Case
-from tests.twins.chores import publish_session
+from tests.twins.case import CHAIR, DELEGATE, Case, Stays
+from tests.twins.chores import PUBLISHING, publish_session
 
+ON_RECORD = "it was said in the sitting, and stays on record as withdrawn"
 NO_TWINS = {
     **dict.fromkeys(
         (
@@ -38,6 +39,10 @@ NO_TWINS = {
 
 class WithdrawnRequest(Case):
     takes_back = ("WithdrawRequest",)
+    stays = (
+        Stays("the journal is longer", "/office/sessions/1/", r"\d+ sự kiện|Mã đối chiếu"),
+        Stays("the journal is longer", PUBLISHING, "có diễn biến mới"),
+    )
 
     def do(self):
         self.request = self.create(AskToSpeak(), DELEGATE)
@@ -73,6 +78,10 @@ class ClosedMicrophone(Case):
 
 class UndoneFloor(Case):
     takes_back, at_once = ("Undo",), True
+    stays = (
+        Stays("the speaker's clock stood meanwhile", "screen:1/floor", "^.speech: id=968"),
+        Stays("the act before can no longer be undone", "screen:1/desk", r"^.undo|HG022: used=0,"),
+    )
 
     def do(self):
         self.command(GiveFloor(request=self.meeting().rooms["hall"].queue[0]))
@@ -107,6 +116,7 @@ class RemovedNote(Case):
 
 class WithdrawnAgendaChange(Case):
     takes_back = ("WithdrawAgendaChange",)
+    stays = (Stays(ON_RECORD, "screen:1/versions", "MARK.*outcome=withdrawn|proposals_order"),)
 
     def do(self):
         retitled = ChangeItem(item="i50", title=self.words)
@@ -118,6 +128,10 @@ class WithdrawnAgendaChange(Case):
 
 class WithdrawnAmendment(Case):
     takes_back = ("WithdrawAmendment",)
+    stays = (
+        Stays(ON_RECORD, "screen:1/proceedings", "MARK.*outcome=withdrawn|amendments_order"),
+        Stays(ON_RECORD, "/office/sessions/1/minutes", "MARK.*đã được rút"),
+    )
 
     def do(self):
         self.amendment = self.create(ProposeAmendment(item="i42", text=self.words), DELEGATE)
@@ -152,6 +166,7 @@ class DraftPutBack(Case):
 
 class WithdrawnCandidate(Case):
     takes_back = ("WithdrawCandidate",)
+    stays = (Stays(ON_RECORD, "screen:1/elections", r"withdrawn=.*MARK|\.order: "),)
 
     def prepare(self):
         post = Post(id="member", name="Ủy viên UBND tỉnh")
@@ -188,6 +203,11 @@ class DroppedIssueGroup(Case):
 
 class WithdrawnQuestion(Case):
     takes_back = ("WithdrawQuestion",)
+    stays = (
+        Stays(ON_RECORD, "/my$|/office/sessions/1/questioning", "MARK.*Đã rút|^(9|10)$"),
+        Stays(ON_RECORD, "screen:1/questions", "MARK.*stage=withdrawn|^.order: "),
+        Stays("minutes that quoted it wait for a new edition", "portal:", "minutes|Biên bản"),
+    )
 
     def do(self):
         question = AskInWriting(to="KM01", topic=self.words, text=self.words)
@@ -199,6 +219,7 @@ class WithdrawnQuestion(Case):
 
 class WithdrawnPromise(Case):
     takes_back = ("WithdrawPromise",)
+    stays = (Stays(ON_RECORD, "screen:1/questions", "withdrawn=.*MARK|promises_order"),)
 
     def do(self):
         answer = next(it.id for it in self.meeting().requests.values() if it.kind == "answer")
