@@ -108,7 +108,7 @@ def test_the_first_page_keeps_a_readers_choices_and_says_when_no_reports_are_tak
     assert "immutable" in styles.headers["cache-control"]
     assert "prefers-color-scheme: dark" in styles.text
     assert guest.open("/choose?language=en&back=//a.example").headers["location"] == "/"
-    assert guest.open("/choose?large=1&back=/a?b").headers["location"] == "/a?b"
+    assert guest.open("/choose?large=1&back=/news?b").headers["location"] == "/news?b"
     public.switch(takes_reports=False)
     guest.open("/")
     assert 'lang="en" class="lg"' in guest.page

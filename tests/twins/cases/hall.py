@@ -219,7 +219,11 @@ class WithdrawnQuestion(Case):
 
 class WithdrawnPromise(Case):
     takes_back = ("WithdrawPromise",)
-    stays = (Stays(ON_RECORD, "screen:1/questions", "withdrawn=.*MARK|promises_order"),)
+    stays = (
+        Stays(ON_RECORD, "screen:1/questions", "withdrawn=.*MARK|promises_order"),
+        Stays("new minutes need a review", "/office$", r"nay được sửa|^\d+ việc ,"),
+        Stays("new minutes need a review", "/office/.*publishing", "chưa công khai|Đang công khai"),
+    )
 
     def do(self):
         answer = next(it.id for it in self.meeting().requests.values() if it.kind == "answer")
