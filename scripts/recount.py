@@ -11,7 +11,7 @@ import sys
 from collections.abc import Iterator
 from pathlib import Path
 
-FIGURES = ("received", "due", "on_time", "unproven", "late", "extended", "overdue", "waiting")
+FIGURES = ("received", "due", "on_time", "unproven", "late", "extended", "missed", "waiting")
 
 
 def figures_of(case: dict[str, str], first: str, last: str) -> Iterator[str]:
@@ -23,7 +23,7 @@ def figures_of(case: dict[str, str], first: str, last: str) -> Iterator[str]:
         return
     if case["open"] == "1":
         late = (case["stopped_on"] or case["taken_on"]) > due
-        yield from ("due", "overdue") if late else ("waiting",)
+        yield from ("due", "missed") if late else ("waiting",)
     elif case["proven"] == "0":
         yield from ("due", "unproven")
     elif case["done_on"] <= due:

@@ -24,6 +24,7 @@ from office.petitions import store as petitions
 from office.registers.books import IN
 from office.registers.permissions import OVERSEE
 from office.tasks import store as tasks
+from office.tasks.rules import HANDED_IN
 
 LONGEST_TITLE = 200
 # The columns of `FeedbackLine` and `DocumentLine` beyond those of every `CaseLine`.
@@ -43,6 +44,7 @@ class CaseLine(Record, frozen=True):
     body: str
     received_on: date | None
     due: date | None
+    owed_by: date | None
     open: bool
     done_on: date | None
     proven: bool | None
@@ -52,7 +54,8 @@ class CaseLine(Record, frozen=True):
     commune: int | None
     rating: int | None
     category: str  # empty without a deadline
-    days_late: int
+    days_late: int  # after the first deadline
+    days_overdue: int
     step: str
 
 
@@ -121,6 +124,7 @@ def summarize_work(language: str, work: Work, line: CaseLine, *, titled: bool) -
             news, path = f"letters.state_{state}", f"{letters.PATH}/{id}"
         case Work.TASKS:
             title = title or text(language, "centre.private_task")
+            state = HANDED_IN if line.stopped_on else state
             news, path = f"tasks.status_{state}", f"{tasks.PATH}/{id}"
         case Work.INCOMING:
             title = title if titled else text(language, "centre.withheld")

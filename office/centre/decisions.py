@@ -92,7 +92,7 @@ def _waiting(figures: Figures, work: Work) -> Iterator[Decision]:
     """Yield a decision for each step in `DECIDED_BY` that open cases of one kind wait for."""
     today = figures.today
     shape, step = shape_of(work, today), step_of(work, today).label("step")
-    counted = figures.cases(work, None, Category.OPEN, step, func.count(), func.min(shape.due))
+    counted = figures.cases(work, None, Category.OPEN, step, func.count(), func.min(shape.owed_by))
     for name, count, due in figures.connection.execute(counted.group_by(step)).all():
         if (work, name) in DECIDED_BY and (name not in _ONLY_WHEN_DUE or due <= today + NEAR):
             waiting = counted.where(step_of(work, today) == name)

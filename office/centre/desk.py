@@ -2,7 +2,7 @@
 
 The command centre counts cases: items of any kind of work, such as petitions, letters or tasks.
 Every figure links to the list of the cases that it counts. An unproven case was closed without
-evidence. "Older" cases have been overdue since before the period.
+evidence. "Older" cases are overdue, and had their first deadline before the period.
 """
 
 from collections.abc import Iterator
@@ -57,6 +57,7 @@ class PeriodTable:
         compared = dict.fromkeys([others[against]] if against in others else others.values())
         self.totals = self.figures.totals(period)
         self.older = {work: self.figures.backlog(work, period) for work in self.totals}
+        self.overdue = sum(map(self._overdue, self.totals))
         self.earlier = {
             entry: {work: self.figures.share(work, entry) for work in self.totals}
             for entry in compared
@@ -101,18 +102,23 @@ class PeriodTable:
     def draft(self) -> str:
         """Return the proposed start of a report's comment, from the totals and older arrears."""
         count, language = sum_of(list(self.totals.values())), self.choice.language
-        older = sum(self.older.values())
-        numbers = count._asdict() | {"older": older}
+        overdue, older = self.overdue, sum(self.older.values())
+        numbers = count._asdict() | {"overdue": overdue, "older": older}
         figures = {name: format_number(language, number) for name, number in numbers.items()}
         when = capfirst(self.period.named(language))
         sentences = [self.say("centre.draft", period=when, **figures)] if count.due else []
-        if count.overdue or older:
-            key = "both" if count.overdue and older else "older" if older else "own"
+        if overdue or older:
+            key = "both" if overdue and older else "older" if older else "own"
             sentences.append(self.say(f"centre.draft_{key}", **figures))
         return " ".join(sentences)
 
+    def _overdue(self, work: Work) -> int:
+        """Return how many of the period's own cases are overdue."""
+        query = self.figures.cases(work, self.period, Category.OVERDUE, func.count())
+        return self.figures.connection.scalar(query) or 0
+
     def _older(self, work: Work) -> str:
-        """Return the URL of the cases that have been overdue since before the period."""
+        """Return the URL of the cases that are overdue and belong to earlier periods."""
         narrowed = {"scope": self.choice.scope, "before": self.period.days[0], "held": self.period}
         return links.list_link(work, None, Category.OVERDUE, **narrowed)
 
@@ -195,7 +201,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
     if not request.user.may(LEADERS):
         return
     with request.site.office.connect() as connection:
-        earliest = func.min(shape_of(Work.FEEDBACK, request.today).due)
+        earliest = func.min(shape_of(Work.FEEDBACK, request.today).owed_by)
         counted = Figures(connection, request.today).cases(
             Work.FEEDBACK, None, Category.OPEN, func.count(), earliest
         )

@@ -31,6 +31,7 @@ MOST = 60_000  # more than a province has in a year
 HEADS = (
     *("code", "title", "commune", "body", "received_on", "first_due", "stopped_on", "done_on"),
     *("open", "proven", "extended", "rating", "class", "days_late", "taken_on"),
+    *("owed_by", "days_overdue"),
 )
 Rows = list[list[Any]]
 
@@ -109,7 +110,7 @@ def _line(chosen: Selection, line: CaseLine, *, titled: bool, worded: bool) -> l
     category = (
         text(choice.language, f"centre.klass_{category}") if category and worded else category
     )
-    ends = line.rating, category, line.days_late, choice.today
+    ends = line.rating, category, line.days_late, choice.today, line.owed_by, line.days_overdue
     return [line.code, title, place, line.body, *days, *flags, *ends]
 
 

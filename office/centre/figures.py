@@ -11,7 +11,7 @@ from datetime import date
 from functools import lru_cache
 from typing import Any
 
-from sqlalchemy import ColumnElement, Connection, Select, false, func, literal_column, select
+from sqlalchemy import ColumnElement, Connection, Select, case, false, func, literal_column, select
 
 from office.centre.holders import body_on, counts_on
 from office.centre.periods import PROVINCE, Period, Scope
@@ -26,7 +26,7 @@ from office.kit.council.workspace import (
 def category_conditions(shape: Shape, today: date) -> dict[Category, ColumnElement[bool]]:
     """Return the SQL condition of each category, for cases with a deadline.
 
-    An extension changes no category.
+    An extension changes only whether a case is overdue.
     """
     passed = shape.due < func.coalesce(shape.stopped_on, today)
     done = ~shape.open & shape.proven
@@ -37,7 +37,8 @@ def category_conditions(shape: Shape, today: date) -> dict[Category, ColumnEleme
         Category.UNPROVEN: ~shape.open & ~shape.proven,
         Category.LATE: late,
         Category.EXTENDED: late & shape.extended,
-        Category.OVERDUE: shape.open & passed,
+        Category.MISSED: shape.open & passed,
+        Category.OVERDUE: shape.overdue,
         Category.WAITING: shape.open & ~passed,
         Category.OPEN: shape.open,
         Category.DONE: ~shape.open,
@@ -57,14 +58,26 @@ def _counts(work: Work, today: date) -> list[ColumnElement[int]]:
     return [func.count().filter(rule[Category(field)]) for field in Count._fields[1:]]
 
 
-def _body(work: Work, today: date, period: Period | None) -> ColumnElement[str]:
-    """Return the SQL for the body that held a case at the end of a past period, or holds it now."""
+def _body(
+    work: Work, today: date, period: Period | None, category: Category = Category.DUE
+) -> ColumnElement[str]:
+    """Return the SQL for the body that held a case at the end of a past period, or holds it now.
+
+    An answered letter is overdue if the Office is slow to pass the answer on. No body owes that.
+    """
     shape = shape_of(work, today)
-    return body_on(work, shape, period.days[1]) if period and period.is_over(today) else shape.body
+    body = body_on(work, shape, period.days[1]) if period and period.is_over(today) else shape.body
+    is_debt = work is Work.LETTERS and category is Category.OVERDUE
+    return case((shape.open, body), else_="") if is_debt else body
 
 
 def _select(
-    work: Work, today: date, scope: Scope, period: Period | None, *what: Any
+    work: Work,
+    today: date,
+    scope: Scope,
+    period: Period | None,
+    *what: Any,
+    category: Category = Category.DUE,
 ) -> Select[Any]:
     """Select from the cases of a scope, as they were held at the end of a period."""
     shape = shape_of(work, today)
@@ -75,7 +88,7 @@ def _select(
         query = query.where(counts_on(work, period.days[1]))
     if scope.commune:
         query = query.where(shape.commune == scope.commune)
-    return query.where(_body(work, today, period) == scope.body) if scope.body else query
+    return query.where(_body(work, today, period, category) == scope.body) if scope.body else query
 
 
 @cached_sql
@@ -135,19 +148,21 @@ class Figures:
         return {period: self.total(work, period) for period in map(end.moved, range(1 - months, 1))}
 
     def by_body(self, work: Work, period: Period) -> dict[str, Count]:
-        """Return the counts by body, the most overdue first. Cases without a body are under ""."""
+        """Return the counts by body, the most missed first. Cases without a body are under ""."""
         return self._ranked(work, period, "body")
 
     def by_commune(self, work: Work, period: Period) -> dict[int | None, Count]:
-        """Return the counts by commune, the most overdue first. Only `PLACED` work has communes."""
+        """Return the counts by commune, the most missed first. Only `PLACED` work has communes."""
         return self._ranked(work, period, "commune")
 
-    def body(self, work: Work, period: Period | None) -> ColumnElement[str]:
+    def body(
+        self, work: Work, period: Period | None, category: Category = Category.DUE
+    ) -> ColumnElement[str]:
         """Return who held a case at the end of a past period, or else who holds it now."""
-        return _body(work, self.today, period)
+        return _body(work, self.today, period, category)
 
     def backlog(self, work: Work, period: Period | None = None) -> int:
-        """Return how many are overdue whatever their period, or since before a period."""
+        """Return how many are overdue whatever their period, or of those before a period."""
         query = (
             self.earlier(work, period, func.count())
             if period
@@ -156,7 +171,7 @@ class Figures:
         return self.connection.scalar(query) or 0
 
     def earlier(self, work: Work, period: Period, *what: Any) -> Select[Any]:
-        """Select from the overdue cases whose deadline passed before a period."""
+        """Select from the overdue cases whose first deadline lies before a period."""
         query = self.cases(work, None, Category.OVERDUE, *what, held=period)
         return query.where(shape_of(work, self.today).due < period.days[0])
 
@@ -174,16 +189,19 @@ class Figures:
         now, or that held it at the end of `held`.
         """
         shape = shape_of(work, self.today)
-        query, day = _select(work, self.today, self.scope, period or held, *what), shape.received_on
+        query = _select(work, self.today, self.scope, period or held, *what, category=category)
+        day = shape.received_on
         if category is not Category.RECEIVED:
             query = query.where(_classes(work, self.today)[category])
             day = shape.done_on if category is Category.DONE else shape.due
-        return query.where(day.between(*period.days) if period else day.is_not(None))
+        if period:
+            return query.where(day.between(*period.days))
+        return query if category is Category.OVERDUE else query.where(day.is_not(None))
 
     def _ranked(self, work: Work, period: Period, by: str) -> dict[Any, Count]:
-        """Return the counts grouped `by` "body" or "commune", the most overdue first."""
+        """Return the counts grouped `by` "body" or "commune", the most missed first."""
         result = self._count(work, period, by).items()
-        ranked = sorted(result, key=lambda entry: (-entry[1].overdue, -entry[1].due, str(entry[0])))
+        ranked = sorted(result, key=lambda entry: (-entry[1].missed, -entry[1].due, str(entry[0])))
         return {key: count for (key,), count in ranked}
 
     def _count(self, work: Work, period: Period, by: str = "") -> dict[tuple[Any, ...], Count]:

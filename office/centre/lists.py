@@ -78,7 +78,10 @@ def about(chosen: Selection) -> Iterator[str]:
     """Yield the parts of a list's subtitle: out of how many, the period, and the filters."""
     choice, t = chosen.choice, partial(text, chosen.choice.language)
     when = chosen.period.named(choice.language) if chosen.period else t("centre.ever")
-    if chosen.category in (*CLASSES, Category.EXTENDED) or "word" in chosen.filters:
+    if (
+        chosen.category in (*CLASSES, Category.EXTENDED, Category.OVERDUE)
+        or "word" in chosen.filters
+    ):
         whole = format_number(choice.language, chosen.whole())
         noun = t(f"centre.noun_{chosen.work}", count=whole)
         key = "centre.out_of" if chosen.period else "centre.out_of_open"
@@ -89,7 +92,7 @@ def about(chosen: Selection) -> Iterator[str]:
     yield from (_label(chosen, *entry) for entry in chosen.filters.items())
     if chosen.held and chosen.held.is_over(choice.today):
         yield t("centre.held_on", day=format_value(chosen.held.days[1]))
-    if chosen.category is Category.OVERDUE and (longest := chosen.longest()):
+    if chosen.category in (Category.MISSED, Category.OVERDUE) and (longest := chosen.longest()):
         yield t("centre.longest", count=longest)
 
 
@@ -97,7 +100,7 @@ def _offered(chosen: Selection, count: int) -> dict[str, list[tuple[str, str]]]:
     """Return the values and labels that the filters for body, commune and step offer."""
     choice, rows = chosen.choice, list[Any]()
     for work in chosen.works:
-        body, commune = chosen.figures.body(work, chosen.held), shape_of(work, choice.today).commune
+        body, commune = chosen.body(work), shape_of(work, choice.today).commune
         some = chosen.unfiltered(work, body, commune, step_of(work, choice.today))
         rows += chosen.figures.connection.execute(
             some.limit(A_PAGE if count > SURVEYED else SURVEYED + 1)

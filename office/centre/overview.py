@@ -13,7 +13,7 @@ from sqlalchemy import func, literal_column
 
 from office.centre.figures import Figures
 from office.centre.periods import YEAR, Period
-from office.centre.rows import days_late
+from office.centre.rows import days_overdue
 from office.centre.rules import Category, Debt, Month, Work, rank_debts
 from office.centre.work_kinds import shape_of
 
@@ -35,8 +35,9 @@ def count_overview(figures: Figures) -> Overview:
     overdue, bodies, communes = Counter[Work](), list[Debt](), list[Debt]()
     for work in figures.works:
         shape = shape_of(work, figures.today)
-        groups = shape.body.label("holder"), shape.commune.label("located")
-        longest = func.max(days_late(shape, figures.today))
+        holder = figures.body(work, None, Category.OVERDUE)
+        groups = holder.label("holder"), shape.commune.label("located")
+        longest = func.max(days_overdue(shape, figures.today))
         query = figures.cases(work, None, Category.OVERDUE, *groups, func.count(), longest)
         query = query.group_by(literal_column("holder"), literal_column("located"))
         for body, commune, count, days in figures.connection.execute(query):

@@ -28,6 +28,11 @@ def days_late(shape: Shape, today: date) -> ColumnElement[int]:
     return case((end > shape.due, DayNumber(end) - DayNumber(shape.due)), else_=0)
 
 
+def days_overdue(shape: Shape, today: date) -> ColumnElement[int]:
+    """Return the SQL for how many days an overdue case is past its present deadline."""
+    return DayNumber(func.coalesce(shape.stopped_on, today)) - DayNumber(shape.owed_by)
+
+
 def rows_of(
     figures: Figures, work: Work, wanted: Sequence[int], held: Period | None = None
 ) -> list[CaseLine]:
@@ -53,11 +58,12 @@ def _columns(work: Work, today: date) -> Iterator[ColumnElement[Any]]:
     """Yield the columns of a `CaseLine`, except `body` and `work`."""
     shape = shape_of(work, today)
     rule = category_conditions(shape, today)
-    names = (name for name in shape._fields[2:] if name not in ("shared", "body"))
+    names = (name for name in shape._fields[2:] if name not in ("shared", "body", "overdue"))
     yield from (getattr(shape, name).label(name) for name in names)
     classes = ((shape.due.is_not(None) & rule[name], name.value) for name in CLASSES)
     yield case(*classes, (rule[Category.WAITING], Category.WAITING.value), else_="").label(
         "category"
     )
     yield from (days_late(shape, today).label("days_late"), step_of(work, today).label("step"))
+    yield case((shape.overdue, days_overdue(shape, today)), else_=0).label("days_overdue")
     yield from MORE.get(work, ())

@@ -2,7 +2,8 @@
 
 A case is one item of any kind of work, such as a petition, a letter or a task. A body is the
 authority that is responsible for a case. The four classes of a due case are on time, unproven
-(closed without evidence), late and overdue.
+(closed without evidence), late and missed (open after its first deadline). Whether a case is
+overdue is another question, which its own module answers by the deadline that runs now.
 """
 
 from collections.abc import Iterable
@@ -23,7 +24,7 @@ class Work(StrEnum):
 
 
 class Category(StrEnum):
-    """A category of cases. Each has a list, and all but the last two are figures of `Count`."""
+    """A category of cases. Each has a list, and all but the last three are figures of `Count`."""
 
     RECEIVED = auto()
     DUE = auto()
@@ -31,14 +32,15 @@ class Category(StrEnum):
     UNPROVEN = auto()
     LATE = auto()
     EXTENDED = auto()  # those of the late that were given more time
-    OVERDUE = auto()
+    MISSED = auto()  # open after its first deadline, even if it has a new one
     WAITING = auto()  # open and not yet due, or with its clock stopped: outside "due"
-    OPEN = auto()  # overdue or waiting
+    OPEN = auto()  # missed or waiting
+    OVERDUE = auto()  # as on Today and in the module's own list
     DONE = auto()  # finished in the period, whenever it was due
 
 
 PLACED = (Work.FEEDBACK, Work.PETITIONS)  # the kinds whose cases have a commune
-CLASSES = (Category.ON_TIME, Category.UNPROVEN, Category.LATE, Category.OVERDUE)
+CLASSES = (Category.ON_TIME, Category.UNPROVEN, Category.LATE, Category.MISSED)
 
 
 class Count(NamedTuple):
@@ -50,17 +52,17 @@ class Count(NamedTuple):
     unproven: int = 0
     late: int = 0
     extended: int = 0
-    overdue: int = 0
+    missed: int = 0
     waiting: int = 0
 
     @property
     def open(self) -> int:
-        return self.overdue + self.waiting
+        return self.missed + self.waiting
 
     @property
     def classes(self) -> tuple[int, int, int, int]:
         """The four figures into which the due cases are divided."""
-        return self.on_time, self.unproven, self.late, self.overdue
+        return self.on_time, self.unproven, self.late, self.missed
 
     @property
     def adds_up(self) -> bool:

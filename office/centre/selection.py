@@ -17,7 +17,7 @@ from office.centre.filters import PageScope
 from office.centre.links import ALL_WORK, EVER, NONE, link
 from office.centre.periods import YEAR, Period, parse_period
 from office.centre.ratings import WORDS
-from office.centre.rows import days_late, rows_of
+from office.centre.rows import days_late, days_overdue, rows_of
 from office.centre.rules import Category, Work
 from office.centre.steps import STEPS, step_of
 from office.centre.work_kinds import shape_of
@@ -26,9 +26,9 @@ from office.kit.formats import parse_id, to_iso_date
 FILTERS = ("body", "commune", "step", "word", "before")
 SORTS = ("late", "due", "newest", "body")
 # Only open cases are listed for all periods at once; the others then for this year.
-_OPEN = (Category.OVERDUE, Category.WAITING, Category.OPEN)
+_OPEN = (Category.OVERDUE, Category.MISSED, Category.WAITING, Category.OPEN)
 _USUAL_SORTS = {Category.RECEIVED: "newest"} | dict.fromkeys(
-    (Category.LATE, Category.EXTENDED, Category.OVERDUE, Category.OPEN), "late"
+    (Category.LATE, Category.EXTENDED, Category.MISSED, Category.OVERDUE, Category.OPEN), "late"
 )
 
 
@@ -92,10 +92,7 @@ class Selection:
 
     def longest(self) -> int:
         """Return the most days that one of the cases is late."""
-        late = {
-            work: days_late(shape_of(work, self.choice.today), self.choice.today)
-            for work in self.works
-        }
+        late = {work: self._days(work) for work in self.works}
         return max(
             (self._number(self.filtered(work, func.max(late[work]))) for work in late), default=0
         )
@@ -120,6 +117,15 @@ class Selection:
         }
         return [found[work, id] for work, id in page if (work, id) in found]
 
+    def body(self, work: Work) -> ColumnElement[str]:
+        """Return the body under which this list has a case."""
+        return self.figures.body(work, self.held, self.category)
+
+    def _days(self, work: Work) -> ColumnElement[int]:
+        """Return by how many days a case is overdue, or in other lists past its first deadline."""
+        count = days_overdue if self.category is Category.OVERDUE else days_late
+        return count(shape_of(work, self.choice.today), self.choice.today)
+
     def _number(self, query: Select[Any]) -> int:
         return self.figures.connection.scalar(query) or 0
 
@@ -129,10 +135,10 @@ class Selection:
         columns: dict[str, ColumnElement[Any]] = {
             "work": literal(work.value),
             "id": shape.id,
-            "late": days_late(shape, self.choice.today),
+            "late": self._days(work),
             "due": shape.due,
             "received_on": shape.received_on,
-            "body": self.figures.body(work, self.held),
+            "body": self.body(work),
         }
         return self.filtered(work, *(column.label(name) for name, column in columns.items()))
 
@@ -140,7 +146,7 @@ class Selection:
         """Return the SQL condition of a filter, or refuse its value."""
         shape = shape_of(work, self.choice.today)
         if name == "body" and "\0" not in raw_value:
-            return self.figures.body(work, self.held) == ("" if raw_value == NONE else raw_value)
+            return self.body(work) == ("" if raw_value == NONE else raw_value)
         if name == "commune" and (raw_value == NONE or parse_id(raw_value) in self.choice.places):
             return (
                 shape.commune.is_(None)

@@ -9,7 +9,7 @@ that describes one kind of work.
 from datetime import date, timedelta
 from functools import lru_cache
 
-from sqlalchemy import ColumnElement, case, func, select
+from sqlalchemy import ColumnElement, case, select
 
 from office.centre.rules import Work
 from office.centre.tables import days
@@ -40,12 +40,11 @@ def step_of(work: Work, today: date) -> ColumnElement[str]:
     A case that is done, proven and reviewed has the step "none".
     """
     shape = shape_of(work, today)
-    stands = func.coalesce(shape.stopped_on, today)
     usual = {
         "prove": ~shape.open & ~shape.proven,
         "none": ~shape.open,
-        "escalate": shape.due < today - LONG_OVERDUE,
-        "remind": shape.due < stands,
+        "escalate": shape.overdue & (shape.owed_by < today - LONG_OVERDUE),
+        "remind": shape.overdue,
     }
     steps = (*_own_steps(work, shape, today).items(), *usual.items())
     return case(*((holds, name) for name, holds in steps), else_="wait")

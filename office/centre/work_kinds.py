@@ -6,7 +6,6 @@ if it was given more time. `stopped_on` is the day on which its deadline's clock
 `counted` says whether it enters the figures at all.
 """
 
-from collections.abc import Callable
 from datetime import date
 from functools import lru_cache
 from typing import Any, NamedTuple
@@ -38,10 +37,12 @@ from office.documents.rules import State as VersionState
 from office.documents.tables import documents, paper_items, renditions, versions
 from office.feedback import store as feedback
 from office.feedback.tables import cases
+from office.incoming import book
 from office.incoming.tables import State as PaperState
 from office.incoming.tables import incoming
 from office.kit.council.workspace_sql import in_workspace
 from office.letters import rules as letter_rules
+from office.letters import store as letter_records
 from office.letters.progress import VOID
 from office.letters.tables import letters, steps
 from office.outgoing.tables import outgoing
@@ -64,7 +65,8 @@ _NO_DAY, _NO_NUMBER = null().cast(Date), null().cast(Integer)
 class Shape(NamedTuple):
     """The SQL expressions that describe the cases of one kind of work.
 
-    `due` is the original deadline. A case without one counts only as received.
+    `due` is the original deadline. A case without one counts only as received. `owed_by` is the
+    deadline that runs now, and `overdue` is the condition that the work's own module defines.
     """
 
     source: FromClause
@@ -79,6 +81,8 @@ class Shape(NamedTuple):
     done_on: Value  # counts only once it is not open
     proven: Value
     state: Value
+    owed_by: Value
+    overdue: Value
     extended: Value = false()
     stopped_on: Value = _NO_DAY
     commune: Value = _NO_NUMBER
@@ -88,22 +92,22 @@ class Shape(NamedTuple):
 
 @lru_cache(maxsize=2 * len(Work))
 def shape_of(work: Work, today: date) -> Shape:
-    shapes: tuple[Callable[[], Shape], ...]
-    shapes = (_feedback, _petitions, _letters, _tasks, lambda: _incoming(today), _documents)
-    return shapes[list(Work).index(work)]()
+    shapes = (_feedback, _petitions, _letters, _tasks, _incoming, _documents)
+    return shapes[list(Work).index(work)](today)
 
 
-def _feedback() -> Shape:
+def _feedback(today: date) -> Shape:
     same = ("id", "code", "title", "body", "received_on", "done_on", "proven", "state")
     more = ("extended", "stopped_on", "rating")
     columns: dict[str, Value] = {name: cases.c[name] for name in (*same, *more)}
     # "+ 0" keeps the database on the period's index, instead of reading a commune's every case.
     columns["commune"] = cases.c.commune + literal_column("0")
     open = cases.c.done_on.is_(None) & feedback.IS_OPEN  # the first test is the cheaper by far
+    columns |= {"owed_by": cases.c.due, "overdue": open & feedback.overdue(today)}
     return Shape(cases, feedback.COUNTED, due=cases.c.first_due, open=open, shared=False, **columns)
 
 
-def _petitions() -> Shape:
+def _petitions(today: date) -> Shape:
     """Describe petitions. An answer counts until the committee returns it or voters dispute it."""
     petition, rules = petitions.c, petition_rules
     answered = petition.state.in_(rules.HAS_ANSWER)
@@ -122,11 +126,13 @@ def _petitions() -> Shape:
         done_on=petition.answered_on,
         proven=answered & (petition.confirmation != rules.Confirmation.NOT_DONE),
         state=petition.state,
+        owed_by=petition_records.OWED_BY,
+        overdue=petition_records.overdue(today),
         commune=petition.commune,
     )
 
 
-def _letters() -> Shape:
+def _letters(today: date) -> Shape:
     """Describe letters. The title is the letter's kind, so that no writer or content is shown.
 
     The deadline is the Office's own, until the Office transfers the letter in time. From then on it
@@ -169,10 +175,12 @@ def _letters() -> Shape:
         done_on=of_steps(func.max(steps.c.day), action.ANSWER, action.GUIDE, action.RETURN),
         proven=true(),  # every way of closing a letter is in writing
         state=letter.state,
+        owed_by=letter.due,
+        overdue=letter_records.overdue(today),
     )
 
 
-def _tasks() -> Shape:
+def _tasks(today: date) -> Shape:
     """Describe tasks. One from a body's meeting has no title.
 
     A done task is proven, since no report of "done" is accepted without evidence.
@@ -193,6 +201,9 @@ def _tasks() -> Shape:
         done_on=func.coalesce(task.done_on, task.reported_on),
         proven=task.status == Status.DONE,
         state=task.status,
+        owed_by=task.due,
+        overdue=task_records.overdue(today),
+        stopped_on=task_records.HANDED_IN_ON,
         extended=EXTENDED,
     )
 
@@ -218,6 +229,8 @@ def _incoming(today: date) -> Shape:
         done_on=func.coalesce(days.c.done_on, today),  # closed since the log was last read
         proven=paper.outcome != "",
         state=paper.state,
+        owed_by=paper.due,
+        overdue=book.overdue(today),
         extended=paper.due.is_(None) | (paper.due > due),
     )
 
@@ -237,7 +250,7 @@ _DOCUMENT_DATES = (
 )
 
 
-def _documents() -> Shape:
+def _documents(today: date) -> Shape:
     """Describe a session's documents. One is done when it first goes out.
 
     Its title is its kind, since a sitting may be closed.
@@ -261,6 +274,8 @@ def _documents() -> Shape:
         done_on=DayOf(subquery.c.sent),
         proven=subquery.c.sent.is_not(None),
         state=case((subquery.c.sent.is_(None), "unsent"), else_="issued"),
+        owed_by=days.c.first_due,
+        overdue=subquery.c.sent.is_(None) & (days.c.first_due < today),
     )
 
 

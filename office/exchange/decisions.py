@@ -34,8 +34,8 @@ from office.registers.notation import tidy_notation
 from office.tasks.giving.sources import passages_of
 from office.tasks.operations import NewTask, cancel, give
 from office.tasks.review.operations import was_offered
-from office.tasks.store import IS_OPEN
-from office.tasks.tables import Task, tasks
+from office.tasks.store import IS_OPEN, TASKS
+from office.tasks.tables import Task
 
 URGENCY = tuple(URGENCIES)  # by priority
 
@@ -158,7 +158,7 @@ def _close(tx: Change, package: InboxMessage, state: State, reason: str) -> None
         book.amend(tx, entry, state=Handling.RETURNED, outcome=outcome)
         if tx.choice in (Choice.LATER, Choice.KEEP):
             return
-        open_tasks = select(tasks).filter_by(subject=f"document:{package.incoming}").where(IS_OPEN)
+        open_tasks = TASKS.filter_by(subject=f"document:{package.incoming}").where(IS_OPEN)
         ending = fetch_all(tx.connection, Task, open_tasks)
         if tx.request and "dependents_shown" in tx.request.form:
             ending = [task for task in ending if was_offered(tx.connection, tx.request, task)]

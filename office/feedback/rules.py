@@ -127,11 +127,14 @@ UNCOUNTED = (State.REJECTED, State.DUPLICATE)
 
 
 def days_late(case: FeedbackCase, today: date) -> int:
-    """Return the days from the original deadline until the case was done or its clock stopped."""
+    """Return by how many days an open case is overdue, or a closed one missed its first deadline.
+
+    `store.overdue` is the same in SQL.
+    """
     if case.state in UNCOUNTED:
         return 0
     end = case.done_on or case.stopped_on or today
-    return max(0, (end - case.first_due).days)
+    return max(0, (end - (case.due if case.state in OPEN else case.first_due)).days)
 
 
 def mark_of(case: FeedbackCase, today: date) -> Mark:

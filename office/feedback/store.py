@@ -37,8 +37,8 @@ NEAR_METRES, NEAR_DAYS, MOST_NEAR = 150, timedelta(days=30), 200
 
 
 def overdue(today: date) -> ColumnElement[bool]:
-    """Return the SQL condition for open cases that have missed their original deadline."""
-    return IS_OPEN & (cases.c.first_due < func.coalesce(cases.c.stopped_on, today))
+    """Return the SQL condition for open cases whose clock has run past their deadline."""
+    return IS_OPEN & (cases.c.due < func.coalesce(cases.c.stopped_on, today))
 
 
 def get_case(connection: Connection, id: int) -> FeedbackCase:

@@ -123,7 +123,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
         is_able = can_act(Action.BE_NOTIFIED, incoming.c.assignee, request.today)
         chores["unowned"] = assigned & (left | ~is_able)
     if may(actor, KEEP, None):
-        late = incoming.c.due < localtime(request.now).date()
+        late = book.overdue(request.today)
         chores["late"] = assigned & late & (incoming.c.assignee != actor.person)
         yield from book.IMPORTER.today(request)
     first = select(incoming, func.count().over().label("papers")).limit(1)

@@ -17,7 +17,7 @@ from office.kit.database.records import Record
 from office.ledger.tables import AskedQuestion, Promise, TaskFeedback
 from office.petitions.rules import Confirmation, Result, State
 from office.record.resolutions.articles import SubmittedResolution
-from office.tasks.rules import OPEN, Status, is_short
+from office.tasks.rules import Status, days_overdue, is_short
 
 STEPS = ("petition", "question", "promise", "resolution", "task", "voters")
 
@@ -57,6 +57,7 @@ class Reason(StrEnum):
     DENIED = auto()  # by voters, after a task was done
     SHORT = auto()  # a task was closed as done with less than its amount
     UNFINISHED = auto()
+    HANDED_IN = auto()  # all that is not done has a final report that awaits its verdict
     DONE = auto()
 
 
@@ -67,6 +68,8 @@ class JudgedTask(Protocol):
     def status(self) -> str: ...
     @property
     def done(self) -> date | None: ...
+    @property
+    def handed_in_on(self) -> date | None: ...
     @property
     def disputed(self) -> bool: ...
     @property
@@ -79,7 +82,7 @@ class Judgement(NamedTuple):
     verdict: Verdict
     reason: Reason
     kept_on: date | None = None
-    days_late: int = 0  # from the promised day to `kept_on`, or else to today
+    days_late: int = 0  # from the promised day to `kept_on`, or else to the last report or to today
 
 
 def judge_promise(due: date | None, tasks: Sequence[JudgedTask], today: date) -> Judgement:
@@ -90,7 +93,8 @@ def judge_promise(due: date | None, tasks: Sequence[JudgedTask], today: date) ->
     counted = [task for task in tasks if task.status != Status.WITHDRAWN]
     reason = _reason(counted)
     day = kept_on(counted)
-    late = max(0, ((day or today) - due).days) if due else 0
+    end = _last_report(counted) if reason is Reason.HANDED_IN else day or today
+    late = max(0, (end - due).days) if due else 0
     if day:
         return Judgement(Verdict.KEPT_LATE if late else Verdict.KEPT, reason, day, late)
     failed = reason in (Reason.NOT_IMPLEMENTED, Reason.DENIED, Reason.SHORT)
@@ -100,6 +104,11 @@ def judge_promise(due: date | None, tasks: Sequence[JudgedTask], today: date) ->
 def kept_on(tasks: Sequence[JudgedTask]) -> date | None:
     """Return the day on which these tasks, none of them withdrawn, fulfilled their promise."""
     return max(task.done for task in tasks if task.done) if _reason(tasks) is Reason.DONE else None
+
+
+def _last_report(tasks: Sequence[JudgedTask]) -> date:
+    """Return the day on which the last of these tasks was done or handed in."""
+    return max(day for task in tasks if (day := task.done or task.handed_in_on))
 
 
 def _reason(tasks: Sequence[JudgedTask]) -> Reason:
@@ -112,7 +121,9 @@ def _reason(tasks: Sequence[JudgedTask]) -> Reason:
         return Reason.DENIED
     if any(task.done and is_short(task.amount, task.amount_done) for task in tasks):
         return Reason.SHORT
-    return Reason.DONE if all(task.done for task in tasks) else Reason.UNFINISHED
+    if not all(task.done or task.handed_in_on for task in tasks):
+        return Reason.UNFINISHED
+    return Reason.DONE if all(task.done for task in tasks) else Reason.HANDED_IN
 
 
 def count_verdicts(judgements: Iterable[Judgement]) -> dict[Verdict, int]:
@@ -161,6 +172,7 @@ class Work(Struct, frozen=True, kw_only=True):
     first_due: date
     session: int | None = None  # the meeting that gave it
     done: date | None = None
+    handed_in_on: date | None = None
     amount: int | None = None
     amount_done: int | None = None
     amount_of: str = ""
@@ -278,12 +290,12 @@ class Thread(Struct):
 
     def days_late(self, today: date) -> dict[str, int]:
         """Return by how many days the written answer and the open tasks are overdue."""
-        dues: dict[str, list[date | None]] = {
-            "question": [self.question.owed_by] if self.question else [],
-            "task": [work.due for work in self.tasks if work.status in OPEN],
+        owed_by = self.question.owed_by if self.question else None
+        late = {
+            "question": (today - owed_by).days if owed_by else 0,
+            "task": max((days_overdue(work, today) for work in self.tasks), default=0),
         }
-        past = {step: [day for day in days if day and day < today] for step, days in dues.items()}
-        return {step: (today - min(days)).days for step, days in past.items() if days}
+        return {step: days for step, days in late.items() if days > 0}
 
 
 def marks(thread: Thread, today: date) -> list[Mark]:

@@ -98,7 +98,7 @@ def describe(judgement: Judgement, language: str) -> str:
 
 def describe_task(task: Work, today: date, language: str) -> str:
     """Return a task's body, status and accepted amount, for a paper."""
-    details = [text(language, f"tasks.status_{status_on(task.status, task.due, today)}")]
+    details = [text(language, f"tasks.status_{status_on(task, today)}")]
     if task.amount and task.amount_done is not None:
         done = format_number(language, task.amount_done)
         total = format_number(language, task.amount)

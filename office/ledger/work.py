@@ -44,6 +44,7 @@ def work_for(connection: Connection, subjects: Collection[str]) -> list[Work]:
     query = select(
         *tasks.c[(*_SHOWN, "session", "amount", "amount_done", "amount_of")],
         tasks.c.done_on.label("done"),
+        store.HANDED_IN_ON,
         store.TO_EXTEND.label("asks_time"),
         store.TO_JUDGE.label("awaits_acceptance"),
     )

@@ -31,7 +31,7 @@ from office.letters.identity import Identities
 from office.letters.importing.importer import IMPORTER
 from office.letters.permissions import READ
 from office.letters.rules import WITH_OFFICE, Eligibility, Originals, Relation
-from office.letters.store import PATH
+from office.letters.store import PATH, overdue
 from office.letters.tables import Letter, letters
 
 COUNTED_FLAGS = ("late", "crowd", "ineligible", "duplicate", "repeat", "originals")
@@ -41,9 +41,9 @@ FLAG = ListColumn("flag", "letters.flag", {flag: f"letters.flag_{flag}" for flag
 
 def flag_condition(flag: str, today: date) -> ColumnElement[bool]:
     """Return the SQL condition of a flag. An unknown flag matches every letter."""
-    backlog = letters.c.backlog & letters.c.due.is_not(None) & (letters.c.due < today)
+    backlog = letters.c.backlog & letters.c.due.is_not(None) & overdue(today)
     return {
-        "late": letters.c.due < today,
+        "late": overdue(today),
         "crowd": letters.c.crowd == "yes",
         "ineligible": letters.c.eligibility != Eligibility.ELIGIBLE,
         "duplicate": letters.c.relation == Relation.DUPLICATE,

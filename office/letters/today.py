@@ -27,7 +27,7 @@ from office.letters.importing.importer import IMPORTER
 from office.letters.lists import flag_condition
 from office.letters.permissions import KEEP, READ
 from office.letters.rules import WITH_OFFICE, State
-from office.letters.store import PATH
+from office.letters.store import PATH, overdue
 from office.letters.tables import Letter, letters
 
 MOST_FOUND = 50
@@ -39,7 +39,7 @@ def _by_state(day: date) -> Select[str, int, date]:
     """Count the letters of each state. Those of the backlog count under `BACKLOG` instead."""
     state, due = letters.c.state, letters.c.due
     pile = case((flag_condition(BACKLOG, day), BACKLOG), else_=state).label("pile")
-    is_ours = state.in_(WITH_OFFICE) | ((state == State.MONITORING) & (due < day))
+    is_ours = state.in_(WITH_OFFICE) | ((state == State.MONITORING) & overdue(day))
     piled = select(pile, due).where(is_ours, in_workspace(letters)).subquery()
     return select(piled.c.pile, func.count(), func.min(piled.c.due)).group_by(piled.c.pile)
 

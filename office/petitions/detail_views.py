@@ -25,12 +25,11 @@ from office.petitions.evaluation.operations import answers_to
 from office.petitions.evaluation.permissions import is_own
 from office.petitions.likeness.lineage import family, is_free
 from office.petitions.likeness.suggestions import suggest_for
-from office.petitions.lists import late_by
 from office.petitions.permissions import EVALUATE, KEEP, READ
 from office.petitions.progress import Step, next_step_of, stages_of
 from office.petitions.rules import UNCOUNTED, deadline_code
 from office.petitions.sending.tables import transfers
-from office.petitions.store import get_petition
+from office.petitions.store import get_petition, late_by
 from office.petitions.tables import Petition, petitions
 
 FILES = Attachments(petitions, store.PATH, READ, KEEP)

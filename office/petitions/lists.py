@@ -18,8 +18,7 @@ from office.kit.lists.listing import TitledColumn, any_of
 from office.petitions.columns import COLUMNS, RESULTS, SHAPES, STATES
 from office.petitions.links import NONE, PARTS, timeliness
 from office.petitions.permissions import READ
-from office.petitions.rules import Source, days_late
-from office.petitions.store import COUNTED, OWN, PATH
+from office.petitions.store import COUNTED, OWN, PATH, late_by
 from office.petitions.tables import Petition, petitions
 from office.places.queries import gazetteer
 
@@ -118,12 +117,6 @@ def listing_on(connection: Connection, today: date, query: Mapping[str, str]) ->
             for column in shown
         ]
     return replace(LISTING, today=today, named_views=views, filters=tuple(shown))
-
-
-def late_by(petition: Petition, today: date) -> int:
-    """Return by how many days the answer is overdue. It agrees with `store.overdue`."""
-    owed_by = None if petition.source == Source.ARCHIVE else petition.due_again or petition.due
-    return days_late(petition.state, owed_by, today)
 
 
 def list_row(petition: Petition, today: date) -> dict[str, Any]:

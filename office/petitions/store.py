@@ -29,6 +29,7 @@ from office.petitions.rules import (
     State,
     check_step,
     code_of,
+    days_late,
 )
 from office.petitions.tables import Petition, petitions
 
@@ -85,6 +86,12 @@ def sent_to(actor: Actor) -> ColumnElement[bool]:
 def overdue(today: date) -> ColumnElement[bool]:
     """Match the petitions whose answer is overdue. Archived ones never are."""
     return petitions.c.state.in_(WITH_BODY) & (today > OWED_BY) & LIVE
+
+
+def late_by(petition: Petition, today: date) -> int:
+    """Return by how many days the answer is overdue. It agrees with `overdue`."""
+    owed_by = None if petition.source == Source.ARCHIVE else petition.due_again or petition.due
+    return days_late(petition.state, owed_by, today)
 
 
 def get_petition(connection: Connection, request: PageRequest, action: Policy) -> Petition:

@@ -9,8 +9,6 @@ import logging
 from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 
-from sqlalchemy import select
-
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
@@ -26,8 +24,8 @@ from office.kit.database.records import fetch_all
 from office.kit.fingerprints import fingerprint_of
 from office.kit.tables.cells import format_value
 from office.kit.text import gist
-from office.tasks.rules import Source
-from office.tasks.store import IS_OPEN, SUSPENDED
+from office.tasks.rules import Source, days_overdue
+from office.tasks.store import IS_OPEN, SUSPENDED, TASKS
 from office.tasks.tables import Task, tasks
 
 log = logging.getLogger(__name__)
@@ -38,7 +36,7 @@ CONCLUSION = "conclusion:"  # with a task's code, the subject of the item that r
 
 def _review_item(task: Task, today: date) -> Matter:
     """Return the agenda item that reviews an open task. Its title says if the task is overdue."""
-    key = "proceedings.agenda_overdue" if task.due < today else "proceedings.agenda_open"
+    key = "proceedings.agenda_overdue" if days_overdue(task, today) else "proceedings.agenda_open"
     values = {"title": gist(task.title).rstrip("."), "day": format_value(task.due)}
     title = text("vi", key, body=gist(task.body), **values)
     return Matter(CONCLUSION + task.code, title)
@@ -46,7 +44,7 @@ def _review_item(task: Task, today: date) -> Matter:
 
 def open_conclusions(site: Site) -> Sequence[Task]:
     """Return the open tasks from all bodies' conclusions, the earliest deadline first."""
-    query = select(tasks).filter_by(source=Source.MEETING).where(IS_OPEN, ~SUSPENDED)
+    query = TASKS.filter_by(source=Source.MEETING).where(IS_OPEN, ~SUSPENDED)
     with site.office.connect() as connection:
         return fetch_all(connection, Task, query.order_by(tasks.c.due, tasks.c.id))
 

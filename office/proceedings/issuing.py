@@ -47,7 +47,7 @@ from office.tasks.review.operations import propose, update
 from office.tasks.review.queries import open_tasks
 from office.tasks.review.sources import SourceState
 from office.tasks.rules import OPEN, Source, SourceChange
-from office.tasks.tables import Task, tasks
+from office.tasks.tables import Task
 
 IN_FORCE = (
     select(
@@ -84,7 +84,7 @@ def _list_duties(connection: Connection, condition: ColumnElement[bool]) -> list
 
 def _tasks_from(connection: Connection, subject: str) -> list[Task]:
     """Return the tasks that were given for a duty, without those that were withdrawn."""
-    query = select(tasks).filter_by(subject=subject).where(store.COUNTED)
+    query = store.TASKS.filter_by(subject=subject).where(store.COUNTED)
     return fetch_all(connection, Task, query)
 
 

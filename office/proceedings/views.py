@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from msgspec.structs import replace
-from sqlalchemy import Connection, select
+from sqlalchemy import Connection
 from starlette.responses import Response
 
 from hub.catalogue import text
@@ -61,8 +61,8 @@ from office.record.minutes.paper import recipients_in
 from office.record.minutes.submission import RECIPIENTS_LETTERS
 from office.session.access import SessionContext, get_session, require_unchanged, run_commands
 from office.signing.issuing import load_issuing
-from office.tasks.store import COUNTED
-from office.tasks.tables import Task, tasks
+from office.tasks.store import COUNTED, TASKS
+from office.tasks.tables import Task
 
 READERS = MANAGERS | {Role.DELEGATE}
 FILE_READERS = READERS | GUEST_ROLES
@@ -207,7 +207,7 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
     if not context.roles & MANAGERS:
         return as_file(request)
     source = _get_source(request, context, paper)
-    given = select(tasks).filter_by(session=paper.session).where(COUNTED)
+    given = TASKS.filter_by(session=paper.session).where(COUNTED)
     with request.site.office.connect() as connection:
         draft = source.draft(connection)
         by_subject = {task.subject: task for task in fetch_all(connection, Task, given)}

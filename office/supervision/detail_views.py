@@ -37,7 +37,7 @@ from office.supervision.year.overlaps import Plans
 from office.tasks.escalation.tables import steps
 from office.tasks.links import list_link
 from office.tasks.rules import UNDECIDED
-from office.tasks.store import COUNTED, IS_OPEN
+from office.tasks.store import COUNTED, HANDED_IN_ON, IS_OPEN, TASKS
 from office.tasks.tables import Task, extensions, tasks
 
 FILES = Attachments(supervisions, PATH, READ, KEEP)
@@ -55,6 +55,7 @@ class OwedReport(Record, frozen=True):
     reported_on: date | None
     source_change: str
     handed_in: bool
+    handed_in_on: date | None
     wanted: date | None  # the deadline of an undecided request for more time
     urged: int  # how many escalation steps were taken
 
@@ -113,6 +114,7 @@ def _answers(connection: Connection, id: int) -> Sequence[OwedReport]:
     query = select(
         *tasks.c["id", "body", "unit", "status", "due", "reported_on", "source_change"],
         store.HANDED_IN.label("handed_in"),
+        HANDED_IN_ON,
         select(func.max(extensions.c.asked_due)).where(*asking).scalar_subquery().label("wanted"),
         select(func.count(steps.c.id)).where(*urged).scalar_subquery().label("urged"),
     )
@@ -122,6 +124,6 @@ def _answers(connection: Connection, id: int) -> Sequence[OwedReport]:
 
 def _given(connection: Connection, id: int) -> Sequence[Task]:
     """Return the first tasks that were given from the conclusion, the open ones first."""
-    query = select(tasks).filter_by(subject=conclusion_subject(id)).where(COUNTED)
+    query = TASKS.filter_by(subject=conclusion_subject(id)).where(COUNTED)
     first = query.order_by(~IS_OPEN, tasks.c.due, tasks.c.id).limit(SHOWN)
     return fetch_all(connection, Task, first)

@@ -32,7 +32,7 @@ from office.supervision.tables import supervisions
 from office.tasks import operations
 from office.tasks.operations import NewTask
 from office.tasks.rules import Source, Status
-from office.tasks.store import COUNTED, IS_OPEN, amend
+from office.tasks.store import COUNTED, IS_OPEN, TASKS, amend
 from office.tasks.tables import Task, tasks
 
 type Names = Collection[str] | None  # none: all bodies
@@ -135,7 +135,7 @@ def ask_bodies(
 
 def _latest_tasks(tx: Change, id: int) -> dict[str, Task]:
     """Return each body's task of reporting, preferring one that still counts."""
-    query = select(tasks).filter_by(subject=outline_subject(id)).order_by(COUNTED, tasks.c.id)
+    query = TASKS.filter_by(subject=outline_subject(id)).order_by(COUNTED, tasks.c.id)
     return {task.body: task for task in fetch_all(tx.connection, Task, query)}
 
 

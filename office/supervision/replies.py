@@ -33,7 +33,7 @@ from office.tasks.requests import (
     request_work,
     withdraw_requests,
 )
-from office.tasks.store import COUNTED
+from office.tasks.store import COUNTED, TASKS
 from office.tasks.tables import Task, tasks
 
 LIMITS = ("supervision_reply", "supervision_reply_complex")
@@ -64,7 +64,7 @@ def addressees(connection: Connection, id: int) -> list[Addressee]:
     asked = {
         request.task.body: (key, request) for key, request in _requests(connection, id).items()
     }
-    given = select(tasks).filter_by(subject=conclusion_subject(id)).where(COUNTED)
+    given = TASKS.filter_by(subject=conclusion_subject(id)).where(COUNTED)
     found: dict[str, Addressee] = {}
     for task in fetch_all(connection, Task, given.order_by(tasks.c.id)):
         # A task can get another lead, so the key names the unit too.

@@ -57,7 +57,7 @@ from office.supervision.visits.tally import visits_made
 from office.tasks.giving.sheet import State
 from office.tasks.giving.tables import drafts
 from office.tasks.rules import ReportState, Status
-from office.tasks.store import COUNTED, IS_OPEN
+from office.tasks.store import COUNTED, IS_OPEN, overdue
 from office.tasks.tables import reports, tasks
 
 MOST = 300  # supervisions on one page
@@ -190,7 +190,7 @@ def _by_subject(
 ) -> Select[*tuple[Any, ...]]:
     """Select each subject with the fields of its `Tally`."""
     count, owed = func.count(), IS_OPEN & ~done
-    late = count.filter(owed & (tasks.c.due < today))
+    late = count.filter(owed & overdue(today))
     counted = select(tasks.c.subject, count.filter(done), count, count.filter(owed), late)
     return counted.where(tasks.c.subject.in_(subjects), ASKED).group_by(tasks.c.subject)
 

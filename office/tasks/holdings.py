@@ -35,7 +35,7 @@ class _OwedTask(Task, frozen=True):
 def _find_given(connection: Connection, departure: Departure) -> Iterator[Held]:
     """Yield the tasks that the leaver gave, and that are open or wait for a decision."""
     waits = store.IS_OPEN | (store.COUNTED & (store.TO_JUDGE | store.TO_REVIEW))
-    query = select(tasks, giver_has_left(departure.day).label("has_left"))
+    query = store.TASKS.add_columns(giver_has_left(departure.day).label("has_left"))
     query = query.where(tasks.c.owner == departure.person, waits).order_by(tasks.c.id)
     for task in fetch_all(connection, _GivenTask, query):
         able = possible_givers(departure.request.site, departure.colleagues.values(), task)
@@ -46,7 +46,7 @@ def _find_given(connection: Connection, departure: Departure) -> Iterator[Held]:
 
 def _find_owed(connection: Connection, departure: Departure) -> Iterator[Held]:
     """Yield the open tasks for which the leaver is named."""
-    query = select(tasks, _lead_is_unable(departure.day).label("is_unable"))
+    query = store.TASKS.add_columns(_lead_is_unable(departure.day).label("is_unable"))
     query = query.where(tasks.c.person == departure.person, store.IS_OPEN)
     was_inside, is_inside = (_reads_all_tasks(who) for who in (departure.before, departure.after))
     for task in fetch_all(connection, _OwedTask, query.order_by(tasks.c.id)):

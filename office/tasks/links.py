@@ -12,7 +12,7 @@ from sqlalchemy import ColumnElement, func
 from office.kit.council.cached_sql import cached_sql
 from office.kit.tables.cells import format_value
 from office.petitions.links import NONE
-from office.tasks.store import ON_TIME, PATH
+from office.tasks.store import HANDED_IN_ON, ON_TIME, PATH
 from office.tasks.tables import tasks
 
 EXTENDED = tasks.c.due > tasks.c.first_due
@@ -43,6 +43,8 @@ def body_link(body: str) -> str:
 def timeliness(today: date) -> dict[str, ColumnElement[bool]]:
     """Return the conditions that a task was on time ("yes") or was not ("no").
 
-    A task that is not done meets neither until its first deadline has passed.
+    A task that is not done meets neither until its first deadline has passed, nor while a final
+    report that came by then awaits its verdict.
     """
-    return {"yes": ON_TIME, "no": func.coalesce(tasks.c.done_on, today) > tasks.c.first_due}
+    ended = func.coalesce(tasks.c.done_on, HANDED_IN_ON, today)
+    return {"yes": ON_TIME, "no": ended > tasks.c.first_due}

@@ -17,7 +17,15 @@ from office.tasks.escalation.tables import explanations, steps
 from office.tasks.giving.sheet import State
 from office.tasks.giving.tables import SavedLine, drafts
 from office.tasks.rules import UNDECIDED, ReportState
-from office.tasks.tables import Task, TaskHelper, TaskReport, extensions, helpers, reports, tasks
+from office.tasks.tables import (
+    StoredTask,
+    TaskHelper,
+    TaskReport,
+    extensions,
+    helpers,
+    reports,
+    tasks,
+)
 
 OPEN_TASKS = select(tasks.c.id).where(store.IS_OPEN)
 WAITING = {extensions: UNDECIDED, explanations: (ExplanationStatus.ASKED, ExplanationStatus.GIVEN)}
@@ -33,7 +41,7 @@ def on_unit_merged(tx: Change, old: Unit, heir: Unit) -> dict[str, int]:
     _pass_drafts(tx, old.name, heir.name)
     people = people_in_units(tx.connection, unit.c.id == heir.id, tx.now)
     named = {"body": heir.name}
-    led = _load(tx, Task, belongs_to_body(tasks, old), store.IS_OPEN)
+    led = _load(tx, StoredTask, belongs_to_body(tasks, old), store.IS_OPEN)
     for task in led:
         person = task.person if task.person in people else ""
         store.amend(tx, task.id, body=heir.name, unit=heir.id, person=person)
@@ -44,7 +52,7 @@ def on_unit_merged(tx: Change, old: Unit, heir: Unit) -> dict[str, int]:
         if not people:  # the old links close with the old name, so the heir needs its own
             moved = store.get_task(tx.connection, task.id)
             notifications.notify_lead(tx.connection, moved, GIVEN, tx.now)
-    for task in _load(tx, Task, tasks.c.owner_unit == old.id, store.IS_OPEN):
+    for task in _load(tx, StoredTask, tasks.c.owner_unit == old.id, store.IS_OPEN):
         store.amend(tx, task.id, owner_unit=heir.id)
     return {"tasks.moved_led": len(led), "tasks.moved_helped": _pass_help(tx, old, heir)}
 
@@ -87,7 +95,9 @@ def _pass_help(tx: Change, old: Unit, heir: Unit) -> int:
     The heir is listed at most once, and not at all in a task that it leads.
     """
     is_open = helpers.c.task.in_(OPEN_TASKS)
-    with_heir = {task.id for task in _load(tx, Task, belongs_to_body(tasks, heir), store.IS_OPEN)}
+    with_heir = {
+        task.id for task in _load(tx, StoredTask, belongs_to_body(tasks, heir), store.IS_OPEN)
+    }
     helped = _load(tx, TaskHelper, belongs_to_body(helpers, old), is_open)
     for helper in [*_load(tx, TaskHelper, belongs_to_body(helpers, heir), is_open), *helped]:
         if helper.task in with_heir:

@@ -119,13 +119,13 @@ def _record_missed_deadline(tx: Change, task: Task, lead: Body, *, in_error: boo
     This stores a second, ended task for that body. It is withdrawn if the task comes back.
     """
     path = f"{store.PATH}/{task.id}"
-    query = select(tasks).filter_by(status=Status.NOT_IMPLEMENTED, source_path=path)
+    query = store.TASKS.filter_by(status=Status.NOT_IMPLEMENTED, source_path=path)
     remark = text("vi", "tasks.handed_to", body=lead.body)
     if earlier := fetch_first(tx.connection, Task, query):
         if earlier.body == lead.body:  # the task itself counts for this body again
             store.amend(tx, earlier.id, status=Status.WITHDRAWN, remark=remark)
         return
-    if not store.has_missed_deadline(tx.connection, task, localtime(tx.now).date()):
+    if not store.has_missed_deadline(task, localtime(tx.now).date()):
         return
     if in_error:  # the history shows who said so
         store.amend(tx, task.id, remark=text("vi", "tasks.given_in_error", reason=task.body))
@@ -150,7 +150,7 @@ def cancel(tx: Change, task_id: int, reason: str, *, in_error: bool = False) -> 
     """
     task = store.get_task(tx.connection, task_id)
     check_open(task.status)
-    missed = store.has_missed_deadline(tx.connection, task, localtime(tx.now).date())
+    missed = store.has_missed_deadline(task, localtime(tx.now).date())
     status = Status.NOT_IMPLEMENTED if missed and not in_error else Status.WITHDRAWN
     remark = text("vi", "tasks.given_in_error", reason=reason) if in_error else reason
     set_status(tx, task_id, status, remark)

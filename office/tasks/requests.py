@@ -28,9 +28,9 @@ PREFIX = f"{Source.REQUEST}:"
 
 @dataclass(frozen=True)
 class Request:
-    """A task that a procedure has asked for, with its latest report, both as raw rows."""
+    """A task that a procedure has asked for, with its latest report as a raw row."""
 
-    task: Row[Any]
+    task: Task
     report: Row[Any] | None  # the lead's last that was handed in; files are attached to it
 
     @property
@@ -43,14 +43,14 @@ class Request:
 
     @property
     def is_done(self) -> bool:
-        return bool(self.task.status == Status.DONE)
+        return self.task.status == Status.DONE
 
     @property
     def awaits_acceptance(self) -> bool:
         return self.report is not None and self.report.state == ReportState.SENT
 
     def status_on(self, today: date) -> Status:
-        return status_on(self.task.status, self.task.due, today)
+        return status_on(self.task, today)
 
 
 def request_origin(key: str, title: str, path: str, quote: str = "") -> Origin:
@@ -81,7 +81,7 @@ def request_work(
         task_id = operations.give(tx, origin, new)
         store.amend(tx, task_id, paper=paper, **operations.giver(tx, owner or tx.by.actor))
         return task_id
-    task = Task.from_row(earlier.task)
+    task = earlier.task
     if earlier.is_done:
         return task.id
     values = {
@@ -105,7 +105,7 @@ def request_work(
 
 def move_deadlines(tx: Change, subject: str, due: date, basis: str) -> None:
     """Give the open tasks of a subject the deadline that their source now sets, and tell them."""
-    query = select(tasks).filter_by(subject=subject).where(store.IS_OPEN, tasks.c.first_due != due)
+    query = store.TASKS.filter_by(subject=subject).where(store.IS_OPEN, tasks.c.first_due != due)
     for task in fetch_all(tx.connection, Task, query):
         store.amend(tx, task.id, **_moved_deadline(task, due, basis))
         updated = store.get_task(tx.connection, task.id)
@@ -129,7 +129,7 @@ def load_requests(connection: Connection, keys: Collection[str]) -> dict[str, Re
     """Return the newest task of each key that has one."""
     requests = {}
     for subjects in chunked([PREFIX + key for key in keys]):
-        query = select(tasks).where(tasks.c.subject.in_(subjects)).order_by(tasks.c.id)
+        query = store.TASKS.where(tasks.c.subject.in_(subjects)).order_by(tasks.c.id)
         handed_in = (
             select(reports)
             .join(tasks)
@@ -138,7 +138,7 @@ def load_requests(connection: Connection, keys: Collection[str]) -> dict[str, Re
             .order_by(reports.c.id)
         )
         last = {report.task: report for report in connection.execute(handed_in)}
-        for task in connection.execute(query):
+        for task in fetch_all(connection, Task, query):
             requests[task.subject.removeprefix(PREFIX)] = Request(task, last.get(task.id))
     return requests
 

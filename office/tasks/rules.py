@@ -1,6 +1,6 @@
 """The statuses of a task, and how they change.
 
-A body claims a status and the giver decides on it. "Overdue" follows from the date alone.
+A body claims a status and the giver decides on it. "Overdue" is never stored.
 
 That is: the lead, the body that answers for the task, states in a report how far it is (its claim),
 and the person who gave the task accepts or returns that report.
@@ -8,6 +8,7 @@ and the person who gave the task accepts or returns that report.
 
 from datetime import date
 from enum import StrEnum, auto
+from typing import Protocol
 
 from hub.errors import UserError
 
@@ -82,20 +83,42 @@ SUSPENDING = (
     SourceChange.LEAD,
 )
 UNDECIDED = (ExtensionState.ASKED, ExtensionState.REFERRED)
+HANDED_IN = "handed_in"  # shown in place of an open status
+
+
+class TimedTask(Protocol):
+    """What decides whether a task is overdue."""
+
+    @property
+    def status(self) -> str: ...
+    @property
+    def due(self) -> date: ...
+    @property
+    def handed_in_on(self) -> date | None: ...
 
 
 def code_of(number: int) -> str:
     return f"NV-{number:04}"
 
 
-def days_late(status: str, due: date, today: date) -> int:
-    """Return by how many days an open task is overdue. Any other task gives 0."""
-    return max(0, (today - due).days) if status in OPEN else 0
+def days_overdue(task: TimedTask, today: date) -> int:
+    """Return by how many days a task is overdue, or 0. `store.overdue` is the same in SQL.
+
+    The clock stands still from the day of a final report until that report is judged.
+    """
+    end = task.handed_in_on or today
+    return max(0, (end - task.due).days) if task.status in OPEN else 0
 
 
-def status_on(status: str, due: date, today: date) -> Status:
+def status_on(task: TimedTask, today: date) -> Status:
     """Return the status that is shown on a day: the stored one, or "overdue"."""
-    return Status.OVERDUE if days_late(status, due, today) else Status(status)
+    return Status.OVERDUE if days_overdue(task, today) else Status(task.status)
+
+
+def shown_status(task: TimedTask, today: date) -> str:
+    """Return `status_on`, or `HANDED_IN` for a task whose timely final report awaits review."""
+    status = status_on(task, today)
+    return HANDED_IN if task.handed_in_on and status in OPEN else status
 
 
 def is_short(amount: int | None, amount_done: int | None) -> bool:

@@ -4,14 +4,15 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from sqlalchemy import ColumnElement, Connection, case, select
+from sqlalchemy import ColumnElement, Connection, case, func, select
 
 from office.kit.changes import Change
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import Record, fetch_all, fetch_first, get_or_404
 from office.kit.derived_columns import derived_values
 from office.kit.registry import slices
-from office.tasks.rules import OPEN, SUSPENDING, UNDECIDED, ReportState, Status
+from office.kit.shortcuts import or_404
+from office.tasks.rules import ENDING, OPEN, SUSPENDING, UNDECIDED, ReportState, Status
 from office.tasks.tables import (
     Task,
     TaskExtension,
@@ -32,9 +33,24 @@ TO_REVIEW = tasks.c.source_change > ""  # unlike `!=`, this uses the index
 SUSPENDED = tasks.c.source_change.in_(SUSPENDING)
 TO_JUDGE = tasks.c.id.in_(select(reports.c.task).where(reports.c.state == ReportState.SENT))
 TO_EXTEND = tasks.c.id.in_(select(extensions.c.task).where(extensions.c.state.in_(UNDECIDED)))
-# It was overdue when it was imported, and has got no new deadline since.
-BACKLOG = IS_OPEN & tasks.c.imported_on.is_not(None) & (tasks.c.due < tasks.c.imported_on)
 ON_TIME = (tasks.c.status == Status.DONE) & (tasks.c.done_on <= tasks.c.first_due)
+_FINAL = reports.alias("final_report").c
+_FINAL_DAY = select(func.min(_FINAL.day)).where(
+    _FINAL.task == tasks.c.id,
+    _FINAL.body == tasks.c.body,
+    _FINAL.state.concat("") == ReportState.SENT,  # keeps the database on the index by task
+    _FINAL.claim.in_(ENDING),
+)
+# The day of the lead's report that would end an open task, while that report awaits its verdict.
+HANDED_IN_ON = case((IS_OPEN, _FINAL_DAY.correlate(tasks).scalar_subquery())).label("handed_in_on")
+TASKS = select(tasks, HANDED_IN_ON)
+# It was overdue when it was imported, and still is.
+BACKLOG = (
+    IS_OPEN
+    & tasks.c.imported_on.is_not(None)
+    & (tasks.c.due < tasks.c.imported_on)
+    & (tasks.c.due < func.coalesce(HANDED_IN_ON, tasks.c.imported_on))
+)
 
 
 class TaskSummary(Record, frozen=True):
@@ -49,8 +65,9 @@ class TaskSummary(Record, frozen=True):
 
 @cached_sql
 def overdue(today: date) -> ColumnElement[bool]:
-    """Return the condition that a task is open and past its deadline."""
-    return IS_OPEN & (tasks.c.due < today)
+    """Return the condition that a task is overdue, as `rules.days_overdue` counts it."""
+    is_past = tasks.c.due < today  # this part can use the index
+    return IS_OPEN & is_past & (tasks.c.due < func.coalesce(HANDED_IN_ON, today))
 
 
 @cached_sql
@@ -61,7 +78,7 @@ def status_on(today: date) -> ColumnElement[str]:
 
 def get_task(connection: Connection, id: int) -> Task:
     """Return a task, or raise NotFound. The caller checks the user's rights."""
-    return get_or_404(connection, Task, id)
+    return or_404(find_task(connection, id))
 
 
 def get_report(connection: Connection, id: int) -> TaskReport:
@@ -76,20 +93,15 @@ def get_extension(connection: Connection, id: int) -> TaskExtension:
 
 def find_task(connection: Connection, id: int, *conditions: ColumnElement[bool]) -> Task | None:
     """Return a task, or None if it does not exist or does not meet the conditions."""
-    return fetch_first(connection, Task, select(tasks).filter_by(id=id).where(*conditions))
+    return fetch_first(connection, Task, TASKS.where(tasks.c.id == id, *conditions))
 
 
-def has_missed_deadline(connection: Connection, task: Task, today: date) -> bool:
+def has_missed_deadline(task: Task, today: date) -> bool:
     """Return whether an open task is past its first deadline, by which all figures judge it.
 
-    A report of "done" that came in time and is still unread is not the lead's delay.
+    The wait for the verdict on a final report is not the lead's delay.
     """
-    if task.status not in OPEN or today <= task.first_due:
-        return False
-    unread = select(reports.c.id).filter_by(
-        task=task.id, body=task.body, state=ReportState.SENT, claim=Status.DONE
-    )
-    return connection.scalar(unread.where(reports.c.day <= task.first_due).limit(1)) is None
+    return task.status in OPEN and (task.handed_in_on or today) > task.first_due
 
 
 def helpers_of(connection: Connection, task: int) -> Sequence[TaskHelper]:

@@ -64,8 +64,8 @@ tasks = Table(
 )
 
 
-class Task(Record, frozen=True):
-    """A piece of work that a body owes by a date."""
+class StoredTask(Record, frozen=True):
+    """The row of a task, without what its reports say."""
 
     stored_in = tasks
 
@@ -102,6 +102,12 @@ class Task(Record, frozen=True):
     source_kept: str
     source_change: str
     workspace: str
+
+
+class Task(StoredTask, frozen=True):
+    """A piece of work that a body owes by a date. `store.TASKS` selects its fields."""
+
+    handed_in_on: date | None  # see `store.HANDED_IN_ON`
 
 
 helpers = Table(

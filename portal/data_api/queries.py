@@ -26,6 +26,8 @@ GROUPS = ("month", "body", "commune")
 USUAL, MOST = 200, 1000
 _COLUMNS = ("id", "code", "commune", "state", "received_on", "due", "stopped_on")
 _ENDINGS = ("done_on", "open", "proven", "extended")
+# Version 1 of the API gives the missed first deadlines as "overdue", and programs rely on that.
+_FIGURES = [category for category in Category if category is not Category.MISSED]
 
 
 class _CaseFacts(Record, frozen=True):
@@ -68,14 +70,15 @@ def cases(request: PortalRequest, connection: Connection) -> CaseList:
     """Return one page of the cases behind a figure."""
     figures, period = _get_figures(request, connection)
     work = _one_of("work", request.path["work"], Work)
-    figure = _one_of("figure", request.query.get("figure") or Category.RECEIVED, Category)
+    figure = _one_of("figure", request.query.get("figure") or Category.RECEIVED, _FIGURES)
+    category = Category.MISSED if figure is Category.OVERDUE else figure
     shape = shape_of(work, request.today)
     limit = _number(request, "limit", USUAL, range(1, MOST + 1))
     columns = [getattr(shape, value).label(value) for value in (*_COLUMNS, *_ENDINGS)]
     columns.append(figures.body(work, period).label("body"))
     # "+ 0" keeps the database on the period's index, instead of walking through all ids.
     place, after = shape.id + 0, _number(request, "after", 0, range(10**9))
-    query = figures.cases(work, period, figure, *columns).where(place > after).order_by(place)
+    query = figures.cases(work, period, category, *columns).where(place > after).order_by(place)
     found = fetch_all(connection, _CaseFacts, query.limit(limit + 1))
     return CaseList(
         taken_at=localtime(request.now),
@@ -83,7 +86,7 @@ def cases(request: PortalRequest, connection: Connection) -> CaseList:
         period=str(period),
         figure=figure,
         scope=str(figures.scope),
-        total=connection.scalar(figures.cases(work, period, figure, func.count())) or 0,
+        total=connection.scalar(figures.cases(work, period, category, func.count())) or 0,
         cases=[_case(work, facts) for facts in found[:limit]],
         next_after=found[limit - 1].id if len(found) > limit else None,
     )
@@ -99,7 +102,7 @@ def communes(_: PortalRequest, connection: Connection) -> list[Commune]:
 def figure_of(key: object, count: Count) -> Figure:
     """Convert a count to the API's form. `key` names its month, body, commune or kind of work."""
     percent = None if count.permille is None else count.permille / 10
-    return Figure("" if key is None else str(key), **count._asdict(), on_time_percent=percent)
+    return Figure("" if key is None else str(key), *count, on_time_percent=percent)
 
 
 def _get_figures(request: PortalRequest, connection: Connection) -> tuple[Figures, Period]:

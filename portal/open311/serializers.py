@@ -119,7 +119,9 @@ def _notes(request: PortalRequest, case: PublicCase, main: str) -> Iterator[str]
     if main:
         yield request.t("open311.merged_into", code=main)
     if case.days_late:
-        yield request.t("open311.late", count=case.days_late)
+        yield request.t(
+            "feedback.days_late" if case.state in OPEN else "open311.late", count=case.days_late
+        )
     if case.extended:
         yield request.t("open311.extended", day=format_value(case.due))
     if case.answers and case.state not in OPEN:

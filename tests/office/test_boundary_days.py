@@ -53,7 +53,7 @@ SENT = {"state": "sent", "source": "meeting", "due": DUE}
 RETURNED = SENT | {"state": "returned", "due": DUE - 9 * DAY, "due_again": DUE}
 ANSWERED = SENT | {"state": "answered", "answered_on": THAT_DAY}
 PROMISED = SENT | {"state": "evaluated", "result": "planned", "result_due": DUE}
-CASE = {"state": "handling", "first_due": DUE}
+CASE = {"state": "handling", "first_due": DUE, "due": DUE}
 PUBLISHED = CASE | {"state": "answered", "verdict": "", "published_on": DUE - 7 * DAY}
 
 
@@ -83,12 +83,13 @@ QUERIES = {
     "letter late": ({"due": DUE}, lambda day: flag_condition("late", day), AFTER),
     "case overdue": (CASE, feedback.overdue, AFTER),
     "case awaits verdict": (PUBLISHED, lambda day: marks(day)["waiting"], UNTIL),
-    "centre: overdue": (EXTENDED_TASK, figure("overdue"), AFTER),
+    "centre: missed": (EXTENDED_TASK, figure("missed"), AFTER),
+    "centre: overdue": (OPEN_TASK | {"first_due": DUE - 9 * DAY}, figure("overdue"), AFTER),
     "centre: on time": (DONE_TASK, figure("on_time"), UNTIL),
     "centre: late": (DONE_TASK, figure("late"), AFTER),
     "centre: remind": (OPEN_TASK, next_step(Work.TASKS, "remind"), AFTER),
     "centre: escalate": (
-        OPEN_TASK | {"first_due": DUE - 30 * DAY},
+        OPEN_TASK | {"due": DUE - 30 * DAY},
         next_step(Work.TASKS, "escalate"),
         AFTER,
     ),

@@ -1,7 +1,7 @@
 """Draws a report's charts in black on white, so that they survive photocopying.
 
 A debt is the number of overdue cases of one body, a responsible authority. The four classes of a
-due case are on time, unproven (closed without evidence), late and overdue.
+due case are on time, unproven (closed without evidence), late and missed.
 """
 
 import io

@@ -2,7 +2,7 @@
 
 A report is frozen when its figures are counted once and stored, never to change. A case is one item
 of any kind of work, such as a petition, a letter or a task. The four classes of a due case are on
-time, unproven (closed without evidence), late and overdue. A reason is the end of a catalogue key
+time, unproven (closed without evidence), late and missed. A reason is the end of a catalogue key
 `periodic.why_…`.
 """
 
@@ -26,7 +26,7 @@ from office.petitions.rules import State as PetitionState
 
 EARLIER = "earlier"  # overdue since before the period
 Cases = dict[str, list[int]]  # the ids behind each figure
-_OPEN = (EARLIER, Category.OVERDUE)
+_OPEN = (EARLIER, Category.MISSED)
 _DUE = (*CLASSES, EARLIER)
 
 
@@ -83,7 +83,8 @@ def _figure_of_each(cases: Cases) -> dict[int, str]:
     """Return the figure under which each case counts. Its class wins over "received"."""
     received = dict.fromkeys(cases.get(Category.RECEIVED, ()), str(Category.RECEIVED))
     classes = {id: name for name, ids in cases.items() if name != Category.RECEIVED for id in ids}
-    return received | classes
+    older = dict.fromkeys(cases.get("overdue", ()), str(Category.MISSED))  # before edition 3
+    return received | classes | older
 
 
 def _why_moved(old: str | None, new: str | None) -> str:
@@ -92,7 +93,7 @@ def _why_moved(old: str | None, new: str | None) -> str:
         return "withdrawn"
     if old is None:
         return "added"
-    if old == Category.WAITING and new == Category.OVERDUE:
+    if old == Category.WAITING and new == Category.MISSED:
         return "passed"
     if old in (*_OPEN, Category.WAITING, Category.RECEIVED) and new in _DUE and new not in _OPEN:
         return "finished"

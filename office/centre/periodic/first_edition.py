@@ -19,7 +19,7 @@ _say = partial(text, OFFICIAL)
 def owing(frozen: FrozenReport) -> str:
     """Name the pairs of body and kind of work with most overdue cases of the period."""
     owed = (
-        (count.overdue, body, line.work)
+        (count.missed, body, line.work)
         for line in frozen.lines
         for body, count in line.bodies.items()
     )

@@ -15,7 +15,7 @@ from hub.clock import localtime
 from office.centre.charts import lay_out_trend
 from office.centre.periodic import differences, first_edition
 from office.centre.periodic.snapshot import FrozenReport, OverdueCase, Revised
-from office.centre.rules import CLASSES, Count, sum_of
+from office.centre.rules import CLASSES, Category, Count, sum_of
 from office.kit.formats import format_number
 from office.kit.tables.cells import format_value
 from office.official.document import (
@@ -117,6 +117,12 @@ def _stated(count: Count) -> str:
     return f"{count.on_time}/{count.due}" if few else share(count)
 
 
+def _heading(frozen: FrozenReport, figure: str) -> str:
+    """Return the name of one of `Count`'s figures, as this report has always printed it."""
+    is_renamed = figure == Category.MISSED and frozen.by_first_deadline
+    return _say(f"centre.klass_{Category.OVERDUE if is_renamed else figure}")
+
+
 def _table(frozen: FrozenReport, whole: Count) -> Table:
     """Return the table of figures by kind of work, with the total `whole` in bold."""
     # Shares of different kinds of work say nothing about each other.
@@ -128,7 +134,7 @@ def _table(frozen: FrozenReport, whole: Count) -> Table:
     ]
     total = "", *_row(_say("periodic.sum"), whole, before)
     named = (
-        _say("periodic.late" if column == "late" else f"centre.klass_{column}")
+        _say("periodic.late") if column == "late" else _heading(frozen, column)
         for column in _COLUMNS
     )
     earlier = _say("periodic.share_of", period=frozen.year_before)
@@ -178,12 +184,15 @@ def _part(place: int, name: str, content: str) -> Paragraph:
 
 def _results(frozen: FrozenReport, whole: Count) -> str:
     """Return the paragraph on the period's results."""
-    counted = {name: _figure(entry) for name, entry in whole._asdict().items()}
+    backlog = sum(line.backlog for line in frozen.lines)
+    owing = sum(debt.cases for debt in frozen.debts)
+    overdue = whole.missed if frozen.by_first_deadline else owing - backlog
+    figures = whole._asdict() | {"overdue": overdue}
+    counted = {name: _figure(entry) for name, entry in figures.items()}
     key = "none" if not whole.due else "few" if whole.permille is None else "many"
     sentences = [
         _say(f"periodic.results_{key}", period=frozen.named, share=share(whole), **counted)
     ]
-    backlog = sum(line.backlog for line in frozen.lines)
     if frozen.edition == 1:
         sentences += [_say("periodic.overdue_own", **counted)] if whole.due else []
         sentences += _comparison(frozen)
@@ -192,8 +201,8 @@ def _results(frozen: FrozenReport, whole: Count) -> str:
         sentences += (
             _comparison(frozen) if frozen.is_over else []
         )  # a part is not like a whole period
-        owed = {"total": _figure(whole.overdue + backlog), "earlier": _figure(backlog)}
-        key = "both" if backlog and whole.overdue else "earlier" if backlog else "own"
+        owed = {"total": _figure(overdue + backlog), "earlier": _figure(backlog)}
+        key = "both" if backlog and overdue else "earlier" if backlog else "own"
         sentences += (
             [_say(f"periodic.overdue_{key}", **counted, **owed)] if whole.due or backlog else []
         )
@@ -293,7 +302,7 @@ def _method(frozen: FrozenReport) -> str:
 
 def _annexes(frozen: FrozenReport) -> Iterator[Annex]:
     """Yield the annex that ranks the bodies and lists the overdue cases, if there are any."""
-    heads, blocks = [_say("periodic.place"), *_overdue_heads()[1:]], list["Block"]()
+    heads, blocks = [_say("periodic.place"), *_overdue_heads(frozen)[1:]], list["Block"]()
     if debts := frozen.debts:
         ranking = tuple(
             (str(place), _body_named(debt.name), _figure(debt.cases), _figure(debt.longest))
@@ -302,7 +311,7 @@ def _annexes(frozen: FrozenReport) -> Iterator[Annex]:
         table = Table((heads[0], *_debt_heads()), ranking, (7, 57, 18, 18))
         blocks += [Paragraph(_say("periodic.sheet_debts"), Style.HEADING), table]
     for line in (report_row for report_row in frozen.lines if report_row.overdue):
-        owed = line.count.overdue if frozen.edition == 1 else sum(debt.cases for debt in line.debts)
+        owed = line.count.missed if frozen.edition == 1 else sum(debt.cases for debt in line.debts)
         listed = {"listed": len(line.overdue), "count": _figure(owed)}
         title = _say("periodic.listed", work=_say(f"centre.work_{line.work}"), **listed)
         rows = tuple(
@@ -321,14 +330,15 @@ def _annexes(frozen: FrozenReport) -> Iterator[Annex]:
         yield Annex(_say("periodic.annex"), tuple(blocks))
 
 
-def _overdue_heads() -> list[str]:
-    named = ("code", "title", "body", "first_due", "days_late")
+def _overdue_heads(frozen: FrozenReport) -> list[str]:
+    days = ("first_due", "days_late") if frozen.by_first_deadline else ("owed_by", "days_overdue")
+    named = ("code", "title", "body", *days)
     return [_say(f"centre.head_{value}") for value in named]
 
 
 def sheets_of(frozen: FrozenReport) -> Sheets:
     """Return the workbook's sheets by name, each as its headings and rows."""
-    counts = [_say(f"centre.klass_{field}") for field in Count._fields]
+    counts = [_heading(frozen, field) for field in Count._fields]
     work, tables = _say("periodic.work"), dict[str, list[list[Any]]]()
     for line in frozen.lines:
         name = _say(f"centre.work_{line.work}")
@@ -358,7 +368,7 @@ def sheets_of(frozen: FrozenReport) -> Sheets:
         "sums": [work, *counts, _say("periodic.share"), _say("periodic.earlier")],
         "year_before": [work, *counts, _say("periodic.share")],
         "bodies": [work, _say("periodic.body"), *counts, _say("periodic.share")],
-        "overdue": [work, *_overdue_heads()],
+        "overdue": [work, *_overdue_heads(frozen)],
     }
     if frozen.edition > 1:
         heads["debts"] = _debt_heads()

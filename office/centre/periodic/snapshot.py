@@ -20,7 +20,7 @@ from office.centre.overview import count_months
 from office.centre.periodic.differences import Cases, Difference, cases_behind, explain
 from office.centre.periodic.tables import reports
 from office.centre.periods import Period, Scope
-from office.centre.rows import days_late, rows_of
+from office.centre.rows import days_overdue, rows_of
 from office.centre.rules import Category, Count, Debt, Handover, Month, Work, rank_debts, sum_of
 from office.centre.work_kinds import shape_of
 from office.kit.changes import Change
@@ -30,7 +30,7 @@ from office.petitions.report.paper import OFFICIAL
 from office.places.tables import KINDS, StoredCommune, communes
 
 LISTED = 100  # overdue cases of one kind of work, the oldest first
-EDITION = 2  # of the wording; see `first_edition.py`
+EDITION = 3  # of the wording; see `first_edition.py` and `by_first_deadline`
 COMPARED = 10  # earlier reports of the same period, the latest first
 
 
@@ -93,6 +93,11 @@ class FrozenReport(Struct, frozen=True, kw_only=True, omit_defaults=True):
     @property
     def total(self) -> Count:
         return sum_of([line.count for line in self.lines])
+
+    @property
+    def by_first_deadline(self) -> bool:
+        """Whether this is an older report, which calls every missed first deadline overdue."""
+        return self.edition < 3
 
     @property
     def debts(self) -> list[Debt]:
@@ -202,11 +207,11 @@ def _find_revised(figures: Figures, period: Period, lines: list[ReportRow]) -> R
 def _line(figures: Figures, work: Work, period: Period) -> ReportRow:
     """Count one kind of work. Its debts and its listed cases come from one selection."""
     connection, shape = figures.connection, shape_of(work, figures.today)
-    count_by_body, late = figures.by_body(work, period), days_late(shape, figures.today)
+    count_by_body, late = figures.by_body(work, period), days_overdue(shape, figures.today)
     count = sum_of(list(count_by_body.values()))
     owed = figures.cases(work, None, Category.OVERDUE, shape.id, held=period)
     owed = owed.where(shape.due <= period.days[1])
-    holder = figures.body(work, period).label("holder")
+    holder = figures.body(work, period, Category.OVERDUE).label("holder")
     grouped = owed.with_only_columns(holder, func.count(), func.max(late))
     debts = [Debt(*row) for row in connection.execute(grouped.group_by(literal_column("holder")))]
     ids = connection.scalars(owed.order_by(late.desc(), shape.id).limit(LISTED)).all()
@@ -230,11 +235,11 @@ def _overdue(work: Work, period: Period, line: CaseLine, handovers: list[Handove
 
     That is the first one after the period, or else the last one by which it came already late.
     """
-    assert line.due is not None  # it is overdue
-    while_late = [each for each in handovers if each.case == line.id and each.day > line.due]
+    assert line.owed_by is not None  # it is overdue
+    while_late = [each for each in handovers if each.case == line.id and each.day > line.owed_by]
     after_period = [each for each in while_late if each.day > period.days[1]]
     handover = after_period[0] if after_period else while_late[-1] if while_late else None
     summary = summarize_publicly(OFFICIAL, work, line)
     return OverdueCase(
-        summary.code, gist(summary.title), line.body, line.due, line.days_late, handover
+        summary.code, gist(summary.title), line.body, line.owed_by, line.days_overdue, handover
     )

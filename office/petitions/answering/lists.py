@@ -29,8 +29,8 @@ from office.petitions.answering.notifications import PATH
 from office.petitions.answering.operations import DRAFT
 from office.petitions.answering.rules import DATED, UNFINISHED
 from office.petitions.permissions import ANSWER, READ
-from office.petitions.rules import WITH_BODY, State, days_late
-from office.petitions.store import LIVE, OWED_BY, sent_to
+from office.petitions.rules import WITH_BODY, State
+from office.petitions.store import LIVE, OWED_BY, late_by, sent_to
 from office.petitions.tables import Petition, PetitionAnswer, answers, petitions
 
 MOST_FOUND = 300
@@ -67,7 +67,7 @@ def _load(request: PageRequest, connection: Connection, ids: Sequence[int]) -> l
             **petition.as_dict(),
             "last": latest.get(petition.id),
             "merged": merged[petition.id],
-            "late": days_late(petition.state, petition.next_day, request.today),
+            "late": late_by(petition, request.today),
         }
         for petition in rows
     ]

@@ -47,6 +47,11 @@ class PublishedTask(Struct, frozen=True, kw_only=True):
     amount_of: str = ""
     report: PublishedStatement | None = None
     source_change: str | UnsetType = UNSET  # left out if none, so that digests stay as they were
+    handed_in: date | UnsetType = UNSET  # likewise
+
+    @property
+    def handed_in_on(self) -> date | None:
+        return self.handed_in or None
 
     @property
     def short(self) -> bool:
@@ -54,7 +59,7 @@ class PublishedTask(Struct, frozen=True, kw_only=True):
         return rules.is_short(self.amount, self.amount_done)
 
     def days_late(self, today: date) -> int:
-        return rules.days_late(self.status, self.due, today)
+        return rules.days_overdue(self, today)
 
 
 class Tally(NamedTuple):
@@ -135,5 +140,6 @@ def _without_texts(work: Work) -> PublishedTask:
         amount_done=work.amount_done,
         disputed=work.disputed,
         source_change=work.source_change or UNSET,
+        handed_in=work.handed_in_on or UNSET,
         article=work.subject.rpartition(":")[2] if work.subject.startswith("resolution:") else "",
     )

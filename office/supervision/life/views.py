@@ -66,7 +66,7 @@ from office.supervision.store import load_statuses
 from office.supervision.tables import supervisions
 from office.tasks.links import list_link
 from office.tasks.rules import Source, Status
-from office.tasks.store import COUNTED, overdue
+from office.tasks.store import COUNTED, TASKS, overdue
 from office.tasks.tables import Task, tasks
 
 TABLES = {entered: "resolution", stages: "stage", links: "relation"}
@@ -298,6 +298,6 @@ def articles(request: PageRequest) -> Response:
 
 def _first_tasks(connection: Connection, subject: str, today: date) -> list[Task]:
     """Return the first tasks of an article, the overdue ones first."""
-    query = select(tasks).filter_by(subject=subject).where(COUNTED)
+    query = TASKS.filter_by(subject=subject).where(COUNTED)
     first = query.order_by(overdue(today).desc(), tasks.c.due, tasks.c.id).limit(SHOWN)
     return fetch_all(connection, Task, first)

@@ -34,7 +34,7 @@ from office.supervision.year.papers import describe_change, parent_of, span, tab
 from office.supervision.year.rules import Line, Period, month_of, year_of
 from office.supervision.year.store import Programme
 from office.tasks.rules import Status
-from office.tasks.store import COUNTED
+from office.tasks.store import COUNTED, TASKS
 from office.tasks.tables import Task, tasks
 
 MOST_NAMED = 3  # people in a cell of a table
@@ -201,7 +201,7 @@ class ReportWriter:
             for row in self._connection.execute(query.order_by(papers.c.day, papers.c.id))
         }
         given = defaultdict(list)
-        counted = select(tasks).where(tasks.c.subject.in_(titles), COUNTED)
+        counted = TASKS.where(tasks.c.subject.in_(titles), COUNTED)
         for task in fetch_all(self._connection, Task, counted):
             given[task.subject].append(task)
         as_of = min(self._request.today, period.last)
@@ -211,7 +211,7 @@ class ReportWriter:
             failed = [task for task in own if task.status == Status.NOT_IMPLEMENTED]
             owed = [task for task in own if task not in done and task not in failed]
             if owed or any((task.done_on or task.due) >= period.first for task in own):
-                late = sum(task.due < as_of for task in owed)
+                late = sum(task.due < min(as_of, task.handed_in_on or as_of) for task in owed)
                 yield title, len(own), len(done), len(owed) - late, late, len(failed)
 
 

@@ -9,7 +9,15 @@ from datetime import date
 from itertools import pairwise
 from typing import NamedTuple
 
-from office.tasks.rules import ENDING, OPEN, ExtensionState, Source, Status, amount_in_doubt
+from office.tasks.rules import (
+    ENDING,
+    OPEN,
+    ExtensionState,
+    Source,
+    Status,
+    amount_in_doubt,
+    days_overdue,
+)
 from office.tasks.tables import Task, TaskReport
 
 SHARES = 10  # into which the line's width is divided
@@ -37,7 +45,7 @@ def life_line(task: Task, asked: date | None, today: date) -> list[Stretch]:
     stops = sorted(_stops(task, asked, today), key=lambda entry: entry[1])
     # A task that is entered late may be due before the day on which it was given.
     days = [min(task.given_on, stops[0][1]), *(day for _, day in stops)]
-    whole, reached = max(1, (days[-1] - days[0]).days), task.done_on or today
+    whole, reached = max(1, (days[-1] - days[0]).days), task.done_on or task.handed_in_on or today
     return [
         Stretch(
             stop,
@@ -57,7 +65,7 @@ def _stops(task: Task, asked: date | None, today: date) -> Iterator[tuple[str, d
     if task.first_due != task.due:
         yield "first_due", task.first_due
     yield "due", task.due
-    if task.status in OPEN and today > task.due:
+    if days_overdue(task, today) and not task.handed_in_on:
         yield "today", today
     if asked:
         yield "asked", asked

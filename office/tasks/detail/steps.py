@@ -139,7 +139,7 @@ def _lead_form(connection: Connection, request: PageRequest, target: DecisionTar
     others = select(*unit.c["id", "name"]).where(exists, unit.c.id != (target.task.unit or 0))
     rows = connection.execute(others.order_by(unit.c.name_order))
     form.lead.choices = {str(id): name for id, name in rows}
-    if not store.has_missed_deadline(connection, target.task, request.today):
+    if not store.has_missed_deadline(target.task, request.today):
         del form["missed"]
     return form
 
@@ -155,7 +155,7 @@ def _giver_form(connection: Connection, request: PageRequest, target: DecisionTa
 
 def _withdrawal_form(connection: Connection, request: PageRequest, target: DecisionTarget) -> Form:
     """Return the form that asks for a reason, and whether a missed deadline counts."""
-    missed = store.has_missed_deadline(connection, target.task, request.today)
+    missed = store.has_missed_deadline(target.task, request.today)
     kind = WithdrawalForm if missed else ReasonForm
     return kind(request.user.language, request.form or None)
 

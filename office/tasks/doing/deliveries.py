@@ -4,22 +4,20 @@ A task may name the paper that asks for the work. The people of its lead, the bo
 the task, can then open that paper from their user accounts.
 """
 
-from sqlalchemy import select
-
 from db.engine import chunked
 from office.assignments.contacts import people_of_lead
 from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.outgoing.reached import note_shown
 from office.tasks.doing.personal_links import has_my_work
-from office.tasks.store import COUNTED
+from office.tasks.store import COUNTED, TASKS
 from office.tasks.tables import Task, tasks
 
 
 def on_change(tx: Change) -> None:
     """Record the delivery of the papers of all tasks that `tx` wrote."""
     for ids in chunked(list(tx.touched.get(tasks.name, {}))):
-        query = select(tasks).where(tasks.c.id.in_(ids), tasks.c.paper.is_not(None), COUNTED)
+        query = TASKS.where(tasks.c.id.in_(ids), tasks.c.paper.is_not(None), COUNTED)
         for task in fetch_all(tx.connection, Task, query):
             assert task.paper is not None  # the query asks for one
             note_shown_to_lead(tx, task, task.paper)

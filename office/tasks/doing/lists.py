@@ -26,7 +26,7 @@ from office.tasks.doing.access import own_actor
 from office.tasks.escalation.steps import load_escalation
 from office.tasks.permissions import LEAD, READ, assigned_to, led_by
 from office.tasks.rules import ENDING, ReportState
-from office.tasks.store import IS_OPEN, OWN, SUSPENDED, TO_EXTEND, WORK
+from office.tasks.store import IS_OPEN, OWN, SUSPENDED, TASKS, TO_EXTEND, WORK
 from office.tasks.tables import Task, helpers, reports, tasks
 
 T, R = tasks.c, reports.c
@@ -82,9 +82,11 @@ def _load(request: PageRequest, connection: Connection, ids: Sequence[int]) -> l
     """
     actor = actor_of(request)
     units = {post.unit for post in actor.posts}
-    query = select(tasks, led_by(actor).label("leads"), TO_EXTEND.label("asked"))
+    query = TASKS.add_columns(led_by(actor).label("leads"), TO_EXTEND.label("asked"))
     rows: dict[int, dict[str, Any]] = {
-        row.id: row._asdict() | {"helping": [], "last": None, "draft": None, "explain": None}
+        row.id: row._asdict()
+        | {"task": Task.from_row(row)}
+        | {"helping": [], "last": None, "draft": None, "explain": None}
         for row in connection.execute(query.where(T.id.in_(ids)))
     }
     for helper in connection.execute(
@@ -100,9 +102,7 @@ def _load(request: PageRequest, connection: Connection, ids: Sequence[int]) -> l
             task["draft" if report.state == ReportState.DRAFT else "last"] = report
     first = rows.get(ids[0])
     if first and first["leads"]:
-        first["explain"] = load_escalation(
-            connection, Task.from_mapping(first), request.today
-        ).asked
+        first["explain"] = load_escalation(connection, first["task"], request.today).asked
     return list(rows.values())
 
 
@@ -167,7 +167,7 @@ def todos(request: PageRequest) -> Iterator[Todo]:
 def own_tasks(connection: Connection, request: PageRequest, view: str) -> Sequence[Task]:
     """Return the user's tasks in one of the views of `views_of`."""
     actor = own_actor(request)
-    query = select(tasks).where(assigned_to(actor), views_of(actor)[view])
+    query = TASKS.where(assigned_to(actor), views_of(actor)[view])
     if view == "finished":
         query = query.order_by(tasks.c.due.desc()).limit(FINISHED_SHOWN)
     return fetch_all(connection, Task, query.order_by(tasks.c.due, tasks.c.id))

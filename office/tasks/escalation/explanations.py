@@ -24,7 +24,7 @@ def ask(tx: Change, escalation: Escalation, question: str, limit: str, day: date
     `limit` is the code of a time limit in the rule table. It counts from `day`.
     """
     if not escalation.failing:
-        raise UserError("escalation.no_cause")
+        raise UserError(escalation.obstacle)
     if escalation.asked or escalation.given:
         raise UserError("escalation.asked_already")
     due, task = Deadlines(tx.connection).due(limit, day), escalation.task

@@ -27,7 +27,7 @@ from office.tasks.escalation.steps import load_escalations
 from office.tasks.escalation.tables import explanations, steps
 from office.tasks.permissions import GIVE, decidable, led_by, readable
 from office.tasks.rules import Status
-from office.tasks.store import BACKLOG, PATH, SUSPENDED, WORK, overdue
+from office.tasks.store import BACKLOG, HANDED_IN_ON, PATH, SUSPENDED, TASKS, WORK, overdue
 from office.tasks.tables import Task, tasks
 
 LIST = f"{PATH}/escalation"
@@ -59,7 +59,7 @@ def views(today: date) -> dict[str, ColumnElement[bool]]:
         (steps.c.wait_until >= today) | (steps.c.rung == Rung.COUNCIL),
     )
     query = unissued.union(given, not_due, _OWED.where(explanations.c.due >= today))
-    failing = overdue(today) | (tasks.c.status == Status.UNSATISFACTORY)
+    failing = (overdue(today) | (tasks.c.status == Status.UNSATISFACTORY)) & HANDED_IN_ON.is_(None)
     untouched = BACKLOG & tasks.c.id.not_in(select(steps.c.task))  # Today has its own line for it
     return {
         "due": failing & ~SUSPENDED & ~untouched & tasks.c.id.not_in(query),
@@ -104,10 +104,8 @@ def every(request: PageRequest) -> Response:
     conditions, mine = views(day), request.query.get("mine") == "yes"
     view = request.query.get("view", "") if request.query.get("view") in conditions else "due"
     whose = decidable(actor, day) if mine else readable(actor)
-    listed = (
-        select(tasks)
-        .where(conditions[view], whose, in_workspace(tasks))
-        .order_by(tasks.c.due, tasks.c.id)
+    listed = TASKS.where(conditions[view], whose, in_workspace(tasks)).order_by(
+        tasks.c.due, tasks.c.id
     )
     with request.site.office.connect() as connection:
         counts = _counts(connection, conditions, whose)

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from datetime import date
 from enum import StrEnum, auto
 
-from office.tasks.rules import Status, status_on
+from office.tasks.rules import Status, TimedTask, status_on
 
 
 class Rung(StrEnum):
@@ -35,9 +35,12 @@ FAILING = (Status.OVERDUE, Status.UNSATISFACTORY, Status.NOT_IMPLEMENTED)
 SETTLED = (Status.DONE, Status.WITHDRAWN)  # nothing is left to urge or to explain
 
 
-def is_failing(status: str, due: date, today: date) -> bool:
-    """Return whether a task is overdue, unsatisfactory or not implemented."""
-    return status_on(status, due, today) in FAILING
+def is_failing(task: TimedTask, today: date) -> bool:
+    """Return whether a task is overdue, unsatisfactory or not implemented.
+
+    A lead whose final report awaits its verdict has nothing to be urged to, even if it was late.
+    """
+    return not task.handed_in_on and status_on(task, today) in FAILING
 
 
 def rung_after(taken: Iterable[str]) -> Rung | None:

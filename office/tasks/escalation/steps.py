@@ -83,7 +83,7 @@ class Escalation(Struct, frozen=True):
     @property
     def failing(self) -> bool:
         """Whether a step has cause: the task is overdue, unsatisfactory or not implemented."""
-        return not self.suspended and is_failing(self.task.status, self.task.due, self.today)
+        return not self.suspended and is_failing(self.task, self.today)
 
     @property
     def of_lead(self) -> list[StepWithPaper]:
@@ -116,6 +116,8 @@ class Escalation(Struct, frozen=True):
         """The key of the reason why no paper can be submitted now, or "" if one can."""
         if self.suspended:
             return "review.suspended"
+        if self.task.handed_in_on:
+            return "escalation.handed_in"
         if not self.failing:
             return "escalation.no_cause"
         return "escalation.paper_on_its_way" if self.unissued else ""

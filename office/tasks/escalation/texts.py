@@ -85,7 +85,7 @@ def _values(connection: Connection, escalation: Escalation) -> dict[str, str]:
     task = escalation.task
     rule = Deadlines(connection).due(ANSWER_LIMIT, escalation.today).rule
     unit = say("deadlines.unit_working" if rule.working else "deadlines.unit_calendar")
-    status = status_on(task.status, task.due, escalation.today)
+    status = status_on(task, escalation.today)
     title = task.title.rstrip(".").replace("“", "\u2018").replace("”", "\u2019")
     return {
         "body": task.body,

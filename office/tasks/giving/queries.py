@@ -21,7 +21,7 @@ from office.tasks.giving.sheet import State
 from office.tasks.giving.sources import passages_of
 from office.tasks.giving.tables import drafts
 from office.tasks.permissions import GIVE, READ
-from office.tasks.store import COUNTED, PATH
+from office.tasks.store import COUNTED, PATH, TASKS
 from office.tasks.tables import Task, tasks
 
 MOST_TODOS = 5
@@ -90,7 +90,7 @@ def parts_of(
     counted = counted.where(drafts.c.subject.in_(offered), drafts.c.state == State.OPEN)
     held = {row[0]: row[1] for row in connection.execute(counted)}
     parts = {value: Part(address_of(value), [], held.get(value, 0)) for value in offered}
-    for task in fetch_all(connection, Task, select(tasks).where(condition, COUNTED).order_by("id")):
+    for task in fetch_all(connection, Task, TASKS.where(condition, COUNTED).order_by("id")):
         parts.setdefault(task.subject, Part("", [], 0)).tasks.append(task)
     return {subject.rpartition(":")[2]: part for subject, part in parts.items()}
 

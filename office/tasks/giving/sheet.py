@@ -21,7 +21,7 @@ from office.kit.hooks import Passage
 from office.tasks.giving.splitter import Paragraph
 from office.tasks.giving.suggestions import Proposer, TaskDraft
 from office.tasks.giving.tables import SavedLine, drafts
-from office.tasks.store import COUNTED
+from office.tasks.store import COUNTED, TASKS
 from office.tasks.tables import Task, tasks
 
 AT_ONCE = 100  # tasks that one press gives
@@ -69,9 +69,7 @@ class Sheet:
         kept = _by_subject(
             connection, SavedLine, select(drafts).where(drafts.c.subject.in_(subjects))
         )
-        given = _by_subject(
-            connection, Task, select(tasks).where(tasks.c.subject.in_(subjects), COUNTED)
-        )
+        given = _by_subject(connection, Task, TASKS.where(tasks.c.subject.in_(subjects), COUNTED))
         for passage, subject in zip(passages, subjects, strict=True):
             self._add(passage, kept[subject], given[subject])
         self.numbered = [sheet_row for sheet_row in self.lines if sheet_row.state != State.LEFT_OUT]

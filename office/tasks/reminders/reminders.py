@@ -15,20 +15,14 @@ from office.deadlines.reminder_days import steps_of
 from office.tasks import notifications
 from office.tasks.doing.links import LINKS
 from office.tasks.reminders.tables import mails, reminded, schedules
-from office.tasks.rules import ENDING, ExtensionState, ReportState
-from office.tasks.store import BACKLOG, IS_OPEN, PATH, SUSPENDED, WORK, TaskSummary
-from office.tasks.tables import extensions, reports, tasks
+from office.tasks.rules import ExtensionState
+from office.tasks.store import BACKLOG, HANDED_IN_ON, IS_OPEN, PATH, SUSPENDED, WORK, TaskSummary
+from office.tasks.tables import extensions, tasks
 
 USUAL = {"before": "15, 7, 3", "after": "1, 7, 15"}
 T, R = tasks.c, reminded.c
 # A body that has reported the end waits for the council, and is left in peace.
-_HANDED_IN = select(reports.c.id).where(
-    reports.c.task == T.id,
-    reports.c.body == T.body,
-    reports.c.state == ReportState.SENT,
-    reports.c.claim.in_(ENDING),
-)
-OWED = IS_OPEN & ~SUSPENDED & ~_HANDED_IN.exists()
+OWED = IS_OPEN & ~SUSPENDED & HANDED_IN_ON.is_(None)
 
 
 class Schedules:

@@ -9,7 +9,7 @@ task's marks.
 from collections.abc import Container
 from datetime import date
 
-from sqlalchemy import ColumnElement, Connection, select
+from sqlalchemy import ColumnElement, Connection
 
 from hub.catalogue import text
 from office.kit.database.records import fetch_all
@@ -21,7 +21,7 @@ from office.tasks.giving.sources import task_sources
 from office.tasks.review.rules import closest, differences
 from office.tasks.review.sources import Sources, SourceState
 from office.tasks.rules import OPEN, Source, SourceChange
-from office.tasks.store import IS_OPEN, TO_REVIEW
+from office.tasks.store import IS_OPEN, TASKS, TO_REVIEW
 from office.tasks.tables import Task, tasks
 
 UNKNOWN = "?"  # in a snapshot: a part that has changed from a value that was not recorded
@@ -38,7 +38,7 @@ def outdated(
     sources = Sources(connection, today)
     kinds = task_sources()
     updates = {}
-    query = select(tasks).where(condition, tasks.c.subject != "", IS_OPEN | TO_REVIEW)
+    query = TASKS.where(condition, tasks.c.subject != "", IS_OPEN | TO_REVIEW)
     for task in fetch_all(connection, Task, query.order_by(tasks.c.id)):
         if task.status in OPEN and Subject.parse(task.subject).kind in kinds:
             values = _marks_for(task, sources.get(task.subject), is_new=task.id in new)

@@ -24,7 +24,7 @@ from office.tasks.escalation.steps import next_step
 from office.tasks.escalation.tables import explanations
 from office.tasks.permissions import decidable
 from office.tasks.rules import ENDING, OFFICIAL, Status
-from office.tasks.store import PATH, TO_EXTEND, TO_JUDGE
+from office.tasks.store import PATH, TASKS, TO_EXTEND, TO_JUDGE
 from office.tasks.tables import Task, tasks
 from office.tasks.views.bodies import count_by_body, count_statuses
 from office.tasks.views.conditions import WAITING
@@ -105,9 +105,9 @@ def _cards(where: ColumnElement[bool], status: Status, today: date) -> Select[An
     first = select(tasks.c.id).where(where, has_status(status, today)).order_by(*order)
     marks: dict[str, ColumnElement[bool]] = {"to_judge": TO_JUDGE, "to_extend": TO_EXTEND}
     marks |= {"unexplained": _OWED.exists(), "nudged": lately_reminded(today)}
-    cards = select(tasks, *(condition.label(name) for name, condition in marks.items())).order_by(
-        *order
-    )
+    cards = TASKS.add_columns(
+        *(condition.label(name) for name, condition in marks.items())
+    ).order_by(*order)
     return cards.where(tasks.c.id.in_(first.limit(CARDS).correlate(None)))
 
 
@@ -135,7 +135,9 @@ def _next_escalation(
 @cached_sql
 def _first_to_decide(own: ColumnElement[bool]) -> Select[Any]:
     """Select the task due first, among `own`, whose report or request awaits a decision."""
-    waiting = select(tasks, TO_JUDGE.label("to_judge")).where(own, TO_JUDGE | WAITING["extension"])
+    waiting = TASKS.add_columns(TO_JUDGE.label("to_judge")).where(
+        own, TO_JUDGE | WAITING["extension"]
+    )
     return waiting.order_by(tasks.c.due, tasks.c.id).limit(1)
 
 

@@ -14,7 +14,7 @@ from office.kit.rendering import render
 from office.kit.tables.cells import tidy
 from office.tasks.links import EXTENDED, body_link, list_link, timeliness
 from office.tasks.rules import OFFICIAL, Status
-from office.tasks.store import COUNTED, IS_OPEN, overdue, status_on
+from office.tasks.store import COUNTED, IS_OPEN, TASKS, overdue, status_on
 from office.tasks.tables import Task, helpers, tasks
 from office.tasks.views.conditions import visible
 
@@ -84,8 +84,8 @@ def record(request: PageRequest) -> Response:
     body, counted = tidy(request.query.get("body", "")), visible(request) & COUNTED
     led = counted & (tasks.c.body == body)
     helped = tasks.c.id.in_(select(helpers.c.task).where(helpers.c.body == body))
-    soonest = select(tasks).where(led, IS_OPEN).order_by(tasks.c.due, tasks.c.id)
-    latest = select(tasks).where(led, ~IS_OPEN).order_by(tasks.c.due.desc(), tasks.c.id)
+    soonest = TASKS.where(led, IS_OPEN).order_by(tasks.c.due, tasks.c.id)
+    latest = TASKS.where(led, ~IS_OPEN).order_by(tasks.c.due.desc(), tasks.c.id)
     by_source = (
         _figures(request.today).add_columns(tasks.c.source).where(led).group_by(tasks.c.source)
     )

@@ -16,7 +16,7 @@ from office.kit.formats import format_weekday
 from office.kit.lists.listing import parse_filter_date
 from office.kit.rendering import render
 from office.kit.tables.cells import format_value
-from office.tasks.store import IS_OPEN, overdue
+from office.tasks.store import IS_OPEN, TASKS, overdue
 from office.tasks.tables import Task, tasks
 from office.tasks.views.conditions import calendar_day
 from office.tasks.views.scope import Scope
@@ -98,5 +98,5 @@ def _first_of_each_day(
     place = func.row_number().over(partition_by=shown.c.day, order_by=order).label("place")
     total = func.count().over(partition_by=shown.c.day).label("total")
     ranked = select(shown.c.id, shown.c.day, place, total).subquery()
-    rows = select(tasks, ranked.c.day, ranked.c.total).join(ranked, ranked.c.id == tasks.c.id)
+    rows = TASKS.add_columns(ranked.c.day, ranked.c.total).join(ranked, ranked.c.id == tasks.c.id)
     return rows.where(ranked.c.place <= IN_A_DAY).order_by(ranked.c.place)

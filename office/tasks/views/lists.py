@@ -3,7 +3,7 @@
 A subject is the key of the source that a task comes from, such as `petition:12`.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
@@ -13,6 +13,7 @@ from sqlalchemy import ColumnElement, Connection, Select, case, func, or_, selec
 from hub.auth import accounts
 from hub.web.requests import PageRequest
 from office.kit.council.cached_sql import cached_sql
+from office.kit.jobs import Job
 from office.kit.lists import Exporter, ListColumn, Listing
 from office.kit.lists.listing import (
     MAX_OPTIONS,
@@ -30,8 +31,8 @@ from office.tasks import rules
 from office.tasks.links import EXTENDED, timeliness
 from office.tasks.permissions import READ, readable
 from office.tasks.rules import Source, SourceChange, Status
-from office.tasks.store import BACKLOG, COUNTED, IS_OPEN, PATH, overdue, status_on
-from office.tasks.tables import helpers, tasks
+from office.tasks.store import BACKLOG, COUNTED, HANDED_IN_ON, IS_OPEN, PATH, overdue, status_on
+from office.tasks.tables import Task, helpers, tasks
 from office.tasks.views.conditions import WAITING, calendar_day, whose
 
 SHAPES = dict(zip(Status, ("late", "todo", "part", "back", "done", "stop", "stop"), strict=True))
@@ -40,6 +41,12 @@ _STATUS = ListColumn(
     "views.status",
     {status.value: f"tasks.status_{status}" for status in Status},
     {status.value: shape for status, shape in SHAPES.items()},
+)
+# A cell also tells of a final report that awaits its verdict, for which `waiting` is the filter.
+_STATUS_CELL = replace(
+    _STATUS,
+    choices={**_STATUS.choices, rules.HANDED_IN: "tasks.status_handed_in"},
+    states={**_STATUS.states, rules.HANDED_IN: "wait"},
 )
 _SOURCE = ListColumn(
     "source", "views.source", {source.value: f"tasks.source_{source}" for source in Source}
@@ -111,15 +118,21 @@ class TaskListing(Listing):
     def rows(self, selection: Selection) -> Select[Any]:
         """Select the listed tasks. When sorted by status, each status is sorted by deadline."""
         if (selection.sort or self.sort) != "status":
-            return super().rows(selection)
+            return _as_tasks(super().rows(selection))
         order = self._key("status"), tasks.c.due, tasks.c.id
-        return ordered_rows(tasks, self.where(selection), *order)
+        return _as_tasks(ordered_rows(tasks, self.where(selection), *order))
 
     def _key(self, name: str) -> ColumnElement[Any]:
         """Return the expression by which the column `name` is sorted."""
         if name == "status":
             return _status_order(self.today)
         return tasks.c.number if name == "code" else super()._key(name)
+
+
+@cached_sql
+def _as_tasks(rows: Select[Any]) -> Select[Any]:
+    """Add to a query of the table what a `Task` needs besides."""
+    return rows.add_columns(HANDED_IN_ON)
 
 
 @cached_sql
@@ -147,7 +160,7 @@ def has_status(status: Status, today: date) -> ColumnElement[bool]:
     if status is Status.OVERDUE:
         return overdue(today)
     stored = tasks.c.status == status
-    return stored & (tasks.c.due >= today) if status in rules.OPEN else stored
+    return stored & ~overdue(today) if status in rules.OPEN else stored
 
 
 @cached_sql
@@ -162,13 +175,23 @@ def _status_order(today: date) -> ColumnElement[int]:
 
 def on_day(row: Mapping[Any, Any], today: date) -> dict[str, Any]:
     """Return a row of the table or its export with the status that it shows today."""
-    return {**row, "status": rules.status_on(row["status"], row["due"], today)}
+    return {**row, "status": rules.shown_status(Task.from_mapping(row), today)}
+
+
+class _TaskExporter(Exporter):
+    def _prepare(
+        self, job: Job, connection: Connection, rows: Sequence[Mapping[Any, Any]]
+    ) -> Sequence[Mapping[Any, Any]]:
+        """Return the rows with the day on which each was handed in."""
+        query = select(tasks.c.id, HANDED_IN_ON).where(tasks.c.id.in_([row["id"] for row in rows]))
+        days = dict(connection.execute(query).all())
+        return [{**row, "handed_in_on": days.get(row["id"])} for row in rows]
 
 
 LISTING = TaskListing(
     path=PATH,
     table=tasks,
-    columns=(ListColumn("code", "views.task"), _BODY, _ORIGIN, _DUE, _STATUS),
+    columns=(ListColumn("code", "views.task"), _BODY, _ORIGIN, _DUE, _STATUS_CELL),
     filters=(
         *(_STATUS, _BODY, _DUE, _SOURCE),
         ListColumn(
@@ -195,7 +218,8 @@ LISTING = TaskListing(
 )
 _EXPORTED = (
     *(ListColumn("code", "views.code"), ListColumn("title", "views.task"), _BODY),
-    *(ListColumn("product", "views.product"), _SOURCE, _ORIGIN, _GIVEN, _FIRST_DUE, _DUE, _STATUS),
+    *(ListColumn("product", "views.product"), _SOURCE, _ORIGIN, _GIVEN, _FIRST_DUE, _DUE),
+    _STATUS_CELL,
     *(ListColumn("reported_on", "views.reported_on"), _DONE, ListColumn("remark", "views.remark")),
     ListColumn(
         "source_change",
@@ -203,7 +227,7 @@ _EXPORTED = (
         {change.value: f"tasks.change_{change}" for change in SourceChange},
     ),
 )
-EXPORTER = Exporter("views.exporting", "views.title", LISTING, _EXPORTED, READ, on_day)
+EXPORTER = _TaskExporter("views.exporting", "views.title", LISTING, _EXPORTED, READ, on_day)
 
 
 def listing_for(

@@ -10,8 +10,9 @@ from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.slice import Area, Entry, Page, Slice
 from office.tasks.importing.importer import IMPORTER
 from office.tasks.permissions import READ
+from office.tasks.rules import days_overdue
 from office.tasks.store import PATH
-from office.tasks.tables import Task, tasks
+from office.tasks.tables import StoredTask, tasks
 from office.tasks.views import board, bodies, calendar, table, todos, unreported
 from office.tasks.views.conditions import visible
 from office.tasks.views.lists import EXPORTER
@@ -21,12 +22,13 @@ BY_BODY = f"{BOARD}?show=bodies"
 
 
 def _hit(row: Row[Any]) -> Hit:
-    task = Task.from_row(row)
+    task = StoredTask.from_row(row)
     text = joined(task.body, task.source_title, task.product, task.quote)
     return Hit(joined(task.code, task.title), f"{PATH}/{task.id}", text, day=task.given_on)
 
 
 SLICE = Slice(
+    for_macros={"days_overdue": days_overdue},
     pages=[
         Page(PATH, READ.allowed, table.every, table.save_view),
         replace(EXPORTER.page, post=table.export),

@@ -20,7 +20,7 @@ from office.kit.today import Todo
 from office.tasks.importing.importer import IMPORTER
 from office.tasks.links import list_link
 from office.tasks.permissions import DECIDE, DECIDE_REFERRED, READ, decidable, giver_has_left
-from office.tasks.store import BACKLOG, COUNTED, PATH, overdue
+from office.tasks.store import BACKLOG, COUNTED, HANDED_IN_ON, PATH, overdue
 from office.tasks.tables import tasks
 from office.tasks.views.conditions import WAITING, followed_by
 
@@ -69,9 +69,10 @@ def count(request: PageRequest) -> int:
 @cached_sql
 def _summaries(actor: Actor, day: date) -> CompoundSelect[*tuple[Any, ...]]:
     """Select each group's name and count, and the columns of its task if it has only one."""
-    first = [func.min(column) for column in tasks.c["id", "title", "body", "due"]]
+    first = [func.min(column) for column in tasks.c["id", "title", "body"]]
+    due = func.min(tasks.c.due).filter(HANDED_IN_ON.is_(None) | overdue(day))
     groups = (
-        select(literal(at), func.count(), *first).where(condition)
+        select(literal(at), func.count(), *first, due).where(condition)
         for at, condition in _groups(actor, day).items()
     )
     return union_all(*groups)

@@ -10,7 +10,7 @@ from tests.hub.auth.hall import ADMIN
 from tests.office.maps.province import add_communes
 from tests.office.registers.desk import read
 
-NOTHING_OVERDUE = "Không có việc nào quá hạn ban đầu"
+NOTHING_OVERDUE = "Không có việc nào quá hạn"
 
 
 def trend_of(*counts: tuple[int, int]):

@@ -131,7 +131,7 @@ def desk_tells(street, year: Period) -> None:
     with street.house.office.connect() as connection:
         figures = Figures(connection, street.today)
         assert [it.due for it in figures.by_month(Work.FEEDBACK, year).values()][2:4] == [5, 0]
-        assert figures.by_commune(Work.FEEDBACK, year)[None].overdue == 1
+        assert figures.by_commune(Work.FEEDBACK, year)[None].missed == 1
         elsewhere = Figures(connection, street.today, Scope(commune=1))
         assert elsewhere.totals(year) == {Work.FEEDBACK: Count(), Work.PETITIONS: Count()}
 

@@ -40,7 +40,7 @@ def test_a_scope_is_read_as_it_is_written():
 
 
 def test_a_percentage_needs_twenty_cases_and_never_rounds_up_to_all():
-    few, half = Count(due=19, on_time=19), Count(due=40, on_time=21, overdue=19, waiting=2)
+    few, half = Count(due=19, on_time=19), Count(due=40, on_time=21, missed=19, waiting=2)
     nearly = Count(due=9000, on_time=8999)
     assert (few.percent, half.percent, half.permille, half.open) == (None, 53, 525, 21)
     assert (nearly.percent, nearly.permille, Count(due=20, on_time=20).percent) == (99, 999, 100)

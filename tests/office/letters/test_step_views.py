@@ -161,7 +161,7 @@ def test_a_suspension_stops_the_bodys_clock(backoffice):
 
     def in_centre():
         shape = shape_of(Work.LETTERS, today)
-        query = select(shape.due, category_conditions(shape, today)[Category.OVERDUE]).select_from(
+        query = select(shape.due, category_conditions(shape, today)[Category.MISSED]).select_from(
             shape.source
         )
         with backoffice.office.connect() as connection:

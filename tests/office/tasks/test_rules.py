@@ -6,15 +6,27 @@ import pytest
 
 from hub.errors import UserError
 from office.tasks import rules
+from tests.office.tasks.workshop import task_with
 
 DUE, AFTER = date(2027, 8, 6), date(2027, 8, 7)
 
 
 def test_only_an_open_task_is_overdue_and_not_on_its_last_day():
-    assert rules.status_on("partly_done", DUE, DUE) == "partly_done"
-    late = {it for it in rules.Status if rules.status_on(it, DUE, AFTER) == "overdue"}
+    assert rules.status_on(task_with(status="partly_done", due=DUE), DUE) == "partly_done"
+    tasks = [task_with(status=status, due=DUE) for status in rules.Status]
+    late = {task.status for task in tasks if rules.status_on(task, AFTER) == "overdue"}
     assert late == {*rules.OPEN, "overdue"}
     assert rules.code_of(12) == "NV-0012"
+
+
+@pytest.mark.parametrize(
+    ("handed_in_on", "days", "shown"),
+    [(None, 25, "overdue"), (DUE, 0, "handed_in"), (AFTER, 1, "overdue")],
+)
+def test_a_final_report_stops_the_clock_on_its_own_day(handed_in_on, days, shown):
+    task = task_with(status="not_done", due=DUE, handed_in_on=handed_in_on)
+    today = date(2027, 8, 31)
+    assert (rules.days_overdue(task, today), rules.shown_status(task, today)) == (days, shown)
 
 
 @pytest.mark.parametrize(

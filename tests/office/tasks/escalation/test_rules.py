@@ -3,6 +3,7 @@
 from datetime import date
 
 from office.tasks.escalation.rules import RUNGS, is_failing, rung_after
+from tests.office.tasks.workshop import task_with
 
 
 def test_the_next_step_is_the_one_above_the_highest():
@@ -14,5 +15,7 @@ def test_the_next_step_is_the_one_above_the_highest():
 def test_a_task_fails_when_it_is_late_unsatisfactory_or_given_up():
     due, later = date(2027, 3, 1), date(2027, 3, 2)
     statuses = ("not_done", "partly_done", "unsatisfactory", "not_implemented", "done", "withdrawn")
-    assert [it for it in statuses if is_failing(it, due, due)] == list(statuses[2:4])
-    assert [it for it in statuses if is_failing(it, due, later)] == list(statuses[:4])
+    tasks = [task_with(status=status, due=due) for status in statuses]
+    assert [it.status for it in tasks if is_failing(it, due)] == list(statuses[2:4])
+    assert [it.status for it in tasks if is_failing(it, later)] == list(statuses[:4])
+    assert not is_failing(task_with(status="unsatisfactory", due=due, handed_in_on=later), later)
