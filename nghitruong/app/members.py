@@ -115,7 +115,7 @@ def _refresh_excuses(site: Site, compared: dict[int, int]) -> None:
             continue
         excused = invitations.excused if meeting.host else convening.excused
         with site.office.connect() as connection:
-            people = excused(connection, number)
+            people = excused(connection, number, meeting)
         record_excuses(site, number, people)
         compared[number] = meeting.number
 

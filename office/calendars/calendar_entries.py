@@ -13,6 +13,7 @@ from sqlalchemy import Connection, func, select
 
 from hub.auth import accounts
 from hub.catalogue import text
+from hub.clock import localtime
 from hub.meeting.kinds import Mark
 from hub.meeting.people import Role
 from hub.meeting.sitting.outline import Outline
@@ -35,6 +36,8 @@ from office.kit.database.records import fetch_all
 from office.kit.rights import may
 from office.kit.search.sources import joined
 from office.meetings.permissions import MANAGERS
+from office.meetings.queries import representatives
+from office.meetings.rules import represented_bodies
 
 ABSENT = (Reply.DECLINED, Reply.SUBSTITUTE)
 REPLY_SHAPES = {"none": "wait", "accepted": "done", "declined": "back", "substitute": "again"}
@@ -137,7 +140,11 @@ def _meetings(
     invited = select(invitations).filter_by(person=query.actor.person, withdrawn=False)
     replies = {row.session: row.reply for row in connection.execute(invited)}
     timing = query.site.sessions.schedule().timing
-    for number, outline, sitting in _sittings(query):
+    sittings = list(_sittings(query))
+    always = {name for _, outline, _ in sittings if outline.host for name in outline.host.invited}
+    today = localtime(query.site.now()).date()
+    usual = representatives(connection, sorted(always), min(max(query.first, today), query.last))
+    for number, outline, sitting in sittings:
         host = outline.host
         if host is None:
             continue
@@ -152,7 +159,8 @@ def _meetings(
             ends=sitting.ends,
             place=joined(outline.session.venue, online),
             chair=_chair(outline, names),
-            attendees=", ".join((*bodies, *host.invited)),
+            attendees=", ".join((*bodies, *represented_bodies(outline, usual))),
+            usual_attendees=", ".join((*bodies, *host.invited)),
             bodies=bodies,
             uid=meeting_uid(query.site.auth.settings, number),
             sequence=sequences.get(number, 0),

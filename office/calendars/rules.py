@@ -66,6 +66,6 @@ def wording_of(entry: CalendarEntry) -> str:
     """Return a fingerprint of an entry's title and attendees.
 
     A choice to share the entry more widely holds only while this stays the same. Time, place and
-    chair may change without ending it.
+    chair may change without ending it, and so may which of the usual attendees are invited.
     """
-    return fingerprint_of(f"{entry.title}\n{entry.attendees}")
+    return fingerprint_of(f"{entry.title}\n{entry.usual_attendees or entry.attendees}")

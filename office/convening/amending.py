@@ -20,7 +20,7 @@ from hub.meeting.state.meeting import Meeting
 from hub.settings import Settings
 from office.convening import mail, registration
 from office.convening.queries import SUBJECT
-from office.convening.rules import Event, Summons, events_of
+from office.convening.rules import Event, Summons, events_of, opening_of
 from office.kit.changes import Change
 from office.official.marks import plain_text
 from office.official.texts import dated
@@ -57,7 +57,7 @@ def amendable(
 
 def _amendable_values(venue: str, events: Sequence[Event]) -> dict[str, str]:
     """Return the venue, and the day and hour of the opening, as texts by field name."""
-    starts = events[0].starts if events else ""
+    starts = opening_of(events)
     return {"venue": venue, "day": starts[:DAY], "hour": starts[DAY + 1 :]}
 
 

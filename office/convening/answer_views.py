@@ -3,6 +3,7 @@
 An issue is a session's convening notice as it was last sent, and its `summons` is the content.
 """
 
+from collections.abc import Sequence
 from itertools import groupby
 from typing import Any
 
@@ -17,6 +18,7 @@ from hub.web.requests import PageRequest
 from office.convening import mail, queries
 from office.convening.forms import reply_in
 from office.convening.queries import SentNotice
+from office.convening.rules import Event, events_of, opening_of
 from office.convening.tables import replies
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
@@ -24,7 +26,7 @@ from office.meetings.excuses import record_excuses
 from office.members.mail import reminder_of
 from office.members.rules import Delegate, roster_of
 from office.roster.contacts import load_contacts
-from office.session.access import SessionContext, get_session
+from office.session.access import FORM_TIMEOUT, SessionContext, get_session
 
 
 def index(request: PageRequest) -> Response:
@@ -35,7 +37,7 @@ def index(request: PageRequest) -> Response:
         issue = queries.issue_of(connection, context.number)
         if issue is None:
             return request.redirect(f"{context.path}/convening")
-        reply_by_person = queries.replies_of(connection, context.number)
+        reply_by_person = queries.replies_of(connection, context.number, events_of(context.meeting))
         recipients, settings = _not_replied(connection, issue, context), request.site.auth.settings
         reminder = mail.mailing(issue).delivery(
             connection, settings, reminder_of(today), recipients
@@ -76,7 +78,9 @@ def reply_form(request: PageRequest, error: UserError | None = None) -> Response
     context = get_session(request)
     person = _get_delegate(request, context)
     with request.site.office.connect() as connection:
-        reply = queries.replies_of(connection, context.number).get(person.id)
+        reply = queries.replies_of(connection, context.number, events_of(context.meeting)).get(
+            person.id
+        )
         contact = load_contacts(connection).get(person.id)
     values: dict[str, Any] = {
         "person": person,
@@ -91,16 +95,18 @@ def record(request: PageRequest) -> Response:
     """Save the reply that the clerk has taken from a delegate."""
     context = get_session(request)
     try:
-        save_reply(request, context.number, _get_delegate(request, context).id)
+        person = _get_delegate(request, context).id
+        save_reply(request, context.number, person, events_of(context.meeting))
     except UserError as error:
         return reply_form(request, error)
     return request.redirect(f"{context.path}/convening/answers")
 
 
-def save_reply(request: PageRequest, session: int, person: str) -> None:
+def save_reply(request: PageRequest, session: int, person: str, events: Sequence[Event]) -> None:
     """Replace a person's reply with the one in the form, and update the session's roll.
 
-    It is accepted after the deadline too, because people fall ill late.
+    `events` are the sittings that the person was told. A reply is accepted after the deadline too,
+    because people fall ill late.
     """
     attends, reason = reply_in(request.form)
     key = {"session": session, "person": person}
@@ -109,12 +115,14 @@ def save_reply(request: PageRequest, session: int, person: str) -> None:
         "reason": reason,
         "recorded_by": request.session.person,
         "at": request.now,
+        "opening": opening_of(events),
     }
+    meeting = request.site.sessions.meeting(session, FORM_TIMEOUT)
     with write(request.site.office) as connection:
         get_current_issue(connection, request, session)
         connection.execute(replies.delete().filter_by(**key))
         connection.execute(replies.insert().values(**key, **values))
-        people = queries.excused(connection, session)
+        people = queries.excused(connection, session, meeting)
     record_excuses(request.site, session, people)
 
 

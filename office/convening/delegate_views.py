@@ -39,7 +39,7 @@ def notice(request: PageRequest, error: UserError | None = None) -> Response:
     with request.site.office.connect() as connection:
         issue = _get_user_issue(connection, request)
         papers = queries.papers_for(connection, reader_of(request), issue.session)
-        reply = queries.replies_of(connection, issue.session).get(request.session.person)
+        reply = queries.replies_to(connection, issue).get(request.session.person)
         is_signed = signed_file(connection, issue) is not None
     values: dict[str, Any] = notice_context(request, issue.summons, papers) | {
         "issue": issue,
@@ -56,7 +56,7 @@ def answer(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         issue = _get_user_issue(connection, request)
     try:
-        save_reply(request, issue.session, request.session.person)
+        save_reply(request, issue.session, request.session.person, issue.summons.events)
     except UserError as error:
         return notice(request, error)
     return request.redirect(issue.path)

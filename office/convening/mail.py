@@ -133,7 +133,7 @@ def mailing(issue: SentNotice) -> Mailing:
 
 def silent(connection: Connection, issue: SentNotice) -> list[Delegate]:
     """Return the delegates who got the notice and have not replied."""
-    answered = queries.replies_of(connection, issue.session)
+    answered = queries.replies_to(connection, issue)
     return [delegate for delegate in issue.roster if delegate.id not in answered]
 
 
@@ -180,7 +180,7 @@ def _compose(job: Job, queued: QueuedLetter, language: str) -> Letter | None:
             return None
         if queued.day <= issue.summons.last_day < localtime(job.now).date():  # or ended meanwhile
             return None
-        answered = queued.person in queries.replies_of(connection, issue.session)
+        answered = queued.person in queries.replies_to(connection, issue)
         mailbox = get_mailbox(connection, queued.person)
     delegate = issue.delegate(queued.person)
     if delegate and mailbox and queued.occasion == issue.occasion:

@@ -4,6 +4,7 @@ The notice convenes a session's delegates. `Summons` is its content, and an issu
 it was last sent. A masked item shows only its number and sitting.
 """
 
+from collections.abc import Sequence
 from datetime import date, timedelta
 from itertools import chain
 from typing import Any
@@ -23,6 +24,7 @@ from office.convening.rules import (
     Summons,
     events_of,
     lines_of,
+    opening_of,
     signer_fields,
 )
 from office.convening.tables import (
@@ -194,17 +196,26 @@ def issue_of(connection: Connection, session: int) -> SentNotice | None:
     return next(iter(issues_where(connection, issues.c.session == session)), None)
 
 
-def excused(connection: Connection, session: int) -> list[str]:
-    """Return the delegates who replied that they will not attend."""
-    return [
-        person for person, reply in replies_of(connection, session).items() if not reply.attends
-    ]
+def excused(connection: Connection, session: int, meeting: Meeting) -> list[str]:
+    """Return the delegates who replied that they will not attend the session as it is planned."""
+    given = replies_of(connection, session, events_of(meeting))
+    return [person for person, reply in given.items() if not reply.attends]
 
 
-def replies_of(connection: Connection, session: int) -> dict[str, ConveningReply]:
-    """Return the replies to a session's notice, by person."""
-    query = select(replies).filter_by(session=session)
+def replies_of(
+    connection: Connection, session: int, events: Sequence[Event]
+) -> dict[str, ConveningReply]:
+    """Return by person the replies that hold for these sittings of a session.
+
+    A reply holds only for the opening to which it was given.
+    """
+    query = select(replies).filter_by(session=session, opening=opening_of(events))
     return {reply.person: reply for reply in fetch_all(connection, ConveningReply, query)}
+
+
+def replies_to(connection: Connection, issue: SentNotice) -> dict[str, ConveningReply]:
+    """Return by person the replies that hold for a notice as it was last sent."""
+    return replies_of(connection, issue.session, issue.summons.events)
 
 
 def as_delegate(person: str) -> Reader:

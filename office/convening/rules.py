@@ -160,6 +160,11 @@ def events_of(meeting: Meeting) -> tuple[Event, ...]:
     return tuple(sorted(dated, key=lambda event: event.starts))
 
 
+def opening_of(events: Sequence[Event]) -> str:
+    """Return when the first of a session's sittings starts, or "" if it has none."""
+    return events[0].starts if events else ""
+
+
 def cancelled_by(now: Sequence[Event], earlier: Iterable[Event]) -> list[Event]:
     """Return the `earlier` events that are not among those of `now`, for calendars to cancel."""
     kept = {event.id for event in now}

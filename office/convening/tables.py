@@ -95,6 +95,7 @@ replies = Table(
     Column("reason", Text, nullable=False),
     Column("recorded_by", Text, nullable=False),  # the delegate, or a clerk who telephoned
     Column("at", BigInteger, nullable=False),
+    Column("opening", Text, nullable=False, server_default=""),  # the only start it holds for
     UniqueConstraint("session", "person"),
     sqlite_autoincrement=True,
 )
@@ -112,3 +113,4 @@ class ConveningReply(Record, frozen=True):
     reason: str
     recorded_by: str
     at: int
+    opening: str

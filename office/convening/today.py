@@ -49,7 +49,7 @@ def _reply_todos(connection: Connection, request: PageRequest) -> Iterator[Todo]
     """Yield a to-do for each notice that the user has not answered, until its session opens."""
     t = partial(text, request.user.language)
     for issue in current_for(connection, request):
-        answered = request.session.person in queries.replies_of(connection, issue.session)
+        answered = request.session.person in queries.replies_to(connection, issue)
         if not answered and not has_begun(request, issue):
             yield Todo(
                 title=t("convening.todo_answer"),

@@ -31,7 +31,7 @@ from office.kit.rendering import render
 from office.meetings.operations import draft_of, host_of, plan_meeting
 from office.meetings.permissions import known_meetings, may_organize
 from office.meetings.queries import list_bodies
-from office.meetings.rules import possible_chairs
+from office.meetings.rules import possible_chairs, without_substitutes
 from office.session.access import SessionContext, command_id
 
 CHECKBOXES = ("online", "guests", "joint")
@@ -77,8 +77,8 @@ def _initial_values(
         "chair": "",
     }
     values["name"] = MONTH.sub("", values["name"])
-    guests = draft_of(model.meeting).guests
-    values["guests"] = tuple(guest.person for guest in guests if not guest.represents)
+    guests = without_substitutes(draft_of(model.meeting).guests)
+    values["guests"] = tuple(guest.person for guest in guests)
     with request.site.office.connect() as connection:
         announcement = queries.get_announcement(connection, model.number)
     if announcement and announcement.series and not queries.later_in_series(request, model.number):

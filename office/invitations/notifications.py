@@ -122,8 +122,8 @@ def _update_announcement(
         yield mail.NEW if row.withdrawn else mail.WITHDRAWN, row.id
     represented = {person.represents for person in meeting.people.values()}
     for row in (row for row in known.values() if row.person in invited and not row.withdrawn):
-        reply_is_void = before.starts != facts["starts"] or row.reply == Reply.SUBSTITUTE
-        if reply_is_void and row.person not in represented:
+        lacks_substitute = row.reply == Reply.SUBSTITUTE and row.person not in represented
+        if lacks_substitute or before.starts != facts["starts"]:
             tx.update(invitations, row.id, reply="", note="")
         if changed:
             yield mail.CHANGED, row.id

@@ -294,15 +294,14 @@ def save(
         with change(request.site.office, request.acting_user, request.now) as tx:
             announce(tx, request.site, meetings, addresses)
             _place_in_series(tx, form, days)
-    for context in filter(None, (occurrence.context for occurrence in occurrences)):
-        _record_excused(request, context.number)  # a move voids the replies
     return next(iter(days))
 
 
 def _record_excused(request: PageRequest, number: int) -> None:
     """Mark those who declined with a reason, or send a substitute, as excused in the attendance."""
+    meeting = request.site.sessions.meeting(number, FORM_TIMEOUT)
     with request.site.office.connect() as connection:
-        people = queries.excused(connection, number)
+        people = queries.excused(connection, number, meeting)
     record_excuses(request.site, number, people)
 
 

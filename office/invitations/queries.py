@@ -20,7 +20,7 @@ from office.kit.registry import active_slices
 from office.kit.rights.ability import Action, find_unable
 from office.kit.rights.actors import post_in_force
 from office.kit.rights.tables import post, unit
-from office.meetings.operations import host_of
+from office.meetings.operations import SITTING, host_of
 from office.meetings.permissions import may_manage
 from office.roster.queries import delegates_on
 
@@ -82,8 +82,16 @@ def invitations_to(connection: Connection, number: int) -> dict[str, Invitation]
     }
 
 
-def excused(connection: Connection, number: int) -> list[str]:
-    """Return those who declined with a reason, or send a substitute."""
+def has_moved(connection: Connection, number: int, meeting: Meeting) -> bool:
+    """Return whether a meeting starts at another time than its invitees were last told."""
+    announcement = get_announcement(connection, number)
+    return announcement is not None and announcement.starts != meeting.sittings[SITTING].starts
+
+
+def excused(connection: Connection, number: int, meeting: Meeting) -> list[str]:
+    """Return those who declined a meeting's present time with a reason, or send a substitute."""
+    if has_moved(connection, number, meeting):
+        return []
     return [
         person
         for person, invitation in invitations_to(connection, number).items()

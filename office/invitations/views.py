@@ -7,7 +7,7 @@ from sqlalchemy import Connection, select
 from starlette.responses import Response
 
 from hub.meeting.conditions import has_begun
-from hub.meeting.sitting.outline import Outline
+from hub.meeting.sitting.outline import Outline, outline_of
 from hub.meeting.sitting.schedule import Timing
 from hub.meeting.state.host_state import Host
 from hub.meeting.state.meeting import Meeting
@@ -37,7 +37,7 @@ from office.kit.session_menu import session_entries
 from office.meetings.operations import SITTING, draft_of, host_of, update_meeting
 from office.meetings.permissions import known_meetings, may_manage, organized_bodies
 from office.meetings.queries import list_bodies, representatives
-from office.meetings.rules import GUEST_ROLES, names_body
+from office.meetings.rules import GUEST_ROLES, represented_bodies, without_substitutes
 from office.roster.contacts import load_contacts
 from office.session.access import SessionContext
 
@@ -155,12 +155,10 @@ def _preparation(
 def _unrepresented(request: PageRequest, meeting: Meeting) -> list[str]:
     """Return the bodies that are always invited, but of which nobody is on the list."""
     names = host_of(meeting).invited
-    draft = draft_of(meeting)
     with request.site.office.connect() as connection:
-        usual = representatives(connection, names, draft.starts.date())
-    listed = {name for name, guest in usual.items() if guest.person in meeting.people}
-    titles = "; ".join(f"{guest.name}, {guest.title}" for guest in draft.guests)
-    return [name for name in names if name not in listed and not names_body(titles, name)]
+        usual = representatives(connection, names, draft_of(meeting).starts.date())
+    represented = represented_bodies(outline_of(meeting), usual)
+    return [name for name in names if name not in represented]
 
 
 def members_changed(request: PageRequest, outline: Outline) -> bool:
@@ -175,8 +173,11 @@ def refresh(request: PageRequest) -> Response:
     """Reload the members of a meeting and of its later repeats, and invite those who are new."""
     first = get_unopened(request).number
     numbers = [first, *(row.session for row in queries.later_in_series(request, first))]
-    for number in numbers:
-        update_meeting(request.site, request.session.person, number)
+    for number, meeting in load_meetings(request, numbers).items():
+        with request.site.office.connect() as connection:
+            has_moved = queries.has_moved(connection, number, meeting)
+        guests = {"guests": without_substitutes(draft_of(meeting).guests)} if has_moved else {}
+        update_meeting(request.site, request.session.person, number, after=meeting.number, **guests)
     meetings = load_meetings(request, numbers)
     with change(request.site.office, request.acting_user, request.now) as tx:
         announce(tx, request.site, meetings, {})

@@ -44,6 +44,7 @@ class CalendarEntry(Struct, frozen=True, kw_only=True):
     place: str = ""
     chair: str = ""
     attendees: str = ""
+    usual_attendees: str = ""  # if `attendees` names only those of them who are on a list
     note: str = ""  # never published
     bodies: tuple[str, ...] = ()  # names to filter by
     cancelled: bool = False

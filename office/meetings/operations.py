@@ -31,6 +31,7 @@ from office.meetings.rules import (
     voting_rule,
     with_questioning,
     without_leavers,
+    without_substitutes,
 )
 from office.roster.queries import delegates_on, term_on
 from office.session.settings.store import body_settings
@@ -54,6 +55,7 @@ def update_meeting(
     """Change fields of an unopened meeting's draft, and reload its day's members and rules.
 
     With `after`, it is refused unless that is still the number of the meeting's last event.
+    A substitute was named for one time, and so leaves the list when the start moves.
     """
     meeting = site.sessions.meeting(number, OPEN_SECONDS)
     host = host_of(meeting)
@@ -63,7 +65,10 @@ def update_meeting(
         changes["ends"] = replace(draft, **changes).starts + length
     current = replace(host, bodies=_bodies(site, replace(draft, **changes)))
     organizer, draft = without_leavers(draft, host, current)
-    plan = keep_arrangements(plan_meeting(site, organizer, replace(draft, **changes)), meeting)
+    changed = replace(draft, **changes)
+    if changed.starts != draft.starts:
+        changed = replace(changed, guests=without_substitutes(changed.guests))
+    plan = keep_arrangements(plan_meeting(site, organizer, changed), meeting)
     context = CommandContext(actor, site.now(), standing=frozenset({Role.HUB}))
     command = ReplanMeeting(plan=plan, after=after or meeting.number)
     site.sessions.ask(number, context, [(secrets.token_hex(16), command)])

@@ -188,6 +188,21 @@ def names_body(title: str, body: str) -> bool:
     )
 
 
+def represented_bodies(outline: Outline, usual: Mapping[str, Guest]) -> list[str]:
+    """Return those of the bodies that are always invited of which somebody is on the list.
+
+    `usual` has each body's usual representative. Any other guest counts by their title.
+    """
+    titles = "; ".join(outline.guests)
+    listed = {name for name, guest in usual.items() if guest.person in outline.roles}
+    names = (outline.host or Host()).invited
+    return [name for name in names if name in listed or names_body(titles, name)]
+
+
+def without_substitutes(guests: Iterable[Guest]) -> tuple[Guest, ...]:
+    return tuple(guest for guest in guests if not guest.represents)
+
+
 def voting_rule(host: Host) -> Rule:
     """Return the strictest of the bodies' majorities, as the rule that a vote has by default."""
     rule = MAJORITY_OF_TOTAL

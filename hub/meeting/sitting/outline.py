@@ -28,6 +28,7 @@ class Outline(Struct, frozen=True, kw_only=True):
     convener: Convener | None = None
     host: Host | None = None
     guest_chairs: tuple[str, ...] = ()  # listed in the presidium, although they are no delegates
+    guests: tuple[str, ...] = ()  # the name and title of each guest of a body's meeting
 
 
 def outline_of(meeting: Meeting) -> Outline:
@@ -51,6 +52,11 @@ def outline_of(meeting: Meeting) -> Outline:
         host=meeting.host,
         guest_chairs=tuple(
             person.id for person in people if Role.PRESIDIUM in person.roles and not person.mandate
+        ),
+        guests=tuple(
+            f"{person.name}, {person.title}"
+            for person in people
+            if meeting.host and {Role.INVITEE, Role.BEHALF} & set(person.roles)
         ),
     )
 

@@ -59,15 +59,37 @@ def expiries(meeting: Meeting) -> dict[tuple[str, str], int]:
     }
 
 
-def cleared_by_list(meeting: Meeting, people: Iterable[Person]) -> list[Event]:
-    """Clear the entries of those whom a new list drops, or lists in another capacity."""
+def cleared_by_plan(
+    meeting: Meeting, people: Iterable[Person], sittings: Iterable[Sitting]
+) -> list[Event]:
+    """Clear the entries that a new plan voids.
+
+    They are of those whom it drops or lists in another capacity, and the absences that it moves.
+    """
     before = set(map(_capacity, meeting.people.values()))
     unchanged = {person.id for person in people if _capacity(person) in before}
-    return _cleared(
+    changed = (
         (sitting, person)
         for sitting, roll in meeting.attendance.items()
         for person in roll
         if person not in unchanged
+    )
+    return _cleared(dict.fromkeys((*changed, *_moved_absences(meeting, sittings))))
+
+
+def cleared_by_move(meeting: Meeting, sitting: Sitting) -> list[Event]:
+    """Clear a sitting's absences if it gets another start. They were for the old one."""
+    return _cleared(_moved_absences(meeting, [sitting]))
+
+
+def _moved_absences(meeting: Meeting, sittings: Iterable[Sitting]) -> Iterator[tuple[str, str]]:
+    """Yield the sitting and the person of each absence whose sitting now starts at another time."""
+    return (
+        (sitting.id, person)
+        for sitting in sittings
+        for person, entry in meeting.attendance.get(sitting.id, {}).items()
+        if entry.kind in ABSENT
+        and meeting.sittings.get(sitting.id, sitting).starts not in ("", sitting.starts)
     )
 
 

@@ -19,7 +19,7 @@ from hub.meeting.sitting.attendance import present_delegates, total_delegates
 from hub.meeting.sitting.closed import private_from
 from hub.meeting.sitting.hours import hour_shapes
 from hub.meeting.sitting.plan_checks import refuse_wrong_list, refuse_wrong_plan
-from hub.meeting.sitting.roll_updates import cleared_by_list
+from hub.meeting.sitting.roll_updates import cleared_by_plan
 from hub.meeting.state.host_state import Host
 from hub.meeting.state.meeting import Item, Meeting, Room, SeatPlan, Session, Sitting
 from hub.meeting.state.question_state import IssueGroup, OfficeHolder
@@ -67,7 +67,8 @@ class PlanSession(Command, frozen=True):
             raise UserError("only_for_council")
         refuse_wrong_plan(self.plan, meeting)
         refuse_raised_rights(meeting, self.plan, context)
-        return [*cleared_by_list(meeting, self.plan.people), SessionPlanned(plan=self.plan)]
+        cleared = cleared_by_plan(meeting, self.plan.people, self.plan.sittings)
+        return [*cleared, SessionPlanned(plan=self.plan)]
 
 
 class ReplanMeeting(Command, frozen=True):
@@ -91,7 +92,8 @@ class ReplanMeeting(Command, frozen=True):
             refuse_wrong_plan(self.plan, meeting)
         else:  # its programme is carried over, with changes that a new plan may not have
             refuse_wrong_list(self.plan, meeting)
-        return [*cleared_by_list(meeting, self.plan.people), SessionPlanned(plan=self.plan)]
+        cleared = cleared_by_plan(meeting, self.plan.people, self.plan.sittings)
+        return [*cleared, SessionPlanned(plan=self.plan)]
 
 
 GUARDED = frozenset({Role.ADMINISTRATOR, Role.TECHNICIAN})

@@ -17,6 +17,7 @@ from hub.meeting.conditions import (
 )
 from hub.meeting.kinds import Convener, Stage
 from hub.meeting.people import Role
+from hub.meeting.sitting.roll_updates import cleared_by_move
 from hub.meeting.sitting.session import OFFICE
 from hub.meeting.state.meeting import Meeting, Session, Sitting
 
@@ -64,7 +65,8 @@ class CorrectSitting(Command, frozen=True):
         if "starts" in details and sitting.stage is not Stage.PLANNED:
             raise UserError("start_has_passed")
         reason = _reason(meeting, self.reason)
-        return [SittingCorrected(sitting=sitting.id, details=details, reason=reason)]
+        cleared = cleared_by_move(meeting, replace(sitting, **details))
+        return [*cleared, SittingCorrected(sitting=sitting.id, details=details, reason=reason)]
 
 
 class SetConvener(Command, frozen=True):

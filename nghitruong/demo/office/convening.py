@@ -7,6 +7,7 @@ from hub.auth.service import DAY
 from hub.clock import localtime
 from hub.web.users import Site
 from office.convening import mail, queries
+from office.convening.rules import events_of, opening_of
 from office.convening.tables import replies
 from office.kit.changes import change
 from office.members.rules import roster_of
@@ -40,4 +41,5 @@ def add_demo_notice(site: Site) -> None:
             for place, delegate in enumerate(roster)
             if place not in SILENT
         ]
-        tx.connection.execute(replies.insert().values(session=session, at=sent + DAY), rows)
+        same = {"session": session, "at": sent + DAY, "opening": opening_of(events_of(meeting))}
+        tx.connection.execute(replies.insert().values(same), rows)

@@ -10,10 +10,14 @@ from hub.auth import accounts, audit
 from hub.auth.audit import ActingUser
 from hub.auth.service import Door
 from hub.meeting.rules.day_count import HALL_ZONE
+from office.calendars.calendar_entries import calendar_entries
 from office.calendars.paths import OWN, PATH, WEEK
-from office.calendars.rules import week_of
+from office.calendars.rules import week_of, wording_of
+from office.kit.calendar_entries import CalendarQuery
 from office.kit.changes import change
 from office.kit.derived_columns import empty_text_values
+from office.kit.rights import Actor
+from office.meetings.rules import Guest
 from office.petitions.meetings import store as voters
 from office.supervision.tables import supervisions
 from office.supervision.visits.tables import visits
@@ -21,7 +25,7 @@ from tests.days import day_ahead
 from tests.hub.meeting.sentences import ADMIN, CHAIR, CLERK
 from tests.office.forms import filled
 from tests.office.invitations.test_pages import NEW, USUAL, send, start
-from tests.office.meetings.council import BUDGET, LEGAL, Council
+from tests.office.meetings.council import BUDGET, LEGAL, STANDING, Council
 from tests.office.secretariat import Secretariat, Visitor, read_pdf
 
 pytestmark = pytest.mark.slow
@@ -73,6 +77,27 @@ def test_a_meeting_is_private_until_its_chair_shares_it(council: Council) -> Non
 
     clerk.fill_in(week)  # her page still says "private"
     assert sees(other, f"{OWN}?show=all")
+
+
+def test_a_meeting_names_only_the_bodies_of_which_somebody_is_listed(office: Secretariat) -> None:
+    council, front = Council(office), Guest(name="Lê An", title="Chủ tịch MTTQ tỉnh")
+    council.planned(STANDING)
+    for guests in ((Guest(person="X5"),), (front,), ()):
+        council.planned(STANDING, usual_guests=False, guests=guests)
+    day = council.now.date()
+    with council.site() as site, site.office.connect() as connection:
+        query = CalendarQuery(
+            site=site, actor=Actor(CLERK), roles={}, first=day, last=day, language="vi"
+        )
+        entries = [one for one in calendar_entries(connection, query) if one.bodies]
+    entries.sort(key=lambda entry: entry.key)
+    assert [entry.attendees.split(", ")[1:] for entry in entries] == [
+        ["Ủy ban nhân dân", "Ủy ban Mặt trận Tổ quốc"],
+        ["Ủy ban nhân dân"],
+        ["Ủy ban Mặt trận Tổ quốc"],
+        [],
+    ]
+    assert len(set(map(wording_of, entries))) == 1  # so a choice to share it stays
 
 
 def test_a_subscription_lasts_until_it_is_revoked_or_the_account_closed(council: Council) -> None:

@@ -172,7 +172,7 @@ def test_reminders_go_on_the_councils_days_to_the_silent(office_db, postbox, sen
     postbox.take()
     with write(office_db) as connection:
         reply = {"session": 1, "person": "A1", "attends": True, "reason": "", "recorded_by": "A1"}
-        connection.execute(replies.insert().values(**reply, at=1))
+        connection.execute(replies.insert().values(**reply, at=1, opening=SUMMONS.events[0].starts))
     reminded = []
     for time in ("20T09", "23T09", "23T15", "24T09", "26T09", "28T09"):  # the 24th is a holiday
         work(f"11-{time}:00")
@@ -209,3 +209,25 @@ def test_replies_are_due_a_week_before_the_opening(office_db):
     with office_db.connect() as connection:
         summons = queries.draft_of(connection, 1, MEETING, date(2026, 11, 10), "vi")
     assert summons.details.answer_by == date(2026, 12, 1)
+
+
+@on_sqlite
+def test_a_reply_holds_only_for_the_opening_to_which_it_was_given(office_db, send):
+    def silent():
+        with office_db.connect() as connection:
+            return {one.id for one in mail.silent(connection, queries.issue_of(connection, 1))}
+
+    send()
+    first, *later = SUMMONS.events
+    reply = {"session": 1, "person": "A1", "attends": False, "reason": "Ốm", "recorded_by": "C1"}
+    with write(office_db) as connection:
+        connection.execute(replies.insert().values(**reply, at=1, opening=first.starts))
+    send(replace(SUMMONS, venue="Hội trường B"))
+    assert "A1" not in silent()
+    starts = f"{first.day}T06:45"
+    moved = replace(MEETING.sittings[first.id], starts=starts)
+    with office_db.connect() as connection:  # the roll does not wait for the new notice
+        meetings = MEETING, replace(MEETING, sittings={**MEETING.sittings, first.id: moved})
+        assert [queries.excused(connection, 1, meeting) for meeting in meetings] == [["A1"], []]
+    send(replace(SUMMONS, events=(replace(first, starts=starts), *later)))
+    assert "A1" in silent()

@@ -19,7 +19,7 @@ from office.admin.audit.queries import LogFilter, read_log
 from office.documents.operations import Facts, add_document, address, issue
 from office.documents.tables import renditions
 from office.invitations.mail import OUTBOX
-from office.invitations.tables import announcements, mails
+from office.invitations.tables import announcements, invitations, mails
 from office.kit.changes import change
 from office.kit.files.content import save_file
 from office.kit.jobs import Job
@@ -245,6 +245,19 @@ def test_replies_with_card_and_pin(office: Secretariat) -> None:
     assert list(office.meeting(2).attendance["B1"]) == ["A12"]
     send(head, f"{MEETING}/edit", day="27/03/2041")  # which asks everybody again
     assert office.meeting(2).attendance["B1"] == {}
+
+
+def test_a_move_voids_a_substitute_whom_the_office_recorded(office: Secretariat) -> None:
+    head = start(office)
+    send(head, NEW, **USUAL)
+    send(head, f"{MEETING}/people/A12", reply="substitute", colleague="A21", note="Họp nơi khác")
+    send(head, f"{MEETING}/edit", venue="Phòng 2")
+    assert list(office.meeting(2).attendance["B1"]) == ["A12"]
+    send(head, f"{MEETING}/edit", hour="07:15")
+    assert ("A21" in office.meeting(2).people, office.meeting(2).attendance["B1"]) == (False, {})
+    assert "Họp nơi khác" not in head.page
+    with office.tables() as engine, engine.connect() as connection:
+        assert {row.reply for row in connection.execute(invitations.select())} == {""}
 
 
 def test_guest_reads_only_what_is_shared(office: Secretariat) -> None:

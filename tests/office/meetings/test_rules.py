@@ -9,7 +9,7 @@ from hub.errors import UserError
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.membership import AddPerson
-from hub.meeting.sitting.outline import outline_of
+from hub.meeting.sitting.outline import Outline, outline_of
 from hub.meeting.state.host_state import Host
 from hub.meeting.state.meeting import Item
 from office.meetings import rules
@@ -78,3 +78,11 @@ def test_a_new_plan_keeps_rooms_and_observers_but_no_leaver() -> None:
     assert meeting.people["Q"] == observer
     assert not {"A6", "A7"} & meeting.people.keys()
     assert list(meeting.sittings) == ["B1", "B2"]
+
+
+def test_an_invited_body_is_represented_by_its_usual_guest_or_by_a_title() -> None:
+    host = Host(invited=("Sở Tài chính", "Sở Y tế", "Ủy ban nhân dân"))
+    outline = Outline(host=host, roles={"A9": frozenset()}, guests=("Lê Ba, Phó Chủ tịch UBND",))
+    usual = {"Sở Tài chính": Guest(person="A9"), "Sở Y tế": Guest(person="A8")}
+    assert rules.represented_bodies(outline, usual) == ["Sở Tài chính", "Ủy ban nhân dân"]
+    assert rules.without_substitutes([SUBSTITUTE, usual["Sở Y tế"]]) == (usual["Sở Y tế"],)

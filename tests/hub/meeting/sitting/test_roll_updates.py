@@ -65,12 +65,18 @@ def test_a_roll_called_before_the_planned_day_counts_only_if_the_sitting_opens_t
     assert room.given(OPEN).meeting.sittings["B1"].present == 1
 
 
-def test_postponing_clears_check_ins_and_keeps_excuses():
+def test_postponing_clears_check_ins_and_the_absences_from_that_sitting():
     room = Sitting85().on_the_day().given(CHECK_IN, (HUB_ACTOR, RecordExcuses(people=("A6",))))
+    leave = RecordAttendance(
+        sitting="B1", people=("A7",), kind=AttendanceKind.ABSENT_EXCUSED, reason="Ốm"
+    )
+    room.given((CLERK, leave), (CLERK, CorrectSitting(sitting="B1", details={"title": "Khai mạc"})))
+    assert roll(room).keys() == {"A5", "A6", "A7"}
     details = {"starts": "2026-12-09T08:00", "ends": "2026-12-09T11:00"}
     room.ask(CLERK, CorrectSitting(sitting="B1", details=details))
     assert next_deadline(room.meeting).at == room.now
-    assert roll(room.when(HUB_ACTOR, ExpireCheckIns())) == {"A6": "absent_excused"}
+    assert roll(room.when(HUB_ACTOR, ExpireCheckIns())) == {}
+    assert roll(room, "B2") == {"A6": "absent_excused"}
 
 
 def test_an_excuse_gives_way_to_a_check_in_and_stays_in_a_past_sitting():
