@@ -137,14 +137,14 @@ def obsolete_items(request: PageRequest) -> list[tuple[Question, Placement]]:
         (question, placement)
         for question in found
         for id, placement in placed
-        if id == question.id and question.answers and _is_obsolete(question, placement.subject)
+        if id == question.id and _is_obsolete(question, placement.subject)
     ]
 
 
 def _is_obsolete(question: Question, subject: str) -> bool:
     """Return whether the objection or ruling behind an agenda item no longer stands."""
     if subject.startswith(f"{_PREFIX}objection:"):
-        return not question.answers[-1].objection and question.stage == Stage.CLOSED
+        return not any(answer.objection for answer in question.answers[-1:])
     return question.stage != Stage.REFERRED or subject != _matter(question).subject
 
 
@@ -171,6 +171,8 @@ def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[Matter]:
     with request.site.office.connect() as connection:
         objected = find(connection, visible(request), questions.c.stage == Stage.OBJECTED)
     matters = [
-        _matter(question) for question in reversed(objected) if not question.answers[-1].ruling
+        _matter(question)
+        for question in reversed(objected)
+        if question.stage == Stage.OBJECTED and not question.answers[-1].ruling
     ]
     return waiting_matters(request.site, matters)

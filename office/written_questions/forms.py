@@ -44,6 +44,13 @@ class QuestionForm(DatedForm):
     text = LongTextField("written_questions.text", required=True, longest=5000)
 
 
+class AddresseeForm(DatedForm):
+    body = SelectField("written_questions.body", optional_hint="written_questions.body_hint")
+    respondent = TextField(
+        "written_questions.respondent", optional_hint="written_questions.respondent_hint"
+    )
+
+
 class DeliveryForm(DatedForm):
     day = DateField("written_questions.delivered_on", required=True)
 

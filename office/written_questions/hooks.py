@@ -6,11 +6,16 @@ key of the row that a paper is about, such as `question-letter:12`. A merged bod
 that it went into.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
+from typing import Any
 
-from sqlalchemy import Connection, select
+from msgspec.structs import replace
+from sqlalchemy import Connection, Row, select
 
+from db.engine import chunked
 from office.kit.changes import Change
+from office.kit.notices.inbox import delete_notices
+from office.kit.notices.tables import notice
 from office.kit.registry import erase_subjects
 from office.kit.rights.tables import Unit
 from office.kit.subjects import Subject
@@ -23,10 +28,11 @@ from office.tasks import requests
 from office.tasks.giving.secrecy import forget, subjects_with_prefix
 from office.tasks.rules import Status
 from office.tasks.store import get_task as read_task
-from office.tasks.tables import reports
+from office.tasks.tables import reports, tasks
 from office.written_questions import operations
-from office.written_questions.queries import find
+from office.written_questions.queries import find, stored_answers
 from office.written_questions.rules import (
+    ANSWERED_STAGES,
     LETTER,
     RULING,
     STAGE_AFTER,
@@ -36,6 +42,8 @@ from office.written_questions.rules import (
     addressee,
 )
 from office.written_questions.tables import answers, questions
+
+_KEY = "question:"  # begins the key of a question's task
 
 
 def question_of(connection: Connection, subject: str) -> Question | None:
@@ -82,32 +90,71 @@ def annulled(tx: Change, paper: OutgoingPaper) -> None:
     question = question_of(tx.connection, paper.subject)
     if question is None or not _is_latest(question, paper.subject):
         return
-    if question.stage in STAGE_AFTER.values():
+    if question.stage in (*STAGE_AFTER.values(), Stage.UNANSWERED):
+        operations.catch_up(tx, question)
         reason = say("written_questions.why_annulled", notation=paper.notation)
         requests.withdraw_requests(tx, [question.request_key], reason)
         before = Stage.OBJECTED if question.answers else Stage.SUBMITTED
         tx.update(questions, question.id, stage=before)
+        delete_notices(tx.connection, question.own_path, [operations.NOTICES[Stage.UNANSWERED]])
 
 
 def changed(tx: Change) -> None:
-    """Pass to the delegate each accepted report that completes a question's task.
-
-    A corrected report replaces the earlier one until the delegate has replied.
-    """
-    for key, report in requests.accepted_reports(tx, "question:"):
+    """Pass accepted answers to the delegates, and correct what they were told of a task's end."""
+    for key, report in requests.accepted_reports(tx, _KEY):
         task = read_task(tx.connection, report.task)
-        is_answer = report.claim == Status.DONE and report.body == task.body
-        if not (is_answer and task.status == Status.DONE):
-            continue
-        id, position = Subject.parse(key).part_key
-        [question] = find(tx.connection, questions.c.id == id)
-        if question.stage == Stage.OWED and key == question.request_key:
-            operations.add_answer(tx, question, report=report.id)
-        elif question.stage == Stage.ANSWERED and int(position) + 1 == len(question.answers):
-            earlier = question.answers[-1]
-            if (earlier.report or report.id) < report.id:
-                tx.delete(answers, earlier.id)
-                operations.add_answer(tx, question, report=report.id)
+        if (report.claim, report.body, task.status) == (Status.DONE, task.body, Status.DONE):
+            id, position = Subject.parse(key).part_key
+            [question] = find(tx.connection, questions.c.id == id)
+            _take_answer(tx, question, int(position), report)
+    for id in _questions_of_changed_tasks(tx):
+        for question in find(tx.connection, questions.c.id == id):
+            _correct_notices(tx, question)
+
+
+def _take_answer(tx: Change, question: Question, position: int, report: Row[Any]) -> None:
+    """Make a report the question's answer at a position, in place of any earlier one.
+
+    A correction of a finished task's report counts only until the delegate has replied.
+    """
+    earlier = next(iter(question.answers[position:]), None)
+    ends_task = report.task in tx.touched.get(tasks.name, {})
+    if earlier is None:
+        is_new = question.stage == Stage.OWED and position == len(question.answers)
+    elif earlier.ruling:
+        is_new = False
+        if ends_task:  # the ruling stands, beside the answer that is now the right one
+            tx.update(answers, earlier.id, report=report.id, task=None)
+    elif ends_task:
+        is_new = earlier.report != report.id and question.stage in ANSWERED_STAGES
+    else:
+        is_new = question.stage == Stage.ANSWERED and (earlier.report or report.id) < report.id
+    if is_new:
+        question = replace(question, answers=question.answers[:position])
+        operations.catch_up(tx, question)
+        operations.add_answer(tx, question, report=report.id)
+
+
+def _questions_of_changed_tasks(tx: Change) -> Iterator[int]:
+    """Yield the ids of the questions whose tasks this change has given or altered."""
+    theirs = tasks.c.subject.startswith(requests.PREFIX + _KEY)
+    for ids in chunked(list(tx.touched.get(tasks.name, {}))):
+        query = select(tasks.c.subject).where(tasks.c.id.in_(ids), theirs)
+        for subject in tx.connection.scalars(query).all():
+            id, _ = Subject.parse(subject.removeprefix(requests.PREFIX)).part_key
+            yield id
+
+
+def _correct_notices(tx: Change, question: Question) -> None:
+    """Leave the delegate the one notice that fits what has become of the question's task."""
+    if question.stage not in (Stage.OWED, *operations.NOTICES):
+        return
+    fitting = operations.NOTICES.get(Stage(question.stage))
+    untrue = [key for key in operations.NOTICES.values() if key != fitting]
+    delete_notices(tx.connection, question.own_path, untrue)
+    told = select(notice.c.id).filter_by(link=question.own_path, key=fitting).limit(1)
+    if fitting and tx.connection.scalar(told) is None:
+        operations.notify_delegate(tx, question, fitting)
 
 
 def merged(tx: Change, old: Unit, heir: Unit) -> dict[str, int]:
@@ -127,10 +174,11 @@ def made_secret(tx: Change, session: int, items: Collection[str]) -> None:
     for question in find(tx.connection, *secret, questions.c.stage != Stage.ERASED):
         asked = subjects_with_prefix(tx.connection, f"{requests.PREFIX}question:{question.id}:")
         forget(tx, asked)
-        for answer in question.answers:
+        stored = stored_answers(tx.connection, question.id)  # with those that were taken back
+        for answer in stored:
             erase_entry(tx, answers, answer.id, notation="", text="", objection="", ruling_text="")
             if answer.report:
                 erase_entry(tx, reports, answer.report, text="")
             withhold_paper(tx, answer.ruling_subject)
-        erase_subjects(tx, [answer.ruling_subject for answer in question.answers])
+        erase_subjects(tx, [answer.ruling_subject for answer in stored])
         tx.update(questions, question.id, stage=Stage.ERASED)

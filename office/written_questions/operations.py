@@ -9,7 +9,7 @@ from datetime import date
 from typing import Any
 
 from msgspec.structs import asdict, replace
-from sqlalchemy import Connection
+from sqlalchemy import Connection, select
 
 from hub.clock import localtime
 from hub.errors import UserError
@@ -18,6 +18,7 @@ from office.deadlines.rules import Due, rule_on
 from office.kit.changes import Change
 from office.kit.files.evidence import StoredFiles
 from office.kit.notices import notify
+from office.kit.notices.inbox import delete_notices
 from office.kit.rights.bodies import Body
 from office.kit.tables.cells import format_value
 from office.outgoing.operations import active_edition
@@ -43,12 +44,18 @@ from office.written_questions.rules import Answer, Question, Stage
 from office.written_questions.tables import answers, questions
 
 MAX_UNFORWARDED = 20  # of one delegate
+# What the delegate is told on reaching a stage, and is untrue once the question has gone back.
+NOTICES = {
+    Stage.ANSWERED: "written_questions.notice_answered",
+    Stage.UNANSWERED: "written_questions.notice_unanswered",
+}
+_WAITING = (Stage.SUBMITTED, Stage.OWED, Stage.UNANSWERED)
 
 
 def submit(tx: Change, question: Question) -> int:
     """Store a new question and return its id. Refuse a duplicate, or too many unforwarded ones."""
     earlier = find(tx.connection, questions.c.person == question.person)
-    waiting = [other for other in earlier if other.stage in (Stage.SUBMITTED, Stage.OWED)]
+    waiting = [other for other in earlier if other.stage in _WAITING]
     if any((other.body, other.text) == (question.body, question.text) for other in waiting):
         raise UserError("question_sent_already")
     if sum(other.stage == Stage.SUBMITTED for other in waiting) >= MAX_UNFORWARDED:
@@ -63,7 +70,7 @@ def store(tx: Change, question: Question) -> Question:
     """
     if not question.id:
         values = asdict(question) | ({"topic": "", "text": ""} if question.session else {})
-        del values["id"], values["answers"]
+        del values["id"], values["answers"], values["refusal"]
         question = replace(question, id=int(tx.insert(questions, **values)))
     stored = (
         answer if answer.id else _insert_answer(tx, question, answer) for answer in question.answers
@@ -74,9 +81,49 @@ def store(tx: Change, question: Question) -> Question:
 def _insert_answer(tx: Change, question: Question, answer: Answer) -> Answer:
     """Insert an answer, mark its question as answered, and return the answer with its id."""
     values = asdict(answer) | {"question": question.id}
-    del values["id"]
+    del values["id"], values["taken_back"]
     tx.update(questions, question.id, stage=Stage.ANSWERED)
     return replace(answer, id=int(tx.insert(answers, **values)))
+
+
+def catch_up(tx: Change, question: Question) -> None:
+    """Store what a question has taken from its task, before something is built on that.
+
+    Its answers that were taken back are deleted, with any reply to them.
+    """
+    standing = [answer.id for answer in question.answers]
+    others = (
+        select(answers.c.id).filter_by(question=question.id).where(answers.c.id.not_in(standing))
+    )
+    for id in tx.connection.scalars(others).all():
+        tx.delete(answers, id)
+    stage = Stage.OWED if question.stage == Stage.UNANSWERED else question.stage
+    tx.update(
+        questions, question.id, stage=stage, body=question.body, respondent=question.respondent
+    )
+
+
+def keep_refusal(tx: Change, question: Question, refusal: Answer) -> Answer:
+    """Store the refusal to which the delegate replies today. Its words stay with its task."""
+    today = localtime(tx.now).date()
+    day = refusal.day if refusal.report else today
+    return _insert_answer(
+        tx, question, replace(refusal, notation="", text="", day=day, object_by=today)
+    )
+
+
+def readdress(tx: Change, question: Question, body: str, respondent: str) -> None:
+    """Ask somebody else for the answer that was refused, in a new task with a new deadline."""
+    standing = question.answers if question.refusal else question.answers[:-1]
+    question = replace(
+        question, stage=Stage.OWED, answers=standing, body=body, respondent=respondent
+    )
+    catch_up(tx, question)
+    ended = current_request(tx.connection, question)
+    assert ended is not None  # its end is the refusal
+    task = ended.task
+    origin = request_origin(question.request_key, task.source_title, task.source_path, task.quote)
+    request_work(tx, origin, _new_task(tx, question, task.title), paper=task.paper)
 
 
 def recall_paper(tx: Change, subject: str) -> None:
@@ -113,9 +160,6 @@ def current_request(connection: Connection, question: Question) -> Request | Non
 
 def ask_for_answer(tx: Change, question: Question, paper: OutgoingPaper) -> None:
     """Give the task that an issued letter or ruling asks for, to be accepted by its drafter."""
-    today = localtime(tx.now).date()
-    bodies = Bodies(tx.connection, today)
-    lead = Body(**bodies.directory.body(bodies.name_of(question.body)))
     names = {"asker": question.asker}
     if question.answers:
         title = say("written_questions.task_clarify", **names)
@@ -125,13 +169,19 @@ def ask_for_answer(tx: Change, question: Question, paper: OutgoingPaper) -> None
         quote = question.text
     source = say("written_questions.task_source", **names, notation=paper.notation)
     origin = request_origin(question.request_key, source, question.path, quote)
-    task = NewTask(
+    request_work(tx, origin, _new_task(tx, question, title), owner=paper.owner, paper=paper.id)
+
+
+def _new_task(tx: Change, question: Question, title: str) -> NewTask:
+    """Describe the task of answering a question, with the deadline counted from today."""
+    today = localtime(tx.now).date()
+    bodies = Bodies(tx.connection, today)
+    return NewTask(
         title=title,
-        lead=lead,
+        lead=Body(**bodies.directory.body(bodies.name_of(question.body))),
         product=say("written_questions.task_product"),
         **_deadline(tx.connection, today),
     )
-    request_work(tx, origin, task, owner=paper.owner, paper=paper.id)
 
 
 def count_from(tx: Change, question: Question, delivered: date) -> None:
@@ -157,7 +207,8 @@ def add_answer(tx: Change, question: Question, **values: Any) -> Answer:
     """Pass an answer to the delegate, whose time to object starts today."""
     today = localtime(tx.now).date()
     object_by = Deadlines(tx.connection).due("answer_contest", today).day
-    notify_delegate(tx, question, "written_questions.notice_answered")
+    delete_notices(tx.connection, question.own_path, NOTICES.values())
+    notify_delegate(tx, question, NOTICES[Stage.ANSWERED])
     return _insert_answer(tx, question, Answer(day=today, object_by=object_by, **values))
 
 

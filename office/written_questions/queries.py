@@ -6,12 +6,13 @@ task's report.
 """
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from datetime import date
+from functools import cache, partial
 from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import ColumnElement, Connection, Row, select
+from sqlalchemy import ColumnElement, Connection, Row, func, select
 
 from db.engine import chunked
 from hub.meeting.outside import without_any_closed_period
@@ -29,14 +30,38 @@ from office.members.rules import roster_of
 from office.roster.queries import acting_delegates
 from office.session.access import FORM_TIMEOUT
 from office.tasks.doing.evidence import evidence_of
-from office.tasks.tables import reports
+from office.tasks.giving.bodies import Bodies
+from office.tasks.requests import Request, load_requests
+from office.tasks.rules import ReportState, Status
+from office.tasks.tables import reports, tasks
 from office.written_questions.recipients import Recipients
-from office.written_questions.rules import Answer, Question, Stage
+from office.written_questions.rules import Answer, Question, Stage, addressee, with_standing_answers
 from office.written_questions.tables import answers, questions
 
 READ = Policy(all=OFFICE | LEADERS)
 KEEP = Policy(all=OFFICE)
 FILES = Evidence(answers)
+_UNANSWERED = (Status.NOT_IMPLEMENTED, Status.WITHDRAWN)
+_WITH_FAILED_TASK = (
+    select(answers.c.question)
+    .join(reports, reports.c.id == answers.c.report)
+    .join(tasks, tasks.c.id == reports.c.task)
+    .where(tasks.c.status.in_(_UNANSWERED), answers.c.task.is_(None))
+)
+# All questions that are `Stage.UNANSWERED` are among these.
+MAY_BE_UNANSWERED = (questions.c.stage == Stage.OWED) | questions.c.id.in_(_WITH_FAILED_TASK)
+_ANSWERS = (
+    select(
+        answers,
+        reports.c.notation.label("report_notation"),
+        reports.c.text.label("report_text"),
+        tasks.c.status.label("task_status"),
+        tasks.c.remark.label("task_remark"),
+    )
+    .outerjoin(reports, reports.c.id == answers.c.report)
+    .outerjoin(tasks, tasks.c.id == func.coalesce(answers.c.task, reports.c.task))
+    .order_by(answers.c.id)
+)
 
 
 def visible(request: PageRequest) -> ColumnElement[bool]:
@@ -52,7 +77,10 @@ def keeps(request: PageRequest) -> bool:
 
 
 def find(connection: Connection, *conditions: ColumnElement[bool]) -> list[Question]:
-    """Return stored questions, the newest first."""
+    """Return stored questions, the newest first.
+
+    A question's stage follows its task, and so may differ from the column that `conditions` test.
+    """
     query = select(questions).where(*conditions).order_by(questions.c.id.desc())
     return with_answers(connection, [question_from_row(row) for row in connection.execute(query)])
 
@@ -74,21 +102,62 @@ def question_from_row(row: Row[Any]) -> Question:
 
 
 def with_answers(connection: Connection, stored: Sequence[Question]) -> list[Question]:
-    """Return the questions with their answers. An answer to a task has its report's words."""
+    """Return the questions with their answers, each at the stage that its task has reached."""
     found = defaultdict(list)
-    reported = reports.c.notation.label("report_notation"), reports.c.text.label("report_text")
-    query = select(answers, *reported).outerjoin(reports).order_by(answers.c.id)
     for ids in chunked([question.id for question in stored]):
-        for row in connection.execute(query.where(answers.c.question.in_(ids))):
-            answer = Answer(**{name: getattr(row, name) for name in Answer.__struct_fields__})
-            if answer.report:
-                answer = replace(answer, notation=row.report_notation, text=row.report_text)
-            found[answer.question].append(answer)
-    return [replace(question, answers=tuple(found[question.id])) for question in stored]
+        for row in connection.execute(_ANSWERS.where(answers.c.question.in_(ids))):
+            found[row.question].append(_answer_from_row(row))
+    listed = [with_standing_answers(question, found[question.id]) for question in stored]
+    keys = {question.id: question.last_request_key for question in listed}
+    requests = load_requests(connection, list(filter(None, keys.values())))
+    latest = max((request.task.given_on for request in requests.values()), default=date.min)
+    bodies = cache(partial(Bodies, connection, latest))  # read only if two names differ
+    return [
+        _following(question, request, bodies)
+        if (request := requests.get(keys[question.id]))
+        else question
+        for question in listed
+    ]
+
+
+def stored_answers(connection: Connection, question: int) -> list[Answer]:
+    """Return all answers of a question that have a row."""
+    rows = connection.execute(_ANSWERS.where(answers.c.question == question))
+    return [_answer_from_row(row) for row in rows]
+
+
+def _answer_from_row(row: Row[Any]) -> Answer:
+    """Convert a row of `_ANSWERS`. One that comes from a task has its words from there."""
+    answer = Answer(**{column.name: getattr(row, column.name) for column in answers.c})
+    if answer.report:
+        answer = replace(answer, notation=row.report_notation, text=row.report_text)
+    elif answer.task:
+        answer = replace(answer, text=row.task_remark)
+    holds = row.task_status in (_UNANSWERED if answer.task else (None, Status.DONE))
+    return answer if holds else replace(answer, text="", taken_back=True)
+
+
+def _following(question: Question, request: Request, bodies: Callable[[], Bodies]) -> Question:
+    """Return a question with its task's lead as addressee, and unanswered if that task failed."""
+    task = request.task
+    if task.body != question.body:
+        name_of = bodies().name_of
+        if name_of(task.body) != name_of(question.body):
+            body, respondent = addressee(task.body, "")
+            question = replace(question, body=body, respondent=respondent)
+    if question.stage != Stage.OWED or task.status not in _UNANSWERED:
+        return question
+    refusal = Answer(task=task.id, text=task.remark, day=task.given_on, object_by=date.max)
+    report = request.report
+    if report and (report.state, report.text) == (ReportState.ACCEPTED, task.remark):
+        refusal = replace(refusal, report=report.id, notation=report.notation, day=report.day)
+    return replace(question, stage=Stage.UNANSWERED, refusal=refusal)
 
 
 def files_of(connection: Connection, answer: Answer) -> list[AttachedFile]:
     """Return an answer's attachments, which belong to its report if it has one."""
+    if answer.taken_back:
+        return []
     if answer.report:
         return evidence_of(connection, [answer.report])
     return FILES.of(connection, [answer.id])

@@ -19,6 +19,7 @@ def list_work(connection: Connection, first: date, last: date) -> Iterator[Super
     """
     answered = select(answers.c.question).where(answers.c.day.between(first, last))
     for question in find(connection, questions.c.id.in_(answered), questions.c.session.is_(None)):
-        day = max(answer.day for answer in question.answers if answer.day <= last)
-        title = say("written_questions.reported", to=question.respondent)
-        yield SupervisionWork(day, title, question.asker, person=question.person)
+        given = (answer for answer in question.answers if not (answer.task or answer.taken_back))
+        if days := [answer.day for answer in given if first <= answer.day <= last]:
+            title = say("written_questions.reported", to=question.respondent)
+            yield SupervisionWork(max(days), title, question.asker, person=question.person)

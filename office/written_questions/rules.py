@@ -6,10 +6,12 @@ row that a paper is about, and a journal is a meeting's log of events.
 """
 
 import re
+from collections.abc import Sequence
 from datetime import date
 from enum import StrEnum, auto
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 PATH = "/office/written-questions"
 OWN_PATH = "/my/questions"
@@ -20,6 +22,7 @@ LETTER, RULING = "question-letter", "question-ruling"
 class Stage(StrEnum):
     SUBMITTED = auto()
     OWED = auto()
+    UNANSWERED = auto()  # never stored: the task has ended without an answer
     ANSWERED = auto()
     OBJECTED = auto()  # until the ruling is issued
     REFERRED = auto()  # to a meeting or a session
@@ -44,6 +47,7 @@ STAGE_AFTER = dict.fromkeys(Ruling, Stage.REFERRED) | {
     Ruling.CLARIFY: Stage.OWED,
     Ruling.CLOSE: Stage.CLOSED,
 }
+ANSWERED_STAGES = (Stage.ANSWERED, Stage.OBJECTED, Stage.CLOSED)
 HEAD_TITLES = {
     "Ủy ban": "Chủ tịch",
     "UBND": "Chủ tịch",
@@ -65,6 +69,7 @@ class Answer(Struct, frozen=True, kw_only=True):
     id: int = 0
     question: int = 0
     report: int | None = None
+    task: int | None = None  # set for a refusal, whose `text` is the reason
     notation: str = ""
     text: str = ""
     day: date
@@ -75,6 +80,7 @@ class Answer(Struct, frozen=True, kw_only=True):
     ruled_on: date | None = None
     ruling: str = ""
     ruling_text: str = ""
+    taken_back: bool = False  # not stored: its task was opened again
 
     @property
     def ruling_subject(self) -> str:
@@ -82,7 +88,10 @@ class Answer(Struct, frozen=True, kw_only=True):
 
 
 class Question(Struct, frozen=True, kw_only=True):
-    """A row of `questions`. One from a journal has the `id` 0 until something is added to it."""
+    """A row of `questions`. One from a journal has the `id` 0 until something is added to it.
+
+    `refusal` is what the delegate reads in the stage `UNANSWERED`. It is stored once they reply.
+    """
 
     id: int = 0
     person: str
@@ -99,6 +108,7 @@ class Question(Struct, frozen=True, kw_only=True):
     journal_id: str = ""
     item: str = ""
     answers: tuple[Answer, ...] = ()
+    refusal: Answer | None = None
 
     @property
     def key(self) -> str:
@@ -126,6 +136,18 @@ class Question(Struct, frozen=True, kw_only=True):
         """The key of the task that asks for its next answer."""
         return f"question:{self.id}:{len(self.answers)}"
 
+    @property
+    def last_request_key(self) -> str:
+        """The key of the task that it waits for or last waited for, or "" if it has none."""
+        if self.stage == Stage.OWED:
+            return self.request_key
+        return f"question:{self.id}:{len(self.answers) - 1}" if self.answers else ""
+
+    @property
+    def replies(self) -> tuple[Answer, ...]:
+        """The answers, followed by any refusal."""
+        return (*self.answers, self.refusal) if self.refusal else self.answers
+
     def stage_on(self, today: date) -> Stage:
         """Return the stage on a day.
 
@@ -139,6 +161,17 @@ class Question(Struct, frozen=True, kw_only=True):
         return self.stage_on(today) not in (Stage.CLOSED, Stage.WITHDRAWN, Stage.ERASED)
 
 
+def with_standing_answers(question: Question, answers: Sequence[Answer]) -> Question:
+    """Return a question with its stored answers. It waits again if the last one was taken back.
+
+    An answer on which the Standing Committee has ruled stays, and so does the stage.
+    """
+    standing = tuple(answer for answer in answers if answer.ruling or not answer.taken_back)
+    has_answer = question.stage in ANSWERED_STAGES
+    stage = Stage.OWED if has_answer and len(standing) < len(answers) else question.stage
+    return replace(question, stage=stage, answers=standing)
+
+
 def open_steps(question: Question, today: date, *, by_office: bool) -> list[str]:
     """Return the steps that the Office, or else the delegate, may take."""
     last = question.answers[-1] if question.answers else None
@@ -148,12 +181,15 @@ def open_steps(question: Question, today: date, *, by_office: bool) -> list[str]
     elif question.stage == Stage.OWED:
         has_task = bool(last or not question.session)  # a meeting's first answer has none
         allowed = {"answer": by_office, "delivery": by_office and has_task, "withdraw": has_task}
+    elif question.stage == Stage.UNANSWERED:
+        allowed = {"accept": True, "object": True, "answer": by_office, "readdress": by_office}
     elif last and question.stage == Stage.ANSWERED:
         # The Office may still enter an objection on paper that was made in time.
         in_time = by_office or today <= last.object_by
         allowed = {"accept": in_time, "object": in_time, "answer": by_office and not last.report}
     elif last and question.stage == Stage.OBJECTED:
         allowed = {"rule": by_office, "accept": not last.ruling}
+        allowed["readdress"] = by_office and bool(last.task) and not last.ruling
     return [step for step, is_open in allowed.items() if is_open]
 
 

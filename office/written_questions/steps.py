@@ -33,14 +33,9 @@ def question_form(
     if question and stored and addressee(question.body, "")[1] == question.respondent:
         stored["respondent"] = ""  # so that it follows another choice of body
     form = forms.QuestionForm(request.user.language, request.form or None, stored)
-    units = bodies_on(connection, request.today, "peoples_committee", "department")
-    bodies = [unit.name for unit in units if not FRONT.search(normalize_text(unit.name))]
-    form.body.choices = {name: name for name in (*bodies, *([question.body] if question else ()))}
-    form.respondent.required = not form.body.choices or bool(request.form and not form.body.data)
+    _offer_bodies(connection, request, form, question)
     form.person.choices = {key: label for key, (_, label) in delegates(connection, request).items()}
     form.latest = request.today
-    if not form.body.choices:
-        del form["body"]
     if question or not by_office:
         del form["person"]
     if not by_office:
@@ -48,6 +43,21 @@ def question_form(
     elif not (question or request.form):
         form.day.data = request.today
     return form
+
+
+def _offer_bodies(
+    connection: Connection,
+    request: PageRequest,
+    form: forms.QuestionForm | forms.AddresseeForm,
+    question: Question | None,
+) -> None:
+    """Offer the bodies that can be questioned. Without a chosen one, a respondent must be typed."""
+    units = bodies_on(connection, request.today, "peoples_committee", "department")
+    bodies = [unit.name for unit in units if not FRONT.search(normalize_text(unit.name))]
+    form.body.choices = {name: name for name in (*bodies, *([question.body] if question else ()))}
+    form.respondent.required = not form.body.choices or bool(request.form and not form.body.data)
+    if not form.body.choices:
+        del form["body"]
 
 
 def question_values(form: forms.QuestionForm) -> dict[str, Any]:
@@ -76,6 +86,10 @@ def step_form(
         return question_form(connection, request, question, by_office=by_office)
     if step == "recipient":
         return _recipient_form(connection, request, question)
+    if step == "readdress":
+        addressees = forms.AddresseeForm(request.user.language, request.form or None)
+        _offer_bodies(connection, request, addressees, question)
+        return addressees
     last = question.answers[-1] if question.answers else None
     stored: dict[str, Any] | None = None
     corrects = step == "answer" and question.stage == Stage.ANSWERED
@@ -86,7 +100,7 @@ def step_form(
         stored = {"ruling": last.ruling, "ruling_text": last.ruling_text, "day": day}
     form = FORMS[step](request.user.language, request.form or None, stored)
     form.earliest, form.latest = question.day, request.today
-    if last and step == "object":
+    if last and step == "object" and not question.refusal:
         form.latest = min(request.today, last.object_by)
     elif last:
         form.earliest = (last.replied_on if step == "rule" else last.ruled_on) or question.day
@@ -112,8 +126,11 @@ def save_step(
 ) -> None:
     """Carry out a step. `data` are its form's values, and `files` the uploads of an answer."""
     question = operations.store(tx, question)
+    operations.catch_up(tx, question)
     day = data.pop("day", today)
     last = question.answers[-1].id if question.answers else 0
+    if question.refusal and step in ("accept", "object"):
+        last = operations.keep_refusal(tx, question, question.refusal).id
     match step:
         case "delivery":
             operations.count_from(tx, question, day)
@@ -121,7 +138,9 @@ def save_step(
             operations.change_recipient(tx, question, data["recipient"] or "")
         case "withdraw":
             operations.withdraw(tx, question, data["reason"])
-        case "answer" if question.stage == Stage.OWED:
+        case "readdress":
+            operations.readdress(tx, question, *addressee(data["body"] or "", data["respondent"]))
+        case "answer" if question.stage != Stage.ANSWERED:
             operations.enter_answer(tx, question, day, files, **data)
         case "answer":
             tx.update(answers, last, **data)
@@ -155,5 +174,6 @@ FORMS: dict[str, type[forms.DatedForm]] = {
     "accept": forms.DatedForm,
     "object": forms.ObjectionForm,
     "recipient": forms.RecipientForm,
+    "readdress": forms.AddresseeForm,
     "rule": forms.RulingForm,
 }

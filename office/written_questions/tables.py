@@ -10,7 +10,7 @@ from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text, UniqueCon
 from db.tables import office
 from office.kit.derived_columns import text_column, text_columns
 from office.kit.doubles import listed_once
-from office.tasks.tables import reports
+from office.tasks.tables import reports, tasks
 
 # A question of a meeting has a `session`. Its topic and text stay in that meeting's journal.
 questions = Table(
@@ -35,13 +35,15 @@ questions = Table(
     ),
 )
 
-# An answer to a task refers to its `report`. Any other has its own notation, text and files.
+# An answer to a task refers to its `report`, and a refusal to its `task`. Both hold only while that
+# task stays ended. Any other answer has its own notation, text and files.
 answers = Table(
     "written_question_answer",
     office,
     Column("id", Integer, primary_key=True),
     Column("question", ForeignKey(questions.c.id), nullable=False, index=True),
     Column("report", ForeignKey(reports.c.id)),
+    Column("task", ForeignKey(tasks.c.id)),  # that ended without an answer
     *text_columns("notation", "text"),
     Column("day", Date, nullable=False),  # on which it reached the delegate
     Column("object_by", Date, nullable=False),

@@ -126,7 +126,7 @@ def detail(
             "editions": last_editions(connection, subjects),
             "owed": operations.current_request(connection, question),
             "files": {
-                answer.id: queries.files_of(connection, answer) for answer in question.answers
+                answer.id: queries.files_of(connection, answer) for answer in question.replies
             },
         }
     is_delegate = _is_delegate_page(request)
@@ -228,7 +228,7 @@ def change_agenda(request: PageRequest) -> Response:
 def download_file(request: PageRequest) -> Response:
     """Send a file that is attached to one of the question's answers."""
     with request.site.office.connect() as connection:
-        answers = _get_question(connection, request).answers
+        answers = _get_question(connection, request).replies
         rows = [row for answer in answers for row in queries.files_of(connection, answer)]
     return send_attachment(request, rows)
 

@@ -1,5 +1,6 @@
 """Creates, lists and counts notices, and marks them as read."""
 
+from collections.abc import Collection
 from datetime import date
 from urllib.parse import urlsplit
 
@@ -88,7 +89,10 @@ def newest_notice(connection: Connection, person: str, path: str) -> int | None:
     )
 
 
-def delete_notices(connection: Connection, path: str) -> None:
-    """Delete everybody's notices that lead to a page, or to a page below it."""
+def delete_notices(connection: Connection, path: str, keys: Collection[str] = ()) -> None:
+    """Delete everybody's notices that lead to a page, or to a page below it.
+
+    With `keys`, only the notices with one of these keys are deleted.
+    """
     about = (notice.c.link == path) | notice.c.link.startswith(f"{path}/")
-    connection.execute(delete(notice).where(about))
+    connection.execute(delete(notice).where(about & notice.c.key.in_(keys) if keys else about))

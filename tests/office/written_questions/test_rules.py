@@ -4,7 +4,14 @@ from datetime import date
 
 import pytest
 
-from office.written_questions.rules import Answer, Question, Stage, addressee, open_steps
+from office.written_questions.rules import (
+    Answer,
+    Question,
+    Stage,
+    addressee,
+    open_steps,
+    with_standing_answers,
+)
 
 LAST_DAY, TOO_LATE = date(2027, 2, 1), date(2027, 2, 2)
 
@@ -26,6 +33,8 @@ def question(stage, session=None, answer=None):
         (question(Stage.ANSWERED, answer={"report": 1}), "accept object", "accept object"),
         (question(Stage.OBJECTED, answer={}), "accept", "rule accept"),
         (question(Stage.OBJECTED, answer={"ruling": "close"}), "", "rule"),
+        (question(Stage.UNANSWERED), "accept object", "accept object answer readdress"),
+        (question(Stage.OBJECTED, answer={"task": 1}), "accept", "rule accept readdress"),
         (question(Stage.REFERRED, answer={}), "", ""),
         (question(Stage.WITHDRAWN), "", ""),
     ],
@@ -33,6 +42,22 @@ def question(stage, session=None, answer=None):
 def test_the_steps_of_each_stage(asked, delegate, office):
     assert open_steps(asked, LAST_DAY, by_office=False) == delegate.split()
     assert open_steps(asked, LAST_DAY, by_office=True) == office.split()
+
+
+@pytest.mark.parametrize(
+    ("stored", "ruling", "stage", "standing", "waits_for"),
+    [
+        (Stage.CLOSED, "", Stage.OWED, 0, "question:0:0"),
+        (Stage.WITHDRAWN, "", Stage.WITHDRAWN, 0, ""),
+        (Stage.REFERRED, "session", Stage.REFERRED, 1, "question:0:0"),
+    ],
+)
+def test_an_answer_that_was_taken_back_stays_only_under_a_ruling(
+    stored, ruling, stage, standing, waits_for
+):
+    asked = question(stored, answer={"taken_back": True, "ruling": ruling})
+    asked = with_standing_answers(asked, asked.answers)
+    assert (asked.stage, len(asked.replies), asked.last_request_key) == (stage, standing, waits_for)
 
 
 def test_an_answer_stands_after_the_last_day_to_object():
