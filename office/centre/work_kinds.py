@@ -37,14 +37,14 @@ from office.documents.rules import State as VersionState
 from office.documents.tables import documents, paper_items, renditions, versions
 from office.feedback import store as feedback
 from office.feedback.tables import cases
-from office.incoming import book
 from office.incoming.tables import State as PaperState
 from office.incoming.tables import incoming
+from office.incoming.tables import overdue as overdue_papers
 from office.kit.council.workspace_sql import in_workspace
 from office.letters import rules as letter_rules
-from office.letters import store as letter_records
 from office.letters.progress import VOID
 from office.letters.tables import letters, steps
+from office.letters.tables import overdue as overdue_letters
 from office.outgoing.tables import outgoing
 from office.petitions import rules as petition_rules
 from office.petitions import store as petition_records
@@ -176,7 +176,7 @@ def _letters(today: date) -> Shape:
         proven=true(),  # every way of closing a letter is in writing
         state=letter.state,
         owed_by=letter.due,
-        overdue=letter_records.overdue(today),
+        overdue=overdue_letters(today),
     )
 
 
@@ -230,7 +230,7 @@ def _incoming(today: date) -> Shape:
         proven=paper.outcome != "",
         state=paper.state,
         owed_by=paper.due,
-        overdue=book.overdue(today),
+        overdue=overdue_papers(today),
         extended=paper.due.is_(None) | (paper.due > due),
     )
 

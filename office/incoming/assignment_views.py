@@ -13,7 +13,7 @@ from hub.web.requests import PageRequest
 from office.incoming import book
 from office.incoming.book import assign
 from office.incoming.forms import USUAL, AssignmentForm
-from office.incoming.tables import READ, IncomingPaper, State, incoming
+from office.incoming.tables import READ, IncomingPaper, State, incoming, overdue
 from office.kit.changes import Change
 from office.kit.database.records import fetch_first
 from office.kit.derived_columns import name_key
@@ -123,7 +123,7 @@ def today(request: PageRequest) -> Iterator[Todo]:
         is_able = can_act(Action.BE_NOTIFIED, incoming.c.assignee, request.today)
         chores["unowned"] = assigned & (left | ~is_able)
     if may(actor, KEEP, None):
-        late = book.overdue(request.today)
+        late = overdue(request.today)
         chores["late"] = assigned & late & (incoming.c.assignee != actor.person)
         yield from book.IMPORTER.today(request)
     first = select(incoming, func.count().over().label("papers")).limit(1)

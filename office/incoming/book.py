@@ -10,7 +10,7 @@ from itertools import chain, count
 from string import ascii_lowercase
 from typing import Any
 
-from sqlalchemy import ColumnElement, Connection, func, select
+from sqlalchemy import Connection, func, select
 
 from hub.clock import localtime
 from hub.errors import NotFound, UserError
@@ -155,8 +155,3 @@ def assign(tx: Change, paper: IncomingPaper, order: Mapping[str, Any]) -> int:
         facts = {"link": f"{IN}/{paper.id}", "due": order["due"], "serial": paper.serial}
         notify(tx.connection, order["assignee"], "incoming.given", tx.now, **facts)
     return amend(tx, paper, state=State.ASSIGNED, outcome="", **order, **passed)
-
-
-def overdue(today: date) -> ColumnElement[bool]:
-    """Match the papers that are not dealt with, and whose present deadline has passed."""
-    return incoming.c.state.in_((State.NEW, State.ASSIGNED)) & (incoming.c.due < today)

@@ -5,7 +5,17 @@ from datetime import date
 from enum import StrEnum, auto
 from typing import Any
 
-from sqlalchemy import JSON, Boolean, Column, Date, Integer, Table, Text, UniqueConstraint
+from sqlalchemy import (
+    JSON,
+    Boolean,
+    Column,
+    ColumnElement,
+    Date,
+    Integer,
+    Table,
+    Text,
+    UniqueConstraint,
+)
 
 from db.tables import office
 from office.kit.database.records import Record
@@ -107,3 +117,8 @@ checks = Table(
     Column("digest", Text, primary_key=True),
     Column("report", JSON, nullable=False),
 )
+
+
+def overdue(today: date) -> ColumnElement[bool]:
+    """Match the papers that are not dealt with, and whose present deadline has passed."""
+    return incoming.c.state.in_((State.NEW, State.ASSIGNED)) & (incoming.c.due < today)

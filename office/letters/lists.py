@@ -31,8 +31,8 @@ from office.letters.identity import Identities
 from office.letters.importing.importer import IMPORTER
 from office.letters.permissions import READ
 from office.letters.rules import WITH_OFFICE, Eligibility, Originals, Relation
-from office.letters.store import PATH, overdue
-from office.letters.tables import Letter, letters
+from office.letters.store import PATH
+from office.letters.tables import Letter, letters, overdue
 
 COUNTED_FLAGS = ("late", "crowd", "ineligible", "duplicate", "repeat", "originals")
 FLAGS = (*COUNTED_FLAGS, "backlog", "not_backlog")

@@ -136,11 +136,6 @@ def amend(tx: Change, letter: int, /, **values: Any) -> None:
     tx.update(letters, letter, **values, **_derived(updated))
 
 
-def overdue(today: date) -> ColumnElement[bool]:
-    """Match the letters whose present step is past its deadline. A suspended one has none."""
-    return letters.c.due < today
-
-
 def limit(connection: Connection, kind: str, state: str, start: date) -> Values:
     """Return the deadline columns of a letter that enters a state on the day `start`."""
     if (code := limit_of(kind, state)) is None:

@@ -13,6 +13,7 @@ from sqlalchemy import (
     BigInteger,
     Boolean,
     Column,
+    ColumnElement,
     Date,
     ForeignKey,
     Index,
@@ -297,3 +298,8 @@ citizen_words.masked(looks.c.writer, Whose.WRITER, "reason")
 citizen_words.exempt(writers, "sealed", "marks", "originals")
 citizen_words.exempt(scans, "name")
 citizen_words.exempt(statements, "sealed")
+
+
+def overdue(today: date) -> ColumnElement[bool]:
+    """Match the letters whose present step is past its deadline. A suspended one has none."""
+    return letters.c.due < today

@@ -27,8 +27,8 @@ from office.letters.importing.importer import IMPORTER
 from office.letters.lists import flag_condition
 from office.letters.permissions import KEEP, READ
 from office.letters.rules import WITH_OFFICE, State
-from office.letters.store import PATH, overdue
-from office.letters.tables import Letter, letters
+from office.letters.store import PATH
+from office.letters.tables import Letter, letters, overdue
 
 MOST_FOUND = 50
 BACKLOG = "backlog"

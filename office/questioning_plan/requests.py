@@ -48,6 +48,7 @@ from office.tasks.requests import (
     request_work,
     withdraw_requests,
 )
+from office.tasks.rules import Status
 from office.tasks.tables import tasks
 
 ASKING = (Step.CONSULT, Step.REPORTS)
@@ -240,7 +241,8 @@ def _file_states(connection: Connection, session: int) -> dict[str, str]:
 
 def has_unissued(connection: Connection, session: int, requests: Iterable[Request]) -> bool:
     """Return whether the delegates cannot yet read a report that was filed."""
-    reports = [request.report.id for request in requests if request.report]
+    standing = (request for request in requests if request.task.status != Status.UNSATISFACTORY)
+    reports = [request.report.id for request in standing if request.report]
     if not reports:
         return False
     filed = _file_states(connection, session)

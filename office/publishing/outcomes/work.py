@@ -51,7 +51,7 @@ class PublishedTask(Struct, frozen=True, kw_only=True):
 
     @property
     def handed_in_on(self) -> date | None:
-        return self.handed_in or None
+        return None if self.handed_in is UNSET else self.handed_in
 
     @property
     def short(self) -> bool:
@@ -78,11 +78,16 @@ def current(work: Iterable[Work], published: Iterable[PublishedTask]) -> tuple[P
     """Return the tasks with their state as of now and their texts as they were published."""
     known = {task.id: task for task in published}
     return tuple(
-        replace(task, title=edition.title, amount_of=edition.amount_of, report=edition.report)
-        if (edition := known.get(task.id))
-        else task
+        _with_texts(task, edition) if (edition := known.get(task.id)) else task
         for task in map(_without_texts, work)
     )
+
+
+def _with_texts(task: PublishedTask, edition: PublishedTask) -> PublishedTask:
+    """Return a task with its published texts, less a final report that was taken back since."""
+    has_changed = (edition.status, edition.done) != (task.status, task.done)
+    report = None if edition.status in rules.ENDING and has_changed else edition.report
+    return replace(task, title=edition.title, amount_of=edition.amount_of, report=report)
 
 
 def files_of(published: Iterable[PublishedTask]) -> list[str]:
@@ -91,9 +96,13 @@ def files_of(published: Iterable[PublishedTask]) -> list[str]:
 
 
 def last_reports(connection: Connection, ids: Sequence[int]) -> dict[int, TaskReport]:
-    """Return by task the last accepted report of its lead body."""
+    """Return by task the last accepted report of its lead, unless the task was reopened on it."""
+    claim, status = reports.c.claim, tasks.c.status
+    # A report of "done" that is short of the amount stands, as "partly done".
+    is_short = (claim == rules.Status.DONE) & (status == rules.Status.PARTLY_DONE)
+    stands = claim.not_in(rules.ENDING) | (claim == status) | is_short
     accepted = select(reports).join(tasks).where(reports.c.state == rules.ReportState.ACCEPTED)
-    query = accepted.where(tasks.c.id.in_(ids), reports.c.body == tasks.c.body)
+    query = accepted.where(tasks.c.id.in_(ids), reports.c.body == tasks.c.body, stands)
     found = (
         fetch_all(connection, TaskReport, query.order_by(reports.c.day, reports.c.id))
         if ids

@@ -63,9 +63,11 @@ def test_pages_run_across_kinds(council):
 
 
 @pytest.mark.slow
-def test_feedback_is_listed_by_its_first_deadline(council):
+def test_feedback_is_listed_by_its_present_deadline(council):
     council.task(-10)
-    council.do(store.amend, council.feedback(-5), first_due=council.today - 11 * DAY)
+    council.do(store.amend, case := council.feedback(-5), first_due=council.today - 11 * DAY)
+    assert listed(council.official(), ALL) == ["work/1", "cases/1"]
+    council.do(store.amend, case, due=council.today - 11 * DAY)
     assert listed(council.official(), ALL) == ["cases/1", "work/1"]
 
 

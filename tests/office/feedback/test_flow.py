@@ -40,7 +40,7 @@ def test_a_report_sent_twice_is_one_case_and_the_log_has_nothing_of_its_reporter
     assert street.house.rows(looks, "person", "reason") == [(CLERK, "Gọi lại")]
 
 
-def test_a_question_stops_the_clock_once_and_an_extension_never(street):
+def test_a_question_stops_the_clock_once_and_an_extension_moves_only_the_deadline(street):
     with street.change() as tx:
         tx.insert(limits, kind="road", unit=street.health.unit, days=2)
     case, sooner = street.routed(), street.case(street.reported()).first_due
@@ -55,8 +55,11 @@ def test_a_question_stops_the_clock_once_and_an_extension_never(street):
         street.do(dispatch.ask, case, "Và?")
     street.do(answers.ask_extension, case, street.today + timedelta(days=60), "Mưa")
     street.do(answers.decide_extension, case, granted=True)
-    street.pass_days(30)
+    assert street.case(case).first_due < street.pass_days(30)
+    assert (street.mark(case), case in overdue(street)) == (Mark.HANDLING, False)
+    street.pass_days(31)
     assert (street.mark(case), case in overdue(street)) == (Mark.OVERDUE, True)
+    assert rules.days_late(street.case(case), street.today) == 1
 
 
 def test_a_case_is_reopened_once_and_another_person_answers(street):

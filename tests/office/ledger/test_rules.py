@@ -90,6 +90,8 @@ DONE = task(AFTER, BEFORE)
         (BEFORE, DONE + task(AFTER, TODAY), ("kept_late", "done", TODAY, 10)),
         (AFTER, DONE + task(AFTER, status="unsatisfactory"), ("open", "unfinished", None, 0)),
         (BEFORE, task(AFTER, awaits_acceptance=True), ("not_kept", "unfinished", None, 10)),
+        (BEFORE, DONE + task(AFTER, handed_in_on=BEFORE), ("open", "handed_in", None, 0)),
+        (BEFORE, task(AFTER, handed_in_on=TODAY), ("not_kept", "handed_in", None, 10)),
         (
             None,
             DONE + task(AFTER, status="not_implemented"),

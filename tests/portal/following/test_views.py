@@ -194,7 +194,7 @@ def test_look_up_near_by_merged_and_preview(public, street):
     assert f'href="{url}"' in guest.open(url_of(street, twin)).text
     near = guest.open(f"/feedback/nearby.json?{AROUND}").json()
     assert [(it["metres"], it["people"]) for it in near] == [(0, 2), (0, 1)]  # both in one cell
-    street.do(store.amend, late, first_due=street.today - timedelta(days=2))
+    street.do(store.amend, late, due=street.today - timedelta(days=2))
     guest.open(f"/feedback/nearby?{AROUND}&only=late")
     assert re.search("2 việc trong 30 ngày. 1 đang làm , 1 quá hạn.*Quá hạn 2 ngày", guest.text())
     assert url not in guest.page

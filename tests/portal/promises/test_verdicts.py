@@ -9,6 +9,7 @@ from office.ledger.tables import links, promises
 from office.ledger.work import store_feedback
 from office.tasks import operations, store
 from office.tasks.rules import Status
+from office.tasks.tables import reports
 from tests.office.ledger import hall
 from tests.office.tasks.workshop import DAY
 from tests.portal.outcomes import give, publish, read
@@ -83,6 +84,25 @@ def test_a_kept_promise_stays_kept_after_its_day_until_voters_deny_it(promise, s
             tx, promise.task, street.today, place="thôn 5", word="not_done", remark="Chưa."
         )
     promise.assert_verdict("not_kept")
+
+
+def test_a_timely_report_is_awaited_and_one_that_is_taken_back_is_hidden(promise, public, street):
+    page = f"/promises/{promise.key}"
+    report = street.report(promise.task, amount_done=42, text="Đã giao đủ đất.")
+    with street.change() as tx:
+        tx.update(reports, report, day=street.today - 9 * DAY)
+    promise.correct(due=street.today - 5 * DAY)
+    promise.amend(due=street.today - 5 * DAY)
+    promise.assert_verdict("open")
+    assert "Đã báo cáo, chờ duyệt" in read(promise.guest, page)
+    assert "quá hạn" not in read(promise.guest, page).lower()
+    street.judge(report)
+    publish(public, "promises", promise.key)
+    assert "Đã giao đủ đất." in read(promise.guest, page)
+    with street.change() as tx:
+        operations.reopen(tx, promise.task, "Nhầm văn bản")
+    promise.assert_verdict("not_kept")
+    assert "Đã giao đủ đất." not in read(promise.guest, page)
 
 
 def test_the_tasks_of_a_linked_article_decide_nothing(promise, public, street):
