@@ -16,9 +16,9 @@ from hub.meeting.kinds import Stage, VoteStage
 from hub.meeting.rules.day_count import HALL_ZONE
 from office.convening.queries import issues_where
 from office.convening.tables import issues
-from office.kit.database.records import get_or_404
 from office.kit.database.tables import changed_rows
-from office.tasks.tables import Task, tasks
+from office.tasks.store import get_task
+from office.tasks.tables import tasks
 from tests.office.members.council import words_of
 from tests.simulation.council import Council, opens
 from tests.simulation.people import CITIZEN, Person
@@ -76,7 +76,7 @@ def check_tasks(council: Council, readers: list[Person]) -> None:
     """The tasks that changed last have their body and deadline on page, list and calendar."""
     with council.server.office.connect() as connection:
         ids = connection.scalars(LATEST_TASKS).all()
-        latest = [get_or_404(connection, Task, int(id)) for id in ids]
+        latest = [get_task(connection, int(id)) for id in ids]
     clerk, feed = readers[0], "/office/tasks/feed/ics"
     calendars = [read_calendar(council, reader, feed) for reader in readers]
     for task in latest:

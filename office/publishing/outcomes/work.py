@@ -51,6 +51,11 @@ class PublishedTask(Struct, frozen=True, kw_only=True):
     amount_of: str = ""
     report: PublishedStatement | None = None
     source_change: str | UnsetType = UNSET  # left out if none, so that digests stay as they were
+    handed_in: date | UnsetType = UNSET  # likewise
+
+    @property
+    def handed_in_on(self) -> date | None:
+        return None if self.handed_in is UNSET else self.handed_in
 
     @property
     def short(self) -> bool:
@@ -58,7 +63,7 @@ class PublishedTask(Struct, frozen=True, kw_only=True):
         return rules.is_short(self.amount, self.amount_done)
 
     def days_late(self, today: date) -> int:
-        return rules.days_late(self.status, self.due, today)
+        return rules.days_overdue(self, today)
 
 
 class Tally(NamedTuple):
@@ -77,9 +82,7 @@ def current(work: Iterable[Work], published: Iterable[PublishedTask]) -> tuple[P
     """Return the tasks with their state as of now and their texts as they were published."""
     known = {task.id: task for task in published}
     return tuple(
-        replace(task, title=edition.title, amount_of=edition.amount_of, report=edition.report)
-        if (edition := known.get(task.id))
-        else task
+        _with_texts(task, edition) if (edition := known.get(task.id)) else task
         for task in map(_without_texts, work)
     )
 
@@ -94,15 +97,26 @@ def with_standing_proofs(
     )
 
 
+def _with_texts(task: PublishedTask, edition: PublishedTask) -> PublishedTask:
+    """Return a task with its published texts, less a final report that was taken back since."""
+    has_changed = (edition.status, edition.done) != (task.status, task.done)
+    report = None if edition.status in rules.ENDING and has_changed else edition.report
+    return replace(task, title=edition.title, amount_of=edition.amount_of, report=report)
+
+
 def files_of(published: Iterable[PublishedTask]) -> list[str]:
     """Return the digests of the proofs in some tasks' reports."""
     return [proof.file for task in published if task.report for proof in task.report.proofs]
 
 
 def last_reports(connection: Connection, ids: Sequence[int]) -> dict[int, TaskReport]:
-    """Return by task the last accepted report of its lead body."""
+    """Return by task the last accepted report of its lead, unless the task was reopened on it."""
+    claim, status = reports.c.claim, tasks.c.status
+    # A report of "done" that is short of the amount stands, as "partly done".
+    is_short = (claim == rules.Status.DONE) & (status == rules.Status.PARTLY_DONE)
+    stands = claim.not_in(rules.ENDING) | (claim == status) | is_short
     accepted = select(reports).join(tasks).where(reports.c.state == rules.ReportState.ACCEPTED)
-    query = accepted.where(tasks.c.id.in_(ids), reports.c.body == tasks.c.body)
+    query = accepted.where(tasks.c.id.in_(ids), reports.c.body == tasks.c.body, stands)
     found = (
         fetch_all(connection, TaskReport, query.order_by(reports.c.day, reports.c.id))
         if ids
@@ -149,5 +163,6 @@ def _without_texts(work: Work) -> PublishedTask:
         amount_done=work.amount_done,
         disputed=work.disputed,
         source_change=work.source_change or UNSET,
+        handed_in=work.handed_in_on or UNSET,
         article=work.subject.rpartition(":")[2] if work.subject.startswith("resolution:") else "",
     )
