@@ -10,7 +10,7 @@ from functools import partial
 from typing import Any
 
 from msgspec import Struct, structs
-from sqlalchemy import ColumnElement, Connection, func, select
+from sqlalchemy import ColumnElement, Connection, select
 
 from hub.catalogue import LANGUAGES, text
 from hub.settings import Settings
@@ -22,6 +22,7 @@ from office.kit.database.records import fetch_all, fetch_first, get_or_404
 from office.kit.database.rows import Values
 from office.kit.derived_columns import derived_values
 from office.kit.formats import parse_id
+from office.kit.numbering import take_number
 from office.kit.rights import Policy, actor_of, require
 from office.letters.identity import Identities, Writer, mask_writer
 from office.letters.reception.tables import Visit
@@ -70,9 +71,7 @@ def receive(tx: Change, settings: Settings, new: NewLetter) -> int:
     if summary != new.summary:
         identities.keep_originals(writer, [new.summary])
     year = new.received.year
-    number = (
-        tx.connection.scalar(select(func.max(letters.c.number)).filter_by(year=year)) or 0
-    ) + 1
+    number = take_number(tx.connection, letters.c.number, year=year)
     row = structs.asdict(new) | {"writer": writer, "summary": scrub(summary), "owner": tx.by.actor}
     row["reference"] = new.reference and scrub(new.reference)
     del row["neutral"]

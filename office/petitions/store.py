@@ -18,6 +18,7 @@ from office.kit.council.workspace_sql import in_workspace
 from office.kit.database.records import fetch_all, fetch_first, get_or_404
 from office.kit.derived_columns import derived_values, empty_text_values
 from office.kit.formats import parse_id
+from office.kit.numbering import take_number
 from office.kit.rights import Actor, Policy, actor_of, permitted, require
 from office.outgoing.tables import OutgoingPaper, outgoing
 from office.petitions.permissions import ANSWER
@@ -41,7 +42,7 @@ OWED_BY = func.coalesce(petitions.c.due_again, petitions.c.due)
 
 def add(tx: Change, *, text: str, received: date, source: str, **more: Any) -> int:
     """Insert a petition under the next number and return its id. `more` are further columns."""
-    number = (tx.connection.scalar(select(func.max(petitions.c.number))) or 0) + 1
+    number = take_number(tx.connection, petitions.c.number)
     required = {"text": text, "received": received, "source": source}
     row = empty_text_values(petitions) | {
         "owner": tx.by.actor,

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from datetime import date
 
 from msgspec import Struct, structs
-from sqlalchemy import func, select
+from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -17,6 +17,7 @@ from office.kit.changes import Change, history
 from office.kit.database.records import fetch_first
 from office.kit.derived_columns import derived_values, empty_text_values
 from office.kit.hooks import Origin
+from office.kit.numbering import take_number
 from office.kit.rights import INSIDE, actor
 from office.kit.rights.bodies import Body
 from office.kit.rights.groups import GROUPS
@@ -56,7 +57,7 @@ def enter(tx: Change, origin: Origin, new: NewTask, **more: object) -> int:
 
     `more` sets further columns.
     """
-    number = (tx.connection.scalar(select(func.max(tasks.c.number))) or 0) + 1
+    number = take_number(tx.connection, tasks.c.number)
     values = (
         empty_text_values(tasks) | structs.asdict(origin) | structs.asdict(new) | new.lead._asdict()
     )

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from datetime import date
 
 from msgspec import json, structs
-from sqlalchemy import func, select
+from sqlalchemy import select
 
 from hub.auth.keys import Key
 from hub.errors import UserError
@@ -17,6 +17,7 @@ from hub.settings import Settings
 from office.kit.changes import Change
 from office.kit.database.records import fetch_all, fetch_one
 from office.kit.notices import notify
+from office.kit.numbering import take_number
 from office.submissions import store
 from office.submissions.mail import tell_sender
 from office.voter_questions import queries
@@ -137,8 +138,7 @@ def erase(tx: Change, settings: Settings, question: int) -> list[str]:
 
 
 def _next_number(tx: Change, session: int) -> int:
-    last = select(func.max(questions.c.number)).where(questions.c.session == session)
-    return (tx.connection.scalar(last) or 0) + 1
+    return take_number(tx.connection, questions.c.number, session=session)
 
 
 def _sealed(seal: Key, text: str) -> bytes:

@@ -1,4 +1,4 @@
-"""The change log, and file contents for hubs that share a database."""
+"""The change log, the numbers given, and file contents for hubs that share a database."""
 
 from sqlalchemy import BigInteger, Column, ForeignKey, Index, Integer, LargeBinary, Table, Text
 
@@ -50,6 +50,14 @@ redactions = Table(
     Column("change", BigInteger, nullable=False),
     Column("digest", Text, nullable=False),
     sqlite_autoincrement=True,
+)
+
+# Not logged, so that an undo does not take a number back.
+given_numbers = Table(
+    "given_number",
+    office,
+    Column("series", Text, primary_key=True),  # such as `letter.number year=2027`
+    Column("last", Integer, nullable=False),
 )
 
 # Backups and `copy` skip this table and transfer files through the stores.

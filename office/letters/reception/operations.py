@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
-from sqlalchemy import Connection, func, select
+from sqlalchemy import Connection, select
 
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
@@ -22,6 +22,7 @@ from office.kit.database.records import fetch_all, fetch_first, get_or_404
 from office.kit.database.rows import Values
 from office.kit.derived_columns import derived_values
 from office.kit.doubles import ask_if_listed
+from office.kit.numbering import take_number
 from office.letters import operations, store
 from office.letters.identity import FIELDS, Identities, Writer, mask_writer
 from office.letters.reception import schedule
@@ -61,7 +62,7 @@ def arrive(tx: Change, settings: Settings, day: int, typed: Mapping[str, Any]) -
     """Seal a visitor and give them the day's next number."""
     if schedule.get_day(tx.connection, day).cancelled:
         raise UserError("reception.is_cancelled")
-    ticket = (tx.connection.scalar(select(func.max(visits.c.ticket)).filter_by(day=day)) or 0) + 1
+    ticket = take_number(tx.connection, visits.c.ticket, day=day)
     if ticket > MOST_A_DAY:
         raise UserError("reception.day_full", limit=MOST_A_DAY)
     visitor = Writer(**{field: typed.get(field, "") for field in FIELDS})
@@ -169,9 +170,7 @@ def _add_entry(tx: Change, settings: Settings, id: int, **correction: object) ->
         _take_letter(tx, settings, visit, day)
         visit = get_visit(tx.connection, id)
     year = day.day.year
-    number = (
-        tx.connection.scalar(select(func.max(entries.c.number)).filter_by(year=year)) or 0
-    ) + 1
+    number = take_number(tx.connection, entries.c.number, year=year)
     copied = ("writer", "kind", "subject", "people", "result", "letter")
     row = {name: getattr(visit, name) for name in copied}
     row |= {"body": "" if visit.result == Result.TAKEN else visit.body, "visit": id}

@@ -1,0 +1,32 @@
+"""Gives the numbers from which codes are made, and never gives one twice."""
+
+from sqlalchemy import Column, Connection, func, select
+
+from office.kit.database.rows import decode
+from office.kit.database.tables import changed_rows, given_numbers
+
+
+def take_number(connection: Connection, column: Column[int], /, **scope: int) -> int:
+    """Use up and return the next number of a column. The caller holds the write lock.
+
+    A number stays used when its row is deleted or renumbered. `scope` gives the values of the
+    columns within which the numbers run, such as the year.
+    """
+    parts = (f"{name}={value}" for name, value in scope.items())
+    series = " ".join((f"{column.table.name}.{column.name}", *parts))
+    stored = select(func.max(column)).filter_by(**scope).scalar_subquery()
+    given = select(given_numbers.c.last).filter_by(series=series).scalar_subquery()
+    highest, last = connection.execute(select(stored, given)).one()
+    if last is None:
+        last = _highest_deleted(connection, column, scope)
+        connection.execute(given_numbers.insert().values(series=series, last=last))
+    number: int = max(highest or 0, last) + 1
+    connection.execute(given_numbers.update().filter_by(series=series).values(last=number))
+    return number
+
+
+def _highest_deleted(connection: Connection, column: Column[int], scope: dict[str, int]) -> int:
+    """Return the highest number of the rows that the change log knows as deleted, or 0."""
+    deleted = select(changed_rows.c.before).filter_by(table_name=column.table.name, after=None)
+    rows = (decode(column.table, line) for line in connection.scalars(deleted))
+    return max((row[column.name] for row in rows if scope.items() <= row.items()), default=0)
