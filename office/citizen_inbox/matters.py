@@ -9,7 +9,7 @@ alone says whether the case is solved.
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
 
-from sqlalchemy import Connection, select
+from sqlalchemy import Connection, or_, select
 
 from hub.errors import UserError
 from hub.settings import Settings
@@ -66,9 +66,8 @@ def matter_around(
     while size < len(found.petitions) + len(found.cases):
         size = len(found.petitions) + len(found.cases)
         found.petitions.update(_related_petitions(connection, found.petitions))
-        same = select(*cases.c["id", "same_as"]).where(
-            cases.c.id.in_(found.cases) | cases.c.same_as.in_(found.cases)
-        )
+        links = cases.c["id", "same_as", "was_same_as"]
+        same = select(*links).where(or_(*(link.in_(found.cases) for link in links)))
         found.cases.update(id for row in connection.execute(same) for id in row if id)
         moves = moved_to_petitions.c
         ours = moves.feedback.in_(found.cases) | moves.petition.in_(found.petitions)

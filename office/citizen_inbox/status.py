@@ -21,9 +21,10 @@ from office.citizen_inbox.rules import TRACK_OF, Kind, State, TrackName
 from office.citizen_inbox.tables import ReceivedItem
 from office.citizen_inbox.trail import Trail, follow, follow_case, petition_of_case
 from office.feedback import store as cases
-from office.feedback.public import ViewerKind, main_case, public_case
+from office.feedback.public import ViewerKind, for_merged_reporter, public_case
 from office.feedback.rules import State as CaseState
 from office.feedback.rules import format_code
+from office.feedback.store import main_case
 from office.feedback.tables import FeedbackCase
 from office.kit.changes import created_at
 from office.kit.council.profile import module_on
@@ -188,10 +189,13 @@ class StatusWriter:
     def case(self, own_id: int, main: FeedbackCase, key: str) -> Status:
         """Return the status of the sender's report, which the case `main` handles.
 
-        Of a case that the report was merged into, the sender reads only what is public.
+        Of a case that the report was merged into, the sender reads what is public and the answer.
         """
-        viewer = ViewerKind.REPORTER if main.id == own_id else ViewerKind.PUBLIC
-        case = public_case(self.connection, main, localtime(self.now).date(), viewer)
+        today = localtime(self.now).date()
+        if main.id == own_id:
+            case = public_case(self.connection, main, today, ViewerKind.REPORTER)
+        else:
+            case = for_merged_reporter(self.connection, main, today)
         own_case = cases.get_case(self.connection, own_id)
         code, path = format_code(own_case.code), f"/feedback/{own_case.code}"
         title = self.t("citizen_inbox.step_case", code=code)

@@ -12,9 +12,9 @@ from office.citizen_inbox.rules import State
 from office.citizen_inbox.tables import InboxItem, items
 from office.delegate_messages.tables import messages
 from office.feedback import store as cases
-from office.feedback.public import main_case
 from office.feedback.rules import OPEN
 from office.feedback.screening.tables import moved, moved_to_petitions
+from office.feedback.store import main_case
 from office.feedback.tables import FeedbackCase
 from office.kit.database.records import fetch_first
 from office.letters import store as letters

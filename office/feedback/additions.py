@@ -9,25 +9,55 @@ answer, or withholds it. `decides` marks the first reporter, who alone says whet
 solved.
 """
 
-from sqlalchemy import Connection, exists, func, select
+from sqlalchemy import ColumnElement, Connection, Select, exists, func, select
 
 from hub.errors import UserError
-from office.feedback import dispatch, store
-from office.feedback.cues import is_emergency
+from office.feedback import alarms, store
 from office.feedback.intake import add_photos, clean_input
 from office.feedback.rules import OPEN, State, Step
-from office.feedback.tables import cases, photos, reporters, steps
+from office.feedback.tables import FeedbackCase, cases, photos, reporters, steps
 from office.kit.changes import Change
 
 MOST_ADDITIONS, LONGEST_REMARK = 5, 1000
 WITH_LEAD = State.HANDLING, State.ASKING, State.REVIEWING
+_READ = Step.RELAYED, Step.WITHHELD
 _later = steps.alias()
-_IS_UNREAD = (steps.c.step == Step.ADDED) & ~exists().where(
-    _later.c.feedback == steps.c.feedback,
-    _later.c.id > steps.c.id,
-    _later.c.step.in_((Step.RELAYED, Step.WITHHELD)),
+_IS_UNREAD = ~exists().where(
+    _later.c.feedback == steps.c.feedback, _later.c.id > steps.c.id, _later.c.step.in_(_READ)
 )
-TO_RELAY = cases.c.state.in_(WITH_LEAD) & exists().where(steps.c.feedback == cases.c.id, _IS_UNREAD)
+
+
+def _has_unread(case_id: ColumnElement[int]) -> ColumnElement[bool]:
+    """Match a case with a remark or an alarm that the centre has not read."""
+    is_news = steps.c.step.in_((Step.ADDED, Step.ALARMED))
+    return exists().where(steps.c.feedback == case_id, is_news, _IS_UNREAD)
+
+
+def _merged_into_led_cases() -> Select[int, int]:
+    """Select each case that a lead works on as `main`, with the `id` of each merged into it."""
+    main, merged = cases.alias(), cases.alias()
+    direct = select(main.c.id.label("main"), merged.c.id).where(
+        main.c.state.in_(WITH_LEAD), merged.c.same_as == main.c.id
+    )
+    family = direct.cte("led_family", recursive=True)
+    further = select(family.c.main, merged.c.id).where(merged.c.same_as == family.c.id)
+    return select(family.union(further))
+
+
+LED_FAMILY = _merged_into_led_cases().subquery("led")
+_merged = cases.alias()
+# The lead reads the approved text of a merged case by itself. Other words need the centre.
+_IS_UNTOLD = (
+    ((_merged.c.text == "") | _merged.c.urgent)
+    & exists().where(reporters.c.feedback == _merged.c.id, reporters.c.said != "")
+    & ~exists().where(steps.c.feedback == _merged.c.id, steps.c.step.in_(_READ))
+)
+_MERGED_TO_RELAY = select(LED_FAMILY.c.main).where(
+    _merged.c.id == LED_FAMILY.c.id, _IS_UNTOLD | _has_unread(_merged.c.id)
+)
+TO_RELAY = cases.c.state.in_(WITH_LEAD) & (
+    _has_unread(cases.c.id) | cases.c.id.in_(_MERGED_TO_RELAY)
+)
 
 
 def add(tx: Change, case_id: int, words: str, digests: tuple[str, ...] = ()) -> None:
@@ -51,8 +81,7 @@ def add(tx: Change, case_id: int, words: str, digests: tuple[str, ...] = ()) -> 
         connection.execute(first.values(said=f"{report_text}\n{remark}" if report_text else remark))
     add_photos(tx, case_id, new_photos)
     store.add_step(tx, case_id, Step.ADDED if remark else Step.PHOTO_ADDED)
-    if is_emergency(remark) and store.get_case(connection, case_id).state == State.RECEIVED:
-        dispatch.set_urgent(tx, case_id, urgent=True)
+    alarms.heed(tx, case_id, remark)
 
 
 def check_can_add(connection: Connection, case_id: int) -> None:
@@ -79,10 +108,22 @@ def split_remarks(report_text: str, added: int) -> tuple[str, list[str]]:
 
 def list_unread_remarks(connection: Connection, case_id: int) -> list[str]:
     """Return the remarks that the centre has neither relayed nor withheld."""
-    unread = select(func.count(steps.c.id)).where(steps.c.feedback == case_id, _IS_UNREAD)
+    unread = select(func.count(steps.c.id)).filter_by(feedback=case_id, step=Step.ADDED)
+    unread = unread.where(_IS_UNREAD)
     report_text = _report_text(connection, case_id)
     _, remarks = split_remarks(report_text, connection.execute(unread).scalar_one())
     return remarks
+
+
+def next_to_relay(connection: Connection, case: FeedbackCase) -> FeedbackCase:
+    """Return whose words the centre reads next: a case's own, or those of one merged into it."""
+    has_own = case.last_step in (Step.RESUMED, Step.REOPENED) or connection.scalar(
+        select(cases.c.id).where(cases.c.id == case.id, _has_unread(cases.c.id))
+    )
+    waiting = _MERGED_TO_RELAY.with_only_columns(_merged.c.id).where(LED_FAMILY.c.main == case.id)
+    first = waiting.order_by(_merged.c.urgent.desc(), _merged.c.id).limit(1)
+    merged = None if has_own else connection.scalar(first)
+    return store.get_case(connection, merged) if merged else case
 
 
 def _report_text(connection: Connection, case_id: int) -> str:

@@ -12,7 +12,7 @@ from sqlalchemy import Connection, select
 from hub.errors import UserError
 from office.assignments.rules import check_extension
 from office.deadlines.calculator import Deadlines
-from office.feedback import notifications, store
+from office.feedback import alarms, notifications, store, terms
 from office.feedback.intake import clean_input
 from office.feedback.reopening import why_cannot_answer
 from office.feedback.rules import AnswerState, State, Step, Verdict, check_state
@@ -36,11 +36,15 @@ def decide_extension(tx: Change, case_id: int, *, granted: bool, why: str = "") 
 
     The original deadline stays, so no statistic changes.
     """
-    until = store.get_case(tx.connection, case_id).asked_due
-    if until is None:
+    case = store.get_case(tx.connection, case_id)
+    if (until := case.asked_due) is None:
         raise UserError("feedback.moved_on")
     step = Step.EXTENDED if granted else Step.EXTENSION_REFUSED
-    extension = {"due": until, "extended": True} if granted else {}
+    own = terms.own_terms(case)
+    later = terms.moved_columns(
+        case, terms.terms_of(case)._replace(due=until), own._replace(due=max(own.due, until))
+    )
+    extension = later | {"extended": True} if granted else {}
     case = store.take_step(tx, case_id, step, why, until, asked_due=None, **extension)
     notifications.notify_lead(tx, case, f"feedback.notice_{step}", reason=why)
 
@@ -124,10 +128,14 @@ def object_to(tx: Change, case_id: int, ground: str, words: str) -> None:
         tx, case, last_answer(tx.connection, case_id, AnswerState.PUBLISHED)
     )
     reopened = {"state": State.HANDLING, "done_on": None, "published_on": None, "proven": False}
+    later = terms.moved_columns(
+        case, terms.terms_of(case)._replace(due=due), terms.own_terms(case)._replace(due=due)
+    )
     case = store.take_step(
-        tx, case_id, Step.REOPENED, ground, due, **reopened, reopened_on=today, due=due, person=head
+        tx, case_id, Step.REOPENED, ground, due, **reopened, **later, reopened_on=today, person=head
     )
     notifications.notify_lead(tx, case, "feedback.notice_reopened")
+    alarms.heed(tx, case_id, words)
 
 
 def last_answer(connection: Connection, case_id: int, state: AnswerState) -> CaseAnswer | None:

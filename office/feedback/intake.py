@@ -14,7 +14,7 @@ from sqlalchemy import Connection, Table, bindparam, select
 
 from hub.auth.audit import ActingUser
 from hub.auth.keys import Key
-from office.feedback import identity, store
+from office.feedback import alarms, identity, store
 from office.feedback.cues import is_emergency
 from office.feedback.deadlines import CaseDeadlines
 from office.feedback.identity import Contact
@@ -118,6 +118,7 @@ def join(tx: Change, seal: Key, case_id: int, report: Report) -> FeedbackCase:
     check_state(case, *OPEN)
     _add_reporters(tx, seal, [(case_id, report)], decides=False)
     store.amend(tx, case_id, people=case.people + 1)
+    alarms.heed(tx, case_id, report.said)
     return store.get_case(tx.connection, case_id)
 
 

@@ -10,29 +10,35 @@ from sqlalchemy import Connection, Row, select
 
 from hub.catalogue import text
 from hub.errors import UserError
-from office.assignments.links import holder_name
+from office.assignments.links import BodyLink, holder_name
 from office.assignments.mail import send_to_link
 from office.feedback import store
 from office.feedback.answer_links import LINKS
 from office.feedback.reopening import allowed_answerers, why_cannot_answer
 from office.feedback.rules import State
-from office.feedback.tables import FeedbackCase, link_mails, links
+from office.feedback.tables import FeedbackCase, cases, link_mails, links
+from office.kit.database.records import fetch_one
 from office.kit.jobs import Job
 from office.kit.notices.formatting import format_notice
 from office.kit.notices.outbox import LANGUAGE, Outbox, fresh_key
 
+STOP = "feedback.notice_stop"
 # These ask for work, and are not mailed once it is done.
 REQUESTS = frozenset(
     {
         "feedback.notice_given",
+        "feedback.notice_calmed",
+        "feedback.notice_due",
         "feedback.notice_extended",
         "feedback.notice_extension_refused",
         "feedback.notice_late",
         "feedback.notice_reminded",
         "feedback.notice_reopened",
+        "feedback.notice_restored",
         "feedback.notice_resumed",
         "feedback.notice_returned",
         "feedback.notice_soon",
+        "feedback.notice_urgent",
         "cases.notice_relayed",
     }
 )
@@ -61,8 +67,23 @@ def _is_done(case: FeedbackCase, key: str) -> bool:
     return case.state not in (State.HANDLING, State.ASKING)
 
 
+def _send_stop(job: Job, mail: Row[Any]) -> None:
+    """Tell the address of a revoked link to stop, unless its body has the case again."""
+    with job.office.connect() as connection:
+        link = fetch_one(connection, BodyLink, select(links).filter_by(id=mail.link))
+        its_case = select(links.c.feedback).filter_by(id=link.id).scalar_subquery()
+        still_leads = select(cases.c.id).filter_by(id=its_case, body=link.body).where(store.COUNTED)
+        if connection.scalar(still_leads):
+            raise UserError("assignments.mail_outdated")
+    news = format_notice(mail, LANGUAGE)[0]
+    send_to_link(job, link, news, text(LANGUAGE, "feedback.mail_stop", body=link.body, news=news))
+
+
 def _send(job: Job, mail: Row[Any]) -> None:
     """Mail a queued notice to its link, with a fresh key. Refuse one that is outdated."""
+    if mail.key == STOP:
+        _send_stop(job, mail)
+        return
     with job.office.connect() as connection:
         if not (active := LINKS.active(connection, links.c.id == mail.link)):
             raise UserError("assignments.mail_outdated")

@@ -4,18 +4,20 @@ A case is a citizen's report of a local problem, such as a pothole. The lead bod
 must answer it. A link is a secret URL that opens one case without an account.
 """
 
+from collections.abc import Sequence
 from datetime import date
 
 from office.assignments.contacts import heads_of, people_of_lead
 from office.assignments.rules import is_pressing
 from office.feedback.answer_links import LINKS
-from office.feedback.mail import OUTBOX
-from office.feedback.rules import format_code
-from office.feedback.store import WORK, today_of
-from office.feedback.tables import CaseAnswer, FeedbackCase
-from office.kit.changes import Change
+from office.feedback.mail import OUTBOX, STOP
+from office.feedback.rules import OPEN, format_code
+from office.feedback.store import WORK, get_case, today_of
+from office.feedback.tables import CaseAnswer, FeedbackCase, cases
+from office.kit.changes import Change, Revision
 from office.kit.database.records import Record
 from office.kit.notices import notify
+from office.kit.notices.tables import notice
 from office.kit.tables.cells import format_value
 from office.kit.text import gist
 
@@ -52,6 +54,34 @@ def notify_lead(tx: Change, case: FeedbackCase, key: str, **more: str) -> None:
     links = LINKS.for_mail(tx.connection, case.id, case.body, tx.now, has_accounts=bool(people))
     for link in links:
         OUTBOX.post(tx.connection, link.id, key, code_and_day(case), tx.now)
+
+
+def tell_to_stop(tx: Change, case: FeedbackCase) -> None:
+    """Tell a case's lead, if it has one, that it is losing the case. The notice has no title.
+
+    Call this before the change, which revokes the lead's links.
+    """
+    if not case.body or case.state not in OPEN:
+        return
+    facts, today = code_and_day(case), today_of(tx)
+    for person in people_of_lead(tx.connection, case, tx.now):
+        notify(tx.connection, person, STOP, tx.now, link=f"{WORK}/{case.id}", due=today, **facts)
+    for link in LINKS.for_mail(tx.connection, case.id, case.body, tx.now, has_accounts=True):
+        OUTBOX.post(tx.connection, link.id, STOP, facts, tx.now)
+
+
+def correct_after_undo(tx: Change, undone: Sequence[Revision]) -> None:
+    """Delete the notices of an undone change, and tell a lead that has its case back.
+
+    That lead may have read that it should stop, and its links were revoked.
+    """
+    latest = {change.id: change.after for change in undone if change.table == cases.name}
+    for case_id, was in latest.items():
+        tx.connection.execute(notice.delete().filter_by(link=f"{WORK}/{case_id}", at=undone[0].at))
+        case = get_case(tx.connection, case_id)
+        had_lost = was and (was["state"] not in OPEN or was["body"] != case.body)
+        if had_lost and case.body and case.state in OPEN:
+            notify_lead(tx, case, "feedback.notice_restored")
 
 
 def find_other_head(tx: Change, case: FeedbackCase, answer: CaseAnswer | None) -> str:

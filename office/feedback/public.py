@@ -13,7 +13,6 @@ from msgspec import Struct
 from msgspec.structs import replace
 from sqlalchemy import Connection, select
 
-from office.feedback import store
 from office.feedback.positions import public_position
 from office.feedback.rules import UNCOUNTED, AnswerState, Mark, State, days_late, mark_of
 from office.feedback.tables import CaseAnswer, FeedbackCase, answers, photos
@@ -121,19 +120,25 @@ def public_head(case: FeedbackCase, today: date, viewer: ViewerKind) -> PublicCa
 
 
 def is_open_to(case: FeedbackCase, viewer: ViewerKind) -> bool:
-    """Return whether a viewer may read a case's content. Nobody reads a rejected or merged one."""
+    """Return whether a viewer may read a case's content.
+
+    Nobody reads a rejected one, and only its reporter a merged one.
+    """
     if case.state in UNCOUNTED:
-        return False
+        return case.state == State.DUPLICATE and viewer == ViewerKind.REPORTER
     return case.public or viewer != ViewerKind.PUBLIC
 
 
-def main_case(connection: Connection, case: FeedbackCase) -> FeedbackCase:
-    """Follow a duplicate to the case that is handled."""
-    seen = set()
-    while case.same_as and case.id not in seen:
-        seen.add(case.id)
-        case = store.get_case(connection, case.same_as)
-    return case
+def for_merged_reporter(connection: Connection, main: FeedbackCase, today: date) -> PublicCase:
+    """Return a case as the first reporter of one that is merged into it may see it.
+
+    That is what is public, and the texts of its published answers. The caller masks other people.
+    """
+    shown = public_case(connection, main, today)
+    if main.public:
+        return shown
+    published = public_case(connection, replace(main, public=True), today).answers
+    return replace(shown, answers=tuple(replace(answer, photos=()) for answer in published))
 
 
 def _visible_part(

@@ -76,6 +76,7 @@ class Step(StrEnum):
     RECEIVED = auto()
     ROUTED = auto()
     PASSED_ON = auto()
+    NAMED = auto()  # an official of the same body is to answer
     REJECTED = auto()
     MERGED = auto()
     ASKED = auto()
@@ -101,6 +102,8 @@ class Step(StrEnum):
     UNIT_MERGED = auto()
     ADDED = auto()  # a remark of the reporter, with or without photos
     PHOTO_ADDED = auto()
+    ALARMED = auto()  # later words suggest an emergency
+    CALMED = auto()  # the centre has found that they do not
 
 
 class Mark(StrEnum):

@@ -9,11 +9,12 @@ from datetime import date, timedelta
 from math import cos, radians
 from typing import Any
 
+from msgspec.structs import replace
 from sqlalchemy import ColumnElement, Connection, Select, func, select
 
 from hub.clock import localtime
 from office.feedback.answer_links import LINKS
-from office.feedback.rules import METRES_A_DEGREE, OPEN, UNCOUNTED, Step, code_in, metres
+from office.feedback.rules import METRES_A_DEGREE, OPEN, UNCOUNTED, State, Step, code_in, metres
 from office.feedback.tables import (
     CaseAnswer,
     CasePhoto,
@@ -61,7 +62,13 @@ def get_reporter(connection: Connection, id: int) -> Reporter:
 def list_steps(connection: Connection, case_id: int) -> list[CaseStep]:
     """Return a case's steps, oldest first."""
     query = select(steps).filter_by(feedback=case_id).order_by(steps.c.id)
-    return fetch_all(connection, CaseStep, query)
+    history, lead = [], ""
+    for step in fetch_all(connection, CaseStep, query):
+        # Earlier releases stored the naming of an official as a transfer to the same body.
+        is_naming = step.step == Step.PASSED_ON and step.body == lead and not step.text
+        history.append(replace(step, step=Step.NAMED) if is_naming else step)
+        lead = step.body or lead
+    return history
 
 
 def list_reporters(
@@ -77,11 +84,34 @@ def find_by_code(connection: Connection, raw_value: str) -> FeedbackCase | None:
     return fetch_first(connection, FeedbackCase, select(cases).filter_by(code=code_in(raw_value)))
 
 
+def main_case(connection: Connection, case: FeedbackCase) -> FeedbackCase:
+    """Follow a duplicate to the case that is handled."""
+    seen = set()
+    while case.same_as and case.id not in seen:
+        seen.add(case.id)
+        case = get_case(connection, case.same_as)
+    return case
+
+
 def with_merged(case_id: int) -> Select[int]:
     """Select the ids of a case and of all that were merged into it, at any depth."""
     family = select(cases.c.id).filter_by(id=case_id).cte(recursive=True)
     family = family.union(select(cases.c.id).where(cases.c.same_as == family.c.id))
     return select(family.c.id)
+
+
+def list_merged(connection: Connection, case_id: int) -> list[FeedbackCase]:
+    """Return the cases that are merged into a case, at any depth, oldest first."""
+    query = select(cases).where(cases.c.id.in_(with_merged(case_id)), cases.c.id != case_id)
+    query = query.filter_by(state=State.DUPLICATE).order_by(cases.c.id)
+    return fetch_all(connection, FeedbackCase, query)
+
+
+def list_directly_merged(connection: Connection, case_id: int) -> list[FeedbackCase]:
+    """Return the cases that were merged into this very case, oldest first."""
+    query = select(cases).filter_by(same_as=case_id).order_by(cases.c.id)
+    merged = fetch_all(connection, FeedbackCase, query)
+    return [case for case in merged if case.state == State.DUPLICATE]
 
 
 def list_nearby(

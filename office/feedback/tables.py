@@ -58,7 +58,7 @@ cases = Table(
     text_column("body"),  # the lead
     Column("unit", ForeignKey(unit.c.id)),
     text_column("person"),  # the account that answers for it, if one is named
-    Column("first_due", Date, nullable=False),  # only a question to the reporter moves it
+    Column("first_due", Date, nullable=False),  # an extension does not move it
     Column("due", Date, nullable=False),
     Column("asked_due", Date),  # an extension that waits for its decision
     Column("stopped_on", Date),  # while the body waits for the reporter or the centre
@@ -72,6 +72,11 @@ cases = Table(
     text_column("last_step"),
     Column("moved_on", Date, nullable=False),
     words_column("code", "title", "place", "village"),
+    # Set only while other cases are merged into it: see `terms.py`.
+    Column("own_urgent", Boolean),
+    Column("own_first_due", Date),
+    Column("own_due", Date),
+    Column("was_same_as", Integer, index=True),  # the case that it was last taken out of
     Index("ix_feedback_code", "code", unique=True),
     Index("ix_feedback_state", "state", "first_due"),
     Index("ix_feedback_unit", "unit", "state"),
@@ -128,6 +133,10 @@ class FeedbackCase(Record, frozen=True):
     reopened_on: date | None
     last_step: str
     moved_on: date
+    own_urgent: bool | None
+    own_first_due: date | None
+    own_due: date | None
+    was_same_as: int | None
 
     @property
     def position(self) -> tuple[float, float] | None:

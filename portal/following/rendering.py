@@ -19,10 +19,11 @@ from office.feedback import identity, store, switches
 from office.feedback.additions import LONGEST_REMARK, MOST_ADDITIONS
 from office.feedback.links import find_key_holder, key_in
 from office.feedback.previews import new_pass
-from office.feedback.public import PublicCase, ViewerKind, main_case, public_case
+from office.feedback.public import PublicCase, ViewerKind, for_merged_reporter, public_case
 from office.feedback.public_history import PublicEvent, public_history
 from office.feedback.rules import OPEN, RATINGS, State, Step, format_code
 from office.feedback.screening.deadlines import due_by
+from office.feedback.store import main_case
 from office.feedback.tables import FeedbackCase, Reporter
 from office.kit.formats import format_weekday
 from office.kit.zalo.consent import summarize
@@ -81,13 +82,13 @@ def case_page(
         story = receipts.checked_events(reader, public_history(connection, stored, viewer))
         moved = _moved(connection, request, stored, viewer)
         remark = stored.remark if viewer == ViewerKind.REPORTER else ""
-        main = stored.same_as and main_case(connection, store.get_case(connection, stored.same_as))
+        main = _main_case(connection, request, stored, viewer)
         values = {
             "case": case,
             "story": story,
             "reply_by": _reply_by(connection, case, story),
             "screening": _screening(connection, case, request.now),
-            "main": main and public_case(connection, main, request.today),
+            "main": main and (receipts.checked_case(reader, main) if reporter else main),
             "moved": moved and receipts.checked_status(reader, moved),
             "remark": reader.checked(remark, cleared=True),
             "joinable": case.public and case.state in OPEN and switches.takes_reports(connection),
@@ -101,6 +102,18 @@ def case_page(
         )
     values |= {"eyes": viewer, "seen": photo_pass, "own": None, "ratings": RATINGS} | more
     return draw(request, "case", error, **values)
+
+
+def _main_case(
+    connection: Connection, request: PortalRequest, case: FeedbackCase, viewer: ViewerKind
+) -> PublicCase | None:
+    """Return the case in which a merged one is handled, as this viewer may see it."""
+    if not case.same_as:
+        return None
+    main = main_case(connection, case)
+    if viewer == ViewerKind.REPORTER:
+        return for_merged_reporter(connection, main, request.today)
+    return public_case(connection, main, request.today)
 
 
 def _moved(

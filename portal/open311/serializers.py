@@ -13,8 +13,9 @@ from hub.clock import localtime
 from hub.errors import UserError
 from hub.meeting.rules.day_count import HALL_ZONE
 from office.feedback import store
-from office.feedback.public import PublicCase, main_case, public_cases
+from office.feedback.public import PublicCase, public_cases
 from office.feedback.rules import OPEN
+from office.feedback.store import main_case
 from office.feedback.tables import FeedbackCase
 from office.kit.database.records import fetch_all
 from office.kit.tables.cells import format_value

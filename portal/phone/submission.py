@@ -13,8 +13,9 @@ from hub.errors import UserError
 from hub.web.typed_text import within
 from office.feedback import identity, store
 from office.feedback.intake import KINDS, LONGEST_WORDS, Report
-from office.feedback.public import ViewerKind, main_case, public_head
+from office.feedback.public import ViewerKind, public_head
 from office.feedback.rules import OPEN, State, format_code
+from office.feedback.store import main_case
 from office.feedback.tables import FeedbackCase
 from office.kit.formats import format_weekday, parse_id
 from office.kit.forms.fields import normalize_phone

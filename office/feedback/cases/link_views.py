@@ -19,6 +19,7 @@ from office.feedback.cases import proof
 from office.feedback.cases.roles import get_access
 from office.feedback.mail import OUTBOX
 from office.feedback.notifications import code_and_day
+from office.feedback.photos.storage import photos_of
 from office.feedback.reopening import allowed_answerers, why_cannot_answer
 from office.feedback.tables import FeedbackCase
 from office.kit.changes import Change
@@ -81,8 +82,9 @@ def send_photo(request: PageRequest) -> Response:
         case = get_access(request, connection).case
         photo = store.get_photo(connection, parse_id(request.path["photo"]))
         answer = store.get_answer(connection, photo.answer) if photo.answer else None
+        is_shown = photo in photos_of(connection, case.id)
     is_own = answer is not None and answer.body == case.body
     digest = photo.covered or (photo.file if is_own else None)
-    if photo.feedback != case.id or not digest:
+    if not (is_shown and digest):
         raise NotFound
     return send_file(request, digest, f"{case.code}-{photo.id}.jpg", inline=True)

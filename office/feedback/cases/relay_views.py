@@ -9,9 +9,9 @@ from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.web.requests import PageRequest
-from office.feedback import additions, notifications, store
+from office.feedback import additions, alarms, notifications, store
 from office.feedback.cases.forms import RelayForm
-from office.feedback.cues import warnings_in
+from office.feedback.cues import is_emergency, warnings_in
 from office.feedback.permissions import SCREEN
 from office.feedback.rules import Step
 from office.feedback.screening.action_views import last_step_id
@@ -27,11 +27,10 @@ def page(request: PageRequest) -> Response:
     """Show the reporter's new words with a proposed text for the lead, or save the decision."""
     with request.site.office.connect() as connection:
         case = get_permitted_case(connection, request, SCREEN)
-        reporter_texts, seen = (
-            ReporterTexts(connection, request, case.id),
-            last_step_id(connection, case),
-        )
-        proposed = {"text": _proposal(connection, case, reporter_texts)}
+        source = additions.next_to_relay(connection, case)
+        reporter_texts = ReporterTexts(connection, request, source.id)
+        seen = last_step_id(connection, source)
+        proposed = {"text": _proposal(connection, source, reporter_texts)}
     form, error = RelayForm(request.user.language, request.form or proposed), None
     if request.form and ("withhold" in request.form or form.accepted()):
         try:
@@ -40,7 +39,7 @@ def page(request: PageRequest) -> Response:
             error = refused
         else:
             return request.redirect(f"{store.PATH}/{case.id}")
-    values = {"case": case, "form": form, "voices": reporter_texts, "seen": seen}
+    values = {"case": case, "source": source, "form": form, "voices": reporter_texts, "seen": seen}
     is_open = case.state in additions.WITH_LEAD
     return render(request, "cases/relay.html", refusal=error, is_open=is_open, **values)
 
@@ -54,15 +53,16 @@ def _decide(tx: Change, request: PageRequest, form: RelayForm) -> int:
     case = get_permitted_case(tx.connection, request, SCREEN)
     if case.state not in additions.WITH_LEAD:
         raise UserError("cases.no_longer_open")
-    if "seen" in request.form and parse_id(request.form["seen"]) != last_step_id(
-        tx.connection, case
-    ):
+    # The step goes to the case whose words they are, so that they leave or are erased with it.
+    source = additions.next_to_relay(tx.connection, case)
+    seen = last_step_id(tx.connection, source)
+    if "seen" in request.form and parse_id(request.form["seen"]) != seen:
         raise UserError("screening.changed")
     if "withhold" in request.form:
-        store.take_step(tx, case.id, Step.WITHHELD)
+        store.take_step(tx, source.id, Step.WITHHELD)
     else:
-        row = store.take_step(tx, case.id, Step.RELAYED, form.text.data)
-        notifications.notify_lead(tx, row, "cases.notice_relayed")
+        store.take_step(tx, source.id, Step.RELAYED, form.text.data)
+        notifications.notify_lead(tx, case, "cases.notice_relayed")
     return tx.id
 
 
@@ -71,8 +71,14 @@ def _proposal(connection: Connection, case: FeedbackCase, reporter_texts: Report
     if not reporter_texts.reporters:
         return ""
     first, lines = reporter_texts.reporters[0], additions.list_unread_remarks(connection, case.id)
-    if not lines or case.last_step in (Step.RESUMED, Step.REOPENED):
+    if case.same_as:
+        lines = [first.said, first.landmark, first.reply]
+    elif not lines or case.last_step in (Step.RESUMED, Step.REOPENED):
         objects = case.reopened_on and case.last_step != Step.RESUMED
         lines.insert(0, first.objection if objects else first.reply)
+    if alarms.is_alarmed(connection, case):
+        lines += [
+            joined.said for joined in reporter_texts.reporters[1:] if is_emergency(joined.said)
+        ]
     words = "\n".join(filter(None, lines))
     return "" if "denunciation" in warnings_in(words) else reporter_texts.masked(words)

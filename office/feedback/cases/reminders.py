@@ -17,7 +17,7 @@ from office.feedback.store import PATH, WORK
 from office.feedback.tables import cases, reminded, reminder_mails, steps
 
 STEPS = (-2, 0, 1, 7)  # days after the deadline
-_ASSIGNING = (Step.ROUTED, Step.PASSED_ON)
+_ASSIGNING = (Step.ROUTED, Step.PASSED_ON, Step.NAMED)
 _LAST_STEP_GAVE_DEADLINE = cases.c.last_step.in_(
     (*_ASSIGNING, Step.EXTENDED, Step.RESUMED, Step.REOPENED)
 )

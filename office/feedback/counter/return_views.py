@@ -8,6 +8,7 @@ answers. A look is a logged viewing of a reporter's identity.
 
 from base64 import b64encode
 
+from msgspec.structs import replace
 from sqlalchemy import Connection, func, select
 from starlette.responses import Response
 
@@ -19,8 +20,10 @@ from office.feedback import answers, dispatch, identity, store
 from office.feedback.counter import slips
 from office.feedback.counter.tables import visits
 from office.feedback.permissions import ANSWER, SCREEN
-from office.feedback.public import PublicCase, ViewerKind, main_case, public_case
+from office.feedback.public import PublicCase, ViewerKind, for_merged_reporter, public_case
 from office.feedback.rules import GROUNDS, RATINGS, State, Step, format_code
+from office.feedback.screening.queries import ReporterTexts
+from office.feedback.store import main_case
 from office.feedback.tables import FeedbackCase, Reporter, reporters, steps
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change, change
@@ -156,6 +159,8 @@ def _case_context(
         request.today,
         ViewerKind.REPORTER if is_first_reporter else ViewerKind.PUBLIC,
     )
+    if known and not is_first_reporter and not main.public:
+        case = _with_masked_answers(request, connection, main)
     return {
         "case": case,
         "pictures": _pictures(request, case),
@@ -168,6 +173,16 @@ def _case_context(
         "judges": is_first_reporter and awaits_verdict,
         "own_answer": may(actor_of(request), ANSWER, main),
     }
+
+
+def _with_masked_answers(
+    request: PageRequest, connection: Connection, main: FeedbackCase
+) -> PublicCase:
+    """Return a private case for the reporter of a merged one, with nobody named in its answers."""
+    case = for_merged_reporter(connection, main, request.today)
+    mask = ReporterTexts(connection, request, main.id).masked
+    masked = (replace(answer, text=mask(answer.text), team="") for answer in case.answers)
+    return replace(case, answers=tuple(masked))
 
 
 def _pictures(request: PageRequest, case: PublicCase) -> list[tuple[str, str]]:

@@ -8,8 +8,8 @@ from sqlalchemy import Connection, select
 from db.engine import write
 from hub.clock import localtime
 from office.feedback import identity
-from office.feedback.public import main_case
 from office.feedback.rules import OPEN
+from office.feedback.store import main_case
 from office.feedback.tables import FeedbackCase, cases, reporters
 from office.kit.database.records import fetch_all
 from office.kit.jobs import Job, JobKind

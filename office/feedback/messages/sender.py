@@ -29,7 +29,12 @@ from office.kit.zalo.consent import mobile_number
 from office.kit.zalo.outbox import send_to_citizen
 
 _ENDED = State.ANSWERED, State.DECLINED
-_TRUE_IN = {"question": (State.ASKING,), "answer": _ENDED, "followed": _ENDED}
+_TRUE_IN = {
+    "question": (State.ASKING,),
+    "merged": (State.DUPLICATE,),
+    "answer": _ENDED,
+    "followed": _ENDED,
+}
 _OUR_FAULT = ("530", "534", "535", "538")  # the mail server does not accept our sign-in
 _DAILY_LIMIT_REACHED = "messages.enough_today"
 

@@ -12,6 +12,7 @@ from sqlalchemy import Connection, Engine, select
 
 from hub.errors import UserError
 from hub.settings import Settings
+from office.feedback import store
 from office.feedback.photos.comparison import is_copy
 from office.feedback.photos.metadata import clean_photo, strip_small_jpeg
 from office.feedback.tables import CasePhoto, photos
@@ -54,5 +55,7 @@ def awaits_review(photo: CasePhoto) -> bool:
 
 
 def photos_of(connection: Connection, case_id: int) -> Sequence[CasePhoto]:
-    query = select(photos).filter_by(feedback=case_id).order_by(photos.c.id)
-    return fetch_all(connection, CasePhoto, query)
+    """Return a case's photos, with the reporters' photos of the cases that are merged into it."""
+    query = select(photos).where(photos.c.feedback.in_(store.with_merged(case_id)))
+    query = query.where((photos.c.feedback == case_id) | photos.c.answer.is_(None))
+    return fetch_all(connection, CasePhoto, query.order_by(photos.c.id))

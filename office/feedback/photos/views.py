@@ -59,8 +59,9 @@ def review(request: PageRequest) -> Response:
     """Approve a photo with its covered regions, or hold it back. Either can be changed later."""
     with request.site.office.connect() as connection:
         photo = store.get_photo(connection, parse_id(request.form.get("photo", "")))
-    if photo.feedback != parse_id(request.path["id"]):
-        raise NotFound
+        case_id = parse_id(request.path["id"])
+        if photo not in photos_of(connection, case_id):
+            raise NotFound
     try:
         boxes = boxes_in(request.form.get("boxes", ""), request.form_lists.get("field", []))
         public = (
@@ -72,7 +73,7 @@ def review(request: PageRequest) -> Response:
         connection.execute(
             photos.update().filter_by(id=photo.id).values(boxes=boxes, covered=public)
         )
-    return request.redirect(f"{store.PATH}/{photo.feedback}/photos{_queue_position(request)}")
+    return request.redirect(f"{store.PATH}/{case_id}/photos{_queue_position(request)}")
 
 
 def _store_covered(request: PageRequest, photo: CasePhoto, boxes: list[Box]) -> str:
@@ -92,8 +93,9 @@ def send_photo(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         photo = store.get_photo(connection, parse_id(request.path["photo"]))
         case = store.get_case(connection, photo.feedback)
+        main = case if photo.answer else store.main_case(connection, case)
     actor = actor_of(request)
-    leads = may(actor, ANSWER, case)
+    leads = may(actor, ANSWER, main)
     is_leads_proof = leads and photo.answer is not None
     may_see_original = may(actor, SCREEN, case) or is_leads_proof
     digest = photo.file if may_see_original and "public" not in request.query else photo.covered

@@ -12,19 +12,18 @@ from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.web.requests import PageRequest
-from office.feedback import store
+from office.feedback import notifications, store
 from office.feedback.permissions import SCREEN
 from office.feedback.rules import Reason, State
 from office.feedback.screening.actions import ACTS
 from office.feedback.screening.queries import Leads, ReporterTexts, get_permitted_case
-from office.feedback.store import PATH, WORK
+from office.feedback.store import PATH
 from office.feedback.tables import FeedbackCase, cases, steps
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
 from office.kit.changes import Change, Revision, revisions
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form
 from office.kit.lists.page import parse_ids
-from office.kit.notices.tables import notice
 
 QUEUE_PATH = f"{PATH}/screen"
 MOST_SKIPPED = 100
@@ -110,7 +109,7 @@ def describe_done_action(connection: Connection, request: PageRequest) -> dict[s
 def _is_acted_on(revision: Revision, step: dict[str, Any] | None) -> bool:
     """Return whether a revision is of the case that the action was about.
 
-    A merge changes two cases; its step says which was merged.
+    An action may change the merged cases too; its first step says which it was about.
     """
     return revision.table == cases.name and (not step or revision.id == step["feedback"])
 
@@ -133,7 +132,7 @@ def _undoable_revisions(
 
 
 def undo(request: PageRequest) -> Response:
-    """Undo the visitor's action on a case, and delete the notices that it sent."""
+    """Undo the visitor's action on a case, and correct the notices that it sent."""
 
     def take_back(tx: Change) -> int:
         changed = _undoable_revisions(tx.connection, request, request.form.get("undo", ""))
@@ -142,7 +141,7 @@ def undo(request: PageRequest) -> Response:
         tx.undo(changed[0].change)
         step = next((revision.after for revision in changed if revision.table == steps.name), None)
         case = int(next(revision.id for revision in changed if _is_acted_on(revision, step)))
-        tx.connection.execute(notice.delete().filter_by(link=f"{WORK}/{case}", at=changed[0].at))
+        notifications.correct_after_undo(tx, changed)
         return case
 
     case_id = run_idempotent(request, take_back)

@@ -15,8 +15,8 @@ from hub.auth import accounts
 from hub.catalogue import LANGUAGES, text
 from hub.errors import UserError
 from hub.web.requests import PageRequest
+from office.feedback import alarms, dispatch, notifications, store
 from office.feedback import answers as feedback_answers
-from office.feedback import dispatch, notifications, public, store
 from office.feedback.cues import EMERGENCY_NUMBERS
 from office.feedback.rules import OPEN, UNCOUNTED, AnswerState, Reason, State, Step, format_code
 from office.feedback.screening import erasure, forms
@@ -34,7 +34,6 @@ from office.kit.changes import Change
 from office.kit.council.profile import module_on
 from office.kit.forms import Form
 from office.kit.rights.actors import people_in_units
-from office.kit.rights.bodies import Body
 from office.kit.rights.tables import unit
 from office.privacy.detection import is_confirmed, require_confirmation
 
@@ -177,24 +176,16 @@ def _pass_on(tx: Change, case: FeedbackCase, form: forms.PassForm) -> None:
     dispatch.pass_on(tx, case.id, form.lead, form.why.data)
 
 
-def _name_person(tx: Change, case: FeedbackCase, form: forms.PersonForm) -> None:
-    """Name the official who is to answer, keeping a pending request for more time."""
-    dispatch.pass_on(tx, case.id, Body(case.body, case.unit), "", form.person.data)
-    store.amend(tx, case.id, asked_due=case.asked_due)  # the body is the same
-
-
 def _merge(tx: Change, case: FeedbackCase, form: forms.MergeForm) -> None:
     """Merge a case into the one that the form names, or into that one's own main case.
 
     Raise UserError unless the target is open.
     """
-    into = public.main_case(tx.connection, form.into)
+    into = store.main_case(tx.connection, form.into)
     if into.state not in OPEN:
         raise UserError("screening.merge_closed", code=format_code(into.code))
     dispatch.merge(tx, case.id, into.id)
     recount(tx, form.request.site.auth.settings, into.id)
-    if case.urgent and into.state == State.RECEIVED:
-        dispatch.set_urgent(tx, into.id, urgent=True)
 
 
 def _decide_extension(tx: Change, case: FeedbackCase, form: forms.ExtensionForm) -> None:
@@ -214,25 +205,23 @@ def _remind(tx: Change, case: FeedbackCase, form: forms.RemindForm) -> None:
 
 
 def _restore(tx: Change, case: FeedbackCase, form: forms.CaseForm) -> None:
-    """Reopen a rejected or merged case.
-
-    It keeps the deadline that it had: a mistake of the centre wins nobody time.
-    """
-    state = State.HANDLING if case.body else State.RECEIVED
-    restored = store.take_step(
-        tx, case.id, Step.RESTORED, state=state, reason="", remark="", same_as=None
-    )
+    """Restore a rejected or merged case, and count the people of the cases that it leaves."""
+    dispatch.restore(tx, case.id)
     main = case
     while main.same_as:
         main = store.get_case(tx.connection, main.same_as)
         recount(tx, form.request.site.auth.settings, main.id)
-    if restored.body:
-        notifications.notify_lead(tx, restored, "feedback.notice_given")
 
 
 def _to_letters(tx: Change, case: FeedbackCase, form: forms.LetterForm) -> None:
-    """Move a report to the register of letters, and erase it here."""
+    """Move a report to the register of letters, and erase it here.
+
+    The reports that are merged into it go along only if the clerk says so.
+    """
     settings = form.request.site.auth.settings
+    if not form.request.form.get("along"):
+        # They may be about the same people, so none goes back to a body or the public unread.
+        dispatch.release_merged(tx, case.id, to_screening=True)
     erasure.move_to_letters(tx, settings, case, form.kind.data, form.neutral.data)
 
 
@@ -246,7 +235,17 @@ ACTS = {
     ),
     "remind": CaseAction(_blank_form(forms.RemindForm), _remind, (State.HANDLING,)),
     "pass": CaseAction(_pass_form, _pass_on, WITH_LEAD),
-    "person": CaseAction(_person_form, _name_person, WITH_LEAD),
+    "person": CaseAction(
+        _person_form,
+        lambda tx, case, form: dispatch.name_person(tx, case.id, form.person.data),
+        WITH_LEAD,
+    ),
+    "calm": CaseAction(
+        _blank_form(forms.CaseForm),
+        lambda tx, case, _: alarms.calm(tx, case.id),
+        (*WITH_LEAD, State.REVIEWING),
+        alarms.is_alarmed,
+    ),
     "ask": CaseAction(
         _blank_form(forms.QuestionForm),
         lambda tx, case, form: dispatch.ask(tx, case.id, form.question.data),

@@ -7,9 +7,9 @@ the status that is shown for a case.
 
 from datetime import date
 
-from sqlalchemy import ColumnElement, exists, func
+from sqlalchemy import ColumnElement, exists, func, select
 
-from office.feedback.additions import TO_RELAY
+from office.feedback.additions import LED_FAMILY, TO_RELAY
 from office.feedback.rules import VERDICT_PERIOD, AnswerState, Mark, State, Verdict
 from office.feedback.store import overdue
 from office.feedback.tables import answers, cases, photos
@@ -21,21 +21,29 @@ _SAME_BODY = exists().where(
     answers.c.state == AnswerState.PUBLISHED,
     answers.c.unit == cases.c.unit,
 )
-# A reporter's photo that awaits review. The functions keep the planner on the index by case.
-_NEW_PHOTO = exists().where(
-    photos.c.feedback == cases.c.id,
-    func.coalesce(photos.c.answer, 0) == 0,
-    func.coalesce(photos.c.covered, "") == "",
-    photos.c.boxes.is_(None),
-)
+
+
+def _has_new_photo(case_id: ColumnElement[int]) -> ColumnElement[bool]:
+    """Match a case with a reporter's photo that awaits review."""
+    # The functions keep the planner on the index by case.
+    return exists().where(
+        photos.c.feedback == case_id,
+        func.coalesce(photos.c.answer, 0) == 0,
+        func.coalesce(photos.c.covered, "") == "",
+        photos.c.boxes.is_(None),
+    )
+
+
+_WITH_MERGED_PHOTO = select(LED_FAMILY.c.main).where(_has_new_photo(LED_FAMILY.c.id))
 NEEDS = {
     "screening": UNSCREENED,
-    "urgent": UNSCREENED & cases.c.urgent,
+    "urgent": cases.c.urgent & (UNSCREENED | TO_RELAY),
     "review": cases.c.state == State.REVIEWING,
     "extension": cases.c.state.in_((State.HANDLING, State.ASKING)) & cases.c.asked_due.is_not(None),
     # Reopened, still with the body that answered, and that has no other head.
     "person": _HANDLING & cases.c.reopened_on.is_not(None) & (cases.c.person == "") & _SAME_BODY,
-    "photos": cases.c.state.in_((State.HANDLING, State.ASKING)) & _NEW_PHOTO,
+    "photos": cases.c.state.in_((State.HANDLING, State.ASKING))
+    & (_has_new_photo(cases.c.id) | cases.c.id.in_(_WITH_MERGED_PHOTO)),
     "relay": TO_RELAY,
 }
 

@@ -11,7 +11,7 @@ from starlette.responses import Response
 
 from hub.auth import accounts
 from hub.web.requests import PageRequest
-from office.feedback import public, store
+from office.feedback import store
 from office.feedback.permissions import READ, SCREEN
 from office.feedback.photos.storage import photos_of
 from office.feedback.rules import AnswerState
@@ -35,13 +35,12 @@ def detail_page(request: PageRequest) -> Response:
         case = get_permitted_case(connection, request, READ)
         sent_answers = select(answers).filter_by(feedback=case.id).order_by(answers.c.id)
         sent_answers = sent_answers.where(answers.c.state != AnswerState.DRAFT)
-        merged = select(cases).filter_by(same_as=case.id).limit(MOST_MERGED)
         values = {
             "steps": store.list_steps(connection, case.id),
             "photos": photos_of(connection, case.id),
             "answers": fetch_all(connection, CaseAnswer, sent_answers),
-            "main": public.main_case(connection, case),
-            "merged": fetch_all(connection, FeedbackCase, merged),
+            "main": store.main_case(connection, case),
+            "merged": store.list_merged(connection, case.id)[:MOST_MERGED],
             "staff": may(actor_of(request), SCREEN, case) and _for_staff(connection, request, case),
         }
     names = accounts.names(request.site.auth)

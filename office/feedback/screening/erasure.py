@@ -10,7 +10,7 @@ from hub.catalogue import LANGUAGES, text
 from hub.settings import Settings
 from office.documents.pipeline.erasure import discard
 from office.documents.pipeline.traces import overwrite_deleted
-from office.feedback import identity, store
+from office.feedback import dispatch, identity, notifications, store
 from office.feedback.rules import Channel, Reason, State, Step
 from office.feedback.screening.tables import moved
 from office.feedback.screening.to_petition import petition_of
@@ -52,7 +52,12 @@ FINISH = JobKind("screening.erasing", _finish, args=FilesArgs, attempts=30, quie
 
 
 def erase_secret(tx: Change, case: FeedbackCase) -> None:
-    """Erase and close a report that holds a state secret, and erase a petition made from it."""
+    """Erase and close a report that holds a state secret, and erase a petition made from it.
+
+    The reports that were merged into it are other people's, and return to screening.
+    """
+    dispatch.release_merged(tx, case.id, to_screening=True)
+    dispatch.detach(tx, store.get_case(tx.connection, case.id))
     _erase_words(tx, case.id)
     _close(tx, case.id, Reason.SECRET, "screening.told_secret")
     erase_subjects(tx, [f"case:{case.id}"])
@@ -168,6 +173,7 @@ def _close(tx: Change, case_id: int, reason: Reason, message: str) -> None:
     remark = text(language if language in LANGUAGES else LANGUAGES[0], message)
     ended = {"state": State.REJECTED, "reason": reason, "remark": remark, "public": False}
     no_lead = {"body": "", "unit": None, "person": "", "urgent": False}
+    notifications.tell_to_stop(tx, store.get_case(tx.connection, case_id))
     store.take_step(
         tx, case_id, Step.REJECTED, remark, **ended, **no_lead, stopped_on=None, asked_due=None
     )

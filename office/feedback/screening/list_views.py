@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement
 from starlette.responses import Response
 
 from hub.web.requests import PageRequest
-from office.feedback import dispatch, store, switches
+from office.feedback import dispatch, notifications, store, switches
 from office.feedback.permissions import READ, SCREEN
 from office.feedback.rules import Reason, State
 from office.feedback.screening.conditions import UNSCREENED
@@ -89,9 +89,12 @@ def _reject_as_spam(tx: Change, actor: Actor, ids: list[int]) -> None:
 
 def _undo(tx: Change, actor: Actor, changes: list[int]) -> None:
     """Undo changes that rejected reports as spam. If one did anything else, the undo is refused."""
-    for revision in tx.undo(*changes):
-        spam = revision.table == cases.name and (revision.after or {}).get("reason") == Reason.SPAM
-        require(actor, SCREEN, revision.after if spam or revision.table == steps.name else None)
+    undone = tx.undo(*changes)
+    is_spam = any((revision.after or {}).get("reason") == Reason.SPAM for revision in undone)
+    for revision in undone:  # they include the merged cases that were restored
+        is_ours = is_spam and revision.table in (cases.name, steps.name)
+        require(actor, SCREEN, revision.after if is_ours else None)
+    notifications.correct_after_undo(tx, undone)
 
 
 BULK = Bulk("screening.bulk", PATH, {"spam": _reject_as_spam, "undo": _undo})

@@ -17,11 +17,11 @@ from hub.errors import UserError
 from hub.settings import Settings
 from hub.web.requests import PageRequest
 from office.feedback import additions, identity, store
-from office.feedback.cues import cues_in, warnings_in
+from office.feedback.cues import EMERGENCY_NUMBERS, cues_in, warnings_in
 from office.feedback.previews import preview_url
 from office.feedback.screening.rules import title_from, without_empty
 from office.feedback.store import COUNTED
-from office.feedback.tables import TYPED, FeedbackCase, Reporter, cases
+from office.feedback.tables import TYPED, FeedbackCase, Reporter, cases, reporters
 from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.rights import Policy, actor_of, require
@@ -56,9 +56,9 @@ def reporters_of(connection: Connection, case_id: int) -> list[Reporter]:
     return store.list_reporters(connection, case_id, MOST_REPORTERS_SHOWN)
 
 
-def refuses_publication(reporters: Sequence[Reporter]) -> bool:
+def refuses_publication(senders: Sequence[Reporter]) -> bool:
     """Return whether the first reporter has refused to have their words published."""
-    return any(reporter.decides and reporter.consents is False for reporter in reporters)
+    return any(reporter.decides and reporter.consents is False for reporter in senders)
 
 
 def _name_of(connection: Connection, settings: Settings, reporter: Reporter) -> str:
@@ -102,6 +102,21 @@ class ReporterTexts:
                 self.marked.append((part if reporter.decides else "joined", marked))
                 self.warnings |= warnings_in(typed)
                 self.has_contact |= MASK in tokenized_text.text
+        self.merged = store.list_merged(connection, case_id)
+        if self.merged:
+            self._add_merged(connection, settings)
+
+    def _add_merged(self, connection: Connection, settings: Settings) -> None:
+        """Add the words of the merged cases. They stay masked: a look is logged for one case."""
+        urgent_first = sorted(self.merged, key=lambda case: not case.urgent)
+        ids = [case.id for case in urgent_first[:MOST_REPORTERS_SHOWN]]
+        query = select(reporters).where(reporters.c.feedback.in_(ids)).order_by(reporters.c.id)
+        for reporter in fetch_all(connection, Reporter, query):
+            if typed := "\n".join(filter(None, (getattr(reporter, name) for name in TYPED))):
+                name = _name_of(connection, settings, reporter)
+                words = TokenizedText(mask_personal_data(typed, name))
+                self.marked.append(("merged", list(words.marked(cues_in(words)))))
+                self.warnings |= warnings_in(typed).intersection(EMERGENCY_NUMBERS)
 
     def _parts(self, reporter: Reporter) -> list[tuple[str, str]]:
         """Return a reporter's texts by name, with each addition apart from the report."""

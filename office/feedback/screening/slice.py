@@ -17,7 +17,7 @@ from office.feedback.screening import (
 )
 from office.feedback.screening.actions import ACTS
 from office.feedback.screening.erasure import FINISH
-from office.feedback.screening.jobs import END_WAITS
+from office.feedback.screening.jobs import END_WAITS, MEND_MERGES
 from office.feedback.screening.lists import EXPORTER, SHAPES
 from office.feedback.screening.mergers import on_unit_merged
 from office.feedback.screening.settings_views import SETTERS, SETTINGS
@@ -60,7 +60,7 @@ SLICE = Slice(
         Entry(Area.VOTERS, "screening.looks", f"{PATH}/looks", action=True),
         Entry(Area.VOTERS, "screening.settings", SETTINGS, action=True),
     ],
-    jobs=[*list_views.JOBS, FINISH, END_WAITS],
+    jobs=[*list_views.JOBS, FINISH, END_WAITS, MEND_MERGES],
     search=[
         TableSearch(
             "screening.title",

@@ -36,5 +36,6 @@ def move_to_petitions(tx: Change, case: FeedbackCase, form: online.OnlinePetitio
     petition = online.enter(tx, form, case.received_on)
     code = petitions.load_petition(tx.connection, petition).code
     remark = text(LANGUAGES[0], "screening.told_petition", code=code)
-    dispatch.reject(tx, case.id, Reason.OUT_OF_SCOPE, remark)
+    along = bool(form.request.form.get("along"))
+    dispatch.reject(tx, case.id, Reason.OUT_OF_SCOPE, remark, with_merged=along)
     tx.insert(moved_to_petitions, feedback=case.id, petition=petition)

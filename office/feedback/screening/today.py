@@ -42,7 +42,8 @@ def _waiting_for(actor: Actor) -> Select[*tuple[Any, ...]]:
     earliest = (
         func.min(cases.c.due).filter(NEEDS[need]).label(f"{need}_due") for need in DATED_NEEDS
     )
-    waits = select(oldest.label("since"), *counted, *earliest).select_from(cases)
+    in_queue = func.count().filter(UNSCREENED & cases.c.urgent).label("urgent_in_queue")
+    waits = select(oldest.label("since"), in_queue, *counted, *earliest).select_from(cases)
     return waits.where(IS_OPEN, permitted(actor, SCREEN, cases))
 
 
@@ -54,9 +55,10 @@ def today(request: PageRequest) -> Iterator[Todo]:
     for need in LISTED_NEEDS:
         timed = by if need == "screening" else None
         if count := row[need]:
+            is_in_queue = timed or (need == "urgent" and count == row["urgent_in_queue"])
             yield Todo(
                 title=text(request.user.language, f"screening.todo_{need}", count=count),
-                path=QUEUE_PATH if need in LISTED_NEEDS[:2] else f"{PATH}?needs={need}",
+                path=QUEUE_PATH if is_in_queue else f"{PATH}?needs={need}",
                 act=text(request.user.language, f"screening.do_{need}"),
                 due=timed.date() if timed else row.get(f"{need}_due"),
                 hour=timed.time().replace(second=0, microsecond=0) if timed else None,

@@ -287,3 +287,18 @@ def test_the_clerk_learns_of_a_senders_other_submissions(citizen, house):
     citizen.send("other", text="Xin hỏi.", **CU)
     assert "cùng họ tên · cùng số điện thoại" in request_page(code)
     assert hint not in request_page(denunciation)
+
+
+@pytest.mark.slow
+def test_a_merged_reporter_alone_reads_the_masked_answer_of_a_private_case(citizen, street):
+    main, own = street.reported(contact=Contact(name="Lê Zzten")), street.reported(key=KEY)
+    street.do(cases.amend, main, title="Zzrieng")
+    street.do(dispatch.route, main, street.health)
+    street.do(dispatch.merge, own, main)
+    with street.change() as tx:
+        case_answers.send(tx, case_answers.draft(tx, main, "Sẽ làm quý III, đã báo lê zzten."))
+        case_answers.publish(tx, main)
+    paths = [f"/feedback/{street.case(case).code}" for case in (own, main)]
+    page = look_up(citizen.guest, f"{paths[0]}#k={KEY}")
+    assert ("Sẽ làm quý III, đã báo […]." in page, "Zzrieng" in page) == (True, False)
+    assert not any("quý III" in citizen.guest.open(path).text for path in paths)

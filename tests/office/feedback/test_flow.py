@@ -94,7 +94,7 @@ def test_silence_is_no_confirmation_and_closed_without_proof_stands_apart(street
 
 def test_what_is_merged_or_rejected_is_never_late(street):
     main, twin, spam = street.routed(), street.reported(), street.reported()
-    with pytest.raises(UserError, match="merge_into_earlier"):
+    with pytest.raises(UserError, match="merge_into_itself"):
         street.do(dispatch.merge, main, main)
     street.do(dispatch.merge, twin, main)
     street.do(dispatch.reject, spam, Reason.SPAM, "")

@@ -132,7 +132,7 @@ def test_letters_and_secrets_leave_nothing_here(street):
     assert house.rows(scans, "letter") == [(1,)]
     assert of(street, denounced, "reason", "remark") == of(street, complained, "reason", "remark")
     assert set(house.rows(reporters, "said", "contact")) == {("", None)}
-    assert house.rows(photos, "id") == street.notices(SON) == []
+    assert (house.rows(photos, "id"), set(street.notices(SON))) == ([], {"stop"})
     with house.office.connect() as connection:
         assert photo not in connection.scalars(select(files.c.digest)).all()
         log = str(connection.execute(select(changed_rows)).all())
