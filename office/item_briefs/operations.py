@@ -20,7 +20,7 @@ from office.kit.redaction import redact_rows
 from office.ledger.tables import promises
 from office.ledger.thread import HEAD
 from office.petitions.store import OWN
-from office.petitions.tables import petitions
+from office.petitions.tables import Petition, petitions
 
 LONGEST_ANSWER = 1000
 
@@ -106,3 +106,15 @@ def _forget(tx: Change, which: ColumnElement[bool]) -> None:
     quoting = extracts.c.rendition.in_(gone) | extracts.c.against.in_(gone)
     tx.connection.execute(extracts.delete().where(quoting))
     redact_rows(tx, answers.c.rendition, set(tx.connection.scalars(gone)), text="")
+
+
+def follow_rejoined(tx: Change, part: int, original: Petition) -> None:
+    """Link the items that were linked to a rejoined part to its original."""
+    for link in tx.connection.execute(select(links).filter_by(petition=part)).all():
+        same = select(links.c.id).filter_by(
+            session=link.session, item=link.item, petition=original.id
+        )
+        if tx.connection.scalar(same):
+            tx.delete(links, link.id)
+        else:
+            tx.update(links, link.id, petition=original.id)

@@ -6,8 +6,10 @@ from hub.web.access import SEAT_DOOR
 from office.documents.access import GUESTS, KEEPERS, MEMBERS, READERS, closed_items
 from office.item_briefs import operations, views
 from office.item_briefs.extracts import PREPARE, prepare_issued
+from office.item_briefs.operations import follow_rejoined
 from office.kit.live.sockets import changes_page
 from office.kit.slice import MY, SESSION, Page, Slice
+from office.petitions.likeness.belongings import PART_REJOINED
 
 CHANGES = changes_page(
     f"{MY}/briefs/{{session}}/changes",
@@ -29,5 +31,6 @@ SLICE = Slice(
     changed=prepare_issued,
     erased=operations.forget_erased,
     made_secret=operations.forget_item,
+    hooks=[PART_REJOINED.implement(follow_rejoined)],
     manual="briefs",
 )

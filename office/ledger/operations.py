@@ -28,7 +28,7 @@ from office.petitions.evaluation.undo import undo_verdict
 from office.petitions.permissions import EVALUATE, KEEP
 from office.petitions.rules import Confirmation
 from office.petitions.store import OWN
-from office.petitions.tables import petitions
+from office.petitions.tables import Petition, petitions
 from office.tasks.permissions import DECIDE, decides
 from office.tasks.tables import tasks
 
@@ -116,3 +116,13 @@ def _undo(tx: Change, request: PageRequest) -> None:
     tx.undo(result[0])
     for task in {entry.id for entry in done if entry.table == tasks.name}:
         voter_feedback.notify_undone(tx, task)
+
+
+def follow_rejoined(tx: Change, part: int, original: Petition) -> None:
+    """Link the questions that were linked to a rejoined part to its original."""
+    for link in tx.connection.execute(select(links).filter_by(petition=part)).all():
+        same = select(links.c.id).filter_by(spoken=link.spoken, petition=original.id)
+        if tx.connection.scalar(same):
+            tx.delete(links, link.id)
+        else:
+            tx.update(links, link.id, petition=original.id)

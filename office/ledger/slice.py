@@ -11,11 +11,13 @@ from hub.web.requests import PageRequest
 from office.kit.hooks import Section, Slot
 from office.kit.slice import Area, Entry, Page, Slice
 from office.ledger import articles, tasks, views
+from office.ledger.operations import follow_rejoined
 from office.ledger.rules import Work
 from office.ledger.sync import FOLLOW, WATCH
 from office.ledger.tables import questions
 from office.ledger.verdicts import judged_promises, promise_results
 from office.ledger.views import THREAD
+from office.petitions.likeness.belongings import PART_REJOINED
 from office.petitions.permissions import KEEP, READ
 from office.tasks.rules import OPEN
 
@@ -68,6 +70,7 @@ SLICE = Slice(
     ],
     jobs=[FOLLOW, WATCH, tasks.FORGET],
     today=views.today,
+    hooks=[PART_REJOINED.implement(follow_rejoined)],
     manual="ledger",
     made_secret=tasks.made_secret,
     issued=articles.link_articles,

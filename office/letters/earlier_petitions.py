@@ -62,7 +62,8 @@ def close_as_moved(tx: Change, petition: int, letter: int | None) -> None:
 def recall_to_letter(tx: Change, petition: int, letter: int | None) -> None:
     """Close a petition as moved, also if it was merged, split or sent on.
 
-    `letter` is the denouncer's letter that it becomes, or None if it is only erased.
+    `letter` is the denouncer's letter that it becomes, or None if it is only erased. Other people's
+    petitions that were merged into it are separated, and stay open.
     """
     stored = store.load_petition(tx.connection, petition)
     if stored.state == State.SPLIT:
@@ -76,12 +77,14 @@ def recall_to_letter(tx: Change, petition: int, letter: int | None) -> None:
         lineage.unmerge(tx, petition)  # the other petition is somebody else's, and goes on
     elif not lineage.is_free(stored):
         store.amend(tx, petition, state=State.RECEIVED, **RECALLED)
+    lineage.release_merged(tx, petition)
     close_as_moved(tx, petition, letter)
 
 
 def has_words(connection: Connection, petition: int) -> bool:
     """Return whether the register still has the text of a petition, or of a part of it."""
-    if store.load_petition(connection, petition).text != text(LANGUAGES[0], "triage.struck"):
+    placeholders = [text(LANGUAGES[0], key) for key in ("triage.struck", "triage.erased")]
+    if store.load_petition(connection, petition).text not in placeholders:
         return True
     parts = connection.scalars(select(petitions.c.id).filter_by(parent=petition)).all()
     return any(has_words(connection, part) for part in parts)
@@ -108,14 +111,8 @@ def seal_petitions(tx: Change, settings: Settings, letter: int) -> set[str]:
 
 
 def erase_secret_petition(tx: Change, petition: int) -> None:
-    """Close a petition and its parts without making a letter of it, and erase their texts.
-
-    Other people's petitions that were merged into it are separated first, and stay open.
-    """
+    """Close a petition and its parts without making a letter of it, and erase their texts."""
     ids = _with_parts(tx.connection, petition)
-    merged = select(petitions.c.id).where(petitions.c.merged_into.in_(ids))
-    for other in tx.connection.scalars(merged).all():
-        lineage.unmerge(tx, other)
     recall_to_letter(tx, petition, None)
     _erase_words(tx, _with_rejoined_parts(tx.connection, ids), text(LANGUAGES[0], "triage.erased"))
 

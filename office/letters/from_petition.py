@@ -26,7 +26,7 @@ from office.letters.rules import PROTECTED, Kind, Source, first_eligibility
 from office.letters.sealing import letter_entered
 from office.petitions import store
 from office.petitions.answering.tables import declined
-from office.petitions.likeness.lineage import family
+from office.petitions.likeness.lineage import family, release_merged
 from office.petitions.rules import Source as PetitionSource
 from office.petitions.tables import Petition
 from office.petitions.triage import queue
@@ -55,14 +55,17 @@ def to_letters(request: PageRequest) -> Response:
         merged = family(connection, petition.id).merged
         sent = connection.scalar(select(declined.c.body).filter_by(petition=petition.id).limit(1))
     if not request.form:  # no kind is proposed, so that a second Enter moves nothing
-        summary = "\n".join(entry.text for entry in (petition, *merged))
-        form = MoveForm(language, None, {"summary": summary})
+        form = MoveForm(language, None, {"summary": petition.text})
     values = {"form": form, "row": petition, "merged": merged, "sent": sent}
+    values["along"] = request.form.get("along")
     return render(request, "letters/from_petition.html", **values)
 
 
 def _move(request: PageRequest, data: dict[str, Any], tx: Change) -> int:
-    """Register a petition as a letter, close the petition, and return the letter's id."""
+    """Register a petition as a letter, close the petition, and return the letter's id.
+
+    The petitions that are merged into it go along only if the clerk says so.
+    """
     petition, settings = (
         queue.get_unsent_petition(tx.connection, request),
         request.site.auth.settings,
@@ -85,6 +88,8 @@ def _move(request: PageRequest, data: dict[str, Any], tx: Change) -> int:
         ),
     )
     letter = letters.receive(tx, settings, new)
+    if not request.form.get("along"):
+        release_merged(tx, petition.id)
     close_as_moved(tx, petition.id, letter)
     if data["kind"] not in PROTECTED:
         store.amend(tx, petition.id, text=mask_writer(typed, petition.text))

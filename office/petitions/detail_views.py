@@ -12,14 +12,16 @@ from hub.clock import localtime
 from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines, describe_deadline
 from office.kit.acts import get_action_summary
+from office.kit.changes import change
 from office.kit.files.attachments import Attachments
+from office.kit.formats import parse_id
 from office.kit.hooks import Slot
 from office.kit.register.history import format_history
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.rights import actor_of, may
 from office.kit.tables.cells import format_value
-from office.petitions import store
+from office.petitions import enclosures, store
 from office.petitions.columns import COLUMNS
 from office.petitions.evaluation.operations import answers_to
 from office.petitions.evaluation.permissions import is_own
@@ -47,6 +49,7 @@ def petition_page(request: PageRequest) -> Response:
             "answers": answers_to(connection, head.id),
             "counted": _explain_deadline(connection, request.user.language, head),
             "dues": [],
+            "matter_files": enclosures.list_files(connection, petition),
             "letter": store.find_transfer_paper(connection, head),
             "story": format_history(connection, request, petitions, petition.id, COLUMNS.values()),
             "done": get_action_summary(connection, request, petitions),
@@ -69,6 +72,15 @@ def petition_page(request: PageRequest) -> Response:
     return render(
         request, "petitions/one.html", 200, row=petition, fate=head, kin=relatives, **values
     )
+
+
+def enclose(request: PageRequest) -> Response:
+    """Let the petition's body open the file that the form names, or no longer."""
+    file, enclosed = parse_id(request.form.get("file", "")), request.form.get("act") == "enclose"
+    with change(request.site.office, request.acting_user, request.now) as tx:
+        petition = get_petition(tx.connection, request, KEEP)
+        enclosures.choose(tx, petition, file, enclosed=enclosed)
+    return request.redirect(f"{store.PATH}/{petition.id}#enclosures")
 
 
 def _may_take(request: PageRequest, petition: Petition, step: Step | None) -> bool:

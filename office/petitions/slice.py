@@ -35,6 +35,7 @@ SLICE = Slice(
         *IMPORTER.pages,
         Page(f"{PATH}/{{id}}", READ.allowed, detail_views.petition_page),
         Page(f"{PATH}/{{id}}/edit", KEEP.allowed, edit_views.form_page, edit_views.save, 30),
+        Page(f"{PATH}/{{id}}/enclosures", KEEP.allowed, post=detail_views.enclose),
         *detail_views.FILES.pages(),
     ],
     entries=[

@@ -226,6 +226,13 @@ fields = Table(
     sqlite_autoincrement=True,
 )
 
+# The attachments that the body may open. Without a foreign key, so that one can be erased.
+enclosures = Table(
+    "petition_enclosure",
+    office,
+    Column("attachment", Integer, primary_key=True, autoincrement=False),
+)
+
 citizen_words.masked(petitions.c.id, Whose.PETITION, "text", places=("place",))
 citizen_words.masked(
     answers.c.petition, Whose.PETITION, "text", "claim_reason", "verdict", "notation"

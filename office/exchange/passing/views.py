@@ -27,6 +27,7 @@ from office.kit.shortcuts import or_404
 from office.kit.subjects import Subject
 from office.petitions import store
 from office.petitions.importing.forms import LONGEST
+from office.petitions.merged import merged_into, places_of, whole_text
 from office.petitions.permissions import KEEP, READ
 from office.petitions.store import get_petition
 from office.petitions.tables import Petition
@@ -92,14 +93,14 @@ def pass_up(request: PageRequest) -> Response:
     settings = request.site.auth.settings
     with request.site.office.connect() as connection:
         petition, superior = _get_petition(connection, request), superior_of(connection)
+        merged = merged_into(connection, [petition.id])[petition.id]
         was_passed = commune.last_pass(connection, petition.id) is not None
     if superior is None or not settings.exchanges:
         raise UserError("passing.no_superior")
     if was_passed and not (request.form or commune.may_pass(petition)):  # as by the back key
         return request.redirect(f"{store.PATH}/{petition.id}")
-    form = PassForm(
-        request.user.language, request.form or None, None if request.form else petition.as_dict()
-    )
+    whole = {"text": whole_text(petition, merged), "place": ", ".join(places_of(petition, merged))}
+    form = PassForm(request.user.language, request.form or None, None if request.form else whole)
     refusal = None
 
     def work(tx: Change) -> bool:

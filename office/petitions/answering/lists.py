@@ -28,6 +28,7 @@ from office.petitions.answering.links import letter_number
 from office.petitions.answering.notifications import PATH
 from office.petitions.answering.operations import DRAFT
 from office.petitions.answering.rules import DATED, UNFINISHED
+from office.petitions.merged import merged_into, places_of, whole_text
 from office.petitions.permissions import ANSWER, READ
 from office.petitions.rules import WITH_BODY, State, days_late
 from office.petitions.store import LIVE, OWED_BY, sent_to
@@ -114,22 +115,26 @@ def download_workbook(request: PageRequest) -> Response:
         query = select(petitions).where(visitor.theirs).order_by(P.number).limit(MOST_EXPORTED)
         rows = fetch_all(connection, Petition, query)
         latest = _latest_answers(connection, rows, DRAFT)
-    cells = [_cells(request.user.language, petition, latest.get(petition.id)) for petition in rows]
+        merged = merged_into(connection, [petition.id for petition in rows])
+    language = request.user.language
+    cells = [_cells(language, row, merged[row.id], latest.get(row.id)) for row in rows]
     headings = [t(f"answering.column_{name}") for name in COLUMNS]
     note = t("parts.as_of", time=f"{localtime(request.now):%H:%M %d/%m/%Y}")
     result = make_file(_as_xlsx, t("petitions.title"), note, headings, cells)
     return download(request, result, f"{t('answering.title')}.xlsx")
 
 
-def _cells(language: str, petition: Petition, answer: PetitionAnswer | None) -> list[Any]:
+def _cells(
+    language: str, petition: Petition, merged: Sequence[Petition], answer: PetitionAnswer | None
+) -> list[Any]:
     """Return a petition's row of the workbook, in the order of `COLUMNS`."""
     state = text(language, f"petitions.state_{petition.state}")
     result = petition.result and text(language, f"petitions.result_{petition.result}")
     answer_cells = (answer.text, answer.notation, answer.day) if answer else ("", "", None)
     return [
         petition.code,
-        petition.text,
-        petition.place,
+        whole_text(petition, merged),
+        ", ".join(places_of(petition, merged)),
         petition.due_again or petition.due,
         state,
         result,

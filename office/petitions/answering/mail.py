@@ -34,7 +34,9 @@ ANNULLED = "answering.notice_annulled"
 # These ask for work, and are not mailed once it is done.
 REQUESTS = frozenset(
     {
+        "answering.notice_merged",
         "answering.notice_transfer",
+        "answering.notice_unmerged",
         "answering.notice_urging",
         "answering.remind_late",
         "answering.remind_promise",

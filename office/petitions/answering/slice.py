@@ -30,6 +30,7 @@ def _petition_pages(path: str, allowed: Allowed, doors: tuple[Door, ...]) -> lis
         Page(path, allowed, views.page, views.save, file=True, doors=doors),
         Page(f"{path}/decline", allowed, views.decline, views.decline, doors=doors),
         Page(f"{path}/files/{{file}}", allowed, views.download_file, doors=doors),
+        Page(f"{path}/enclosures/{{file}}", allowed, views.download_enclosure, doors=doors),
         Page(f"{path}/letter", allowed, views.download_letter, doors=doors),
     ]
 

@@ -20,13 +20,15 @@ from office.kit.confirm import read_reason
 from office.kit.files.content import send_file
 from office.kit.files.evidence import IMAGE_TYPES
 from office.kit.formats import parse_id
+from office.kit.shortcuts import or_404
 from office.kit.text import gist
-from office.petitions import store
+from office.petitions import enclosures, store
 from office.petitions.answering import operations
 from office.petitions.answering.access import Answerer, answerer
 from office.petitions.answering.evidence import EVIDENCE
 from office.petitions.answering.forms import AnswerForm, PaperForm
 from office.petitions.answering.rules import NEEDS, takes_answer
+from office.petitions.merged import further_words, merged_into, places_of
 from office.petitions.rules import State
 from office.petitions.tables import Petition, PetitionAnswer, answers, petitions
 
@@ -73,11 +75,15 @@ def _render_page(
 
 
 def _petition_context(connection: Connection, petition: Petition) -> dict[str, Any]:
-    """Return the petition's places, letter and summary for the template."""
-    others = select(petitions.c.place).filter_by(merged_into=petition.id).order_by(petitions.c.id)
-    places = filter(None, (petition.place, *connection.scalars(others)))
-    letter = store.find_transfer_paper(connection, petition)
-    return {"places": list(dict.fromkeys(places)), "letter": letter, "gist": gist(petition.text)}
+    """Return the petition's places, merged words, files, letter and summary for the template."""
+    merged = merged_into(connection, [petition.id])[petition.id]
+    return {
+        "places": places_of(petition, merged),
+        "further_words": further_words(petition, merged),
+        "enclosed": enclosures.list_enclosed(connection, petition),
+        "letter": store.find_transfer_paper(connection, petition),
+        "gist": gist(petition.text),
+    }
 
 
 def save(request: PageRequest) -> Response:
@@ -168,6 +174,15 @@ def download_file(request: PageRequest) -> Response:
     with request.site.office.connect() as connection:
         given = operations.list_body_answers(connection, visitor.petition(connection))
     return EVIDENCE.send(request, (answer.id for answer in given))
+
+
+def download_enclosure(request: PageRequest) -> Response:
+    """Send a file of the petition that the office has chosen for the body."""
+    with request.site.office.connect() as connection:
+        enclosed = enclosures.list_enclosed(connection, answerer(request).petition(connection))
+    wanted = parse_id(request.path["file"])
+    file = or_404(next((file for file in enclosed if file.id == wanted), None))
+    return send_file(request, file.file, file.name)
 
 
 def download_letter(request: PageRequest) -> Response:

@@ -12,12 +12,14 @@ from typing import NamedTuple
 from sqlalchemy import ColumnElement, Connection, or_, select
 
 from hub.errors import UserError
-from office.kit.changes import Change
+from office.kit.changes import Change, history
 from office.kit.database.records import fetch_first
 from office.petitions import store
+from office.petitions.answering.notifications import notify_about_petitions
+from office.petitions.likeness.belongings import hand_over
 from office.petitions.likeness.rules import MOST_PARTS, Verdict
 from office.petitions.likeness.tables import PairVerdict, pairs, verdicts
-from office.petitions.rules import HAS_ANSWER, UNCOUNTED, State
+from office.petitions.rules import HAS_ANSWER, UNCOUNTED, WITH_BODY, State
 from office.petitions.tables import Petition, petitions
 
 UNSENT = (State.RECEIVED, State.CLASSIFIED)
@@ -99,6 +101,13 @@ def merge(tx: Change, petition: int, into: int) -> None:
         store.amend(tx, follower.id, merged_into=head.id)
     store.move(tx, petition, State.MERGED, merged_into=head.id)
     _hand_over_pairs(tx.connection, petition, head.id)
+    tell_body(tx, head, "answering.notice_merged")
+
+
+def tell_body(tx: Change, head: Petition, key: str) -> None:
+    """Tell the body that works on a petition, if one does, that it has other words to answer."""
+    if head.state in WITH_BODY:
+        notify_about_petitions(tx.connection, [head], key, tx.now)
 
 
 def _hand_over_pairs(connection: Connection, petition: int, head: int) -> None:
@@ -125,6 +134,16 @@ def unmerge(tx: Change, petition: int) -> None:
     store.move(tx, petition, State(row.state) if row else State.RECEIVED, merged_into=None)
     if row:
         tx.update(verdicts, row.id, verdict=Verdict.APART)
+    tell_body(tx, store.load_petition(tx.connection, head), "answering.notice_unmerged")
+
+
+def release_merged(tx: Change, petition: int) -> None:
+    """Unmerge the petitions in one that is about to end without an answer."""
+    followers = store.list_petitions(tx.connection, petitions.c.merged_into == petition)
+    nested = {id for row in followers for id in _merged_into(tx.connection, row.id)}
+    for row in followers:
+        if row.id not in nested:  # the others leave with the one that they were merged into
+            unmerge(tx, row.id)
 
 
 def repeat(tx: Change, petition: int, earlier: int) -> None:
@@ -181,15 +200,18 @@ def may_rejoin(connection: Connection, parts: Sequence[Petition]) -> bool:
 
 
 def rejoin(tx: Change, petition: int) -> None:
-    """Undo a split by deleting its parts, unless one of them has been used."""
+    """Undo a split, unless a part has been used. What the parts have goes to the original."""
     parts = store.list_petitions(tx.connection, petitions.c.parent == petition)
     if not may_rejoin(tx.connection, parts):
         raise UserError("likeness.cannot_rejoin")
     for part in parts:
         for verdict in tx.connection.scalars(select(verdicts.c.id).where(_about(part.id))).all():
             tx.delete(verdicts, verdict)
+        hand_over(tx, part.id, petition)
         tx.delete(petitions, part.id)
-    store.move(tx, petition, State.RECEIVED)
+    earlier = (revision.before or {} for revision in history(tx.connection, petitions, petition))
+    states = [values["state"] for values in earlier if values.get("state") in UNSENT]
+    store.move(tx, petition, State(states[-1]) if states else State.RECEIVED)
 
 
 def _about(petition: int) -> ColumnElement[bool]:

@@ -16,6 +16,7 @@ from office.kit.changes import Change, Revision
 from office.petitions import store
 from office.petitions.evaluation.voters import sum_up
 from office.petitions.likeness import lineage
+from office.petitions.likeness.belongings import hand_over
 from office.petitions.likeness.rules import Verdict
 from office.petitions.likeness.tables import verdicts
 from office.petitions.rules import UNCOUNTED, State
@@ -59,11 +60,27 @@ def undo(request: PageRequest) -> None:
         result = undoable_changes(tx.connection, request.form["undo"], request.session.person)
         if not result:
             raise UserError("data.undone")
-        if not any(map(_is_lineage, tx.undo(result[0]))):
+        undone = tx.undo(result[0])
+        if not any(map(_is_lineage, undone)):
             raise NotFound
+        for revision in undone:
+            _follow_undo(tx, revision)
         return "undone"
 
     run_idempotent(request, work)
+
+
+def _follow_undo(tx: Change, undone: Revision) -> None:
+    """Hand over what a deleted part has gained since, or tell the body of an undone (un)merge."""
+    if undone.table != petitions.name or not undone.after:
+        return
+    before, after = undone.before, undone.after
+    if not before and after["parent"]:
+        hand_over(tx, undone.id, after["parent"])
+    elif before and bool(before["merged_into"]) != bool(after["merged_into"]):
+        head = store.load_petition(tx.connection, before["merged_into"] or after["merged_into"])
+        key = "answering.notice_merged" if before["merged_into"] else "answering.notice_unmerged"
+        lineage.tell_body(tx, head, key)
 
 
 def _is_lineage(done: Revision) -> bool:

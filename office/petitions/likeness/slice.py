@@ -2,6 +2,7 @@
 
 from office.kit.slice import Area, Entry, Page, Slice
 from office.petitions.likeness import views
+from office.petitions.likeness.belongings import RECOVER_FILES
 from office.petitions.likeness.jobs import SWEEP
 from office.petitions.permissions import KEEP, READ
 
@@ -21,7 +22,7 @@ SLICE = Slice(
             tab="likeness.tab",
         )
     ],
-    jobs=[SWEEP],
+    jobs=[SWEEP, RECOVER_FILES],
     today=views.today,
     manual="petitions",
 )

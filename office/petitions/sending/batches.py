@@ -4,6 +4,7 @@ A letter transfers petitions to the body (agency) that must answer them, or urge
 submitted for signing, and then issued. A central body belongs to the national government.
 """
 
+from collections.abc import Sequence
 from datetime import date
 from enum import StrEnum, auto
 from typing import Any
@@ -15,6 +16,7 @@ from office.kit.database.records import fetch_all, fetch_first
 from office.kit.fingerprints import fingerprint_of
 from office.outgoing.operations import UNISSUED
 from office.outgoing.tables import outgoing
+from office.petitions.merged import merged_into
 from office.petitions.rules import WITH_BODY, Level, State
 from office.petitions.sending.tables import Transfer, lines, transfers
 from office.petitions.store import OWED_BY, OWN, overdue
@@ -68,9 +70,9 @@ class SubmittedLetter(Transfer, frozen=True):
 
 
 class ListedPetition(Petition, frozen=True):
-    """A petition in a letter. `mark` is its fingerprint at the time the letter was made."""
+    """A petition in a letter. `has_changed` says that the letter would word it otherwise now."""
 
-    mark: str
+    has_changed: bool
 
 
 def waiting(kind: Kind, today: date) -> ColumnElement[bool]:
@@ -118,33 +120,32 @@ def waiting_for(kind: Kind, body: str, today: date, *, central: bool) -> Select[
     return query.where(CENTRAL if central else ~CENTRAL, waiting(kind, today))
 
 
-def mark(petition: Petition) -> str:
-    """Return a fingerprint of all that a letter says about a petition."""
-    return fingerprint_of(
-        [
-            petition.text,
-            petition.place,
-            petition.body,
-            petition.unit,
-            petition.level,
-            petition.helping,
-        ]
-    )
+def marks(connection: Connection, rows: Sequence[Petition]) -> dict[int, str]:
+    """Return by petition a fingerprint of all that a letter says about it."""
+    merged = merged_into(connection, [row.id for row in rows])
+    return {row.id: _mark(row, merged[row.id]) for row in rows}
+
+
+def _mark(petition: Petition, merged: Sequence[Petition]) -> str:
+    words = [petition.text, petition.place]
+    route = [petition.body, petition.unit, petition.level, petition.helping]
+    return fingerprint_of([*words, *route, *([row.text, row.place] for row in merged)])
 
 
 def petitions_in_letter(connection: Connection, letter: int) -> list[ListedPetition]:
-    query = (
-        select(petitions, lines.c.mark)
-        .join_from(petitions, lines)
-        .where(lines.c.transfer == letter)
-    )
-    return fetch_all(connection, ListedPetition, query.order_by(P.number))
+    query = select(petitions, lines.c.mark).join_from(petitions, lines)
+    found = connection.execute(query.where(lines.c.transfer == letter).order_by(P.number)).all()
+    now = marks(connection, [Petition.from_row(row) for row in found])
+    return [
+        ListedPetition.from_mapping({**row._mapping, "has_changed": row.mark != now[row.id]})
+        for row in found
+    ]
 
 
 def is_outdated(kind: str, petition: ListedPetition) -> bool:
     """Return whether a petition was changed, split, merged or answered since its listing."""
     states = (State.CLASSIFIED,) if kind == Kind.TRANSFER else WITH_BODY
-    return petition.state not in states or mark(petition) != petition.mark
+    return petition.state not in states or petition.has_changed
 
 
 def select_letters() -> Select[Any]:

@@ -5,7 +5,7 @@ is a secret URL with which a body answers without an account. A mark is a finger
 letter says about a petition.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
 
 from sqlalchemy import exists, select
@@ -34,14 +34,16 @@ from office.units.addresses import address_of
 SERIES = {Kind.TRANSFER: "transfer", Kind.URGING: LETTER}
 
 
-def submitted(choice: LetterChoice, rows: Sequence[Petition], tx: Change, paper: int) -> None:
+def submitted(
+    choice: LetterChoice, rows: Sequence[Petition], marks: Mapping[int, str], tx: Change, paper: int
+) -> None:
     """Record a submitted letter's petitions, and the address chosen for it.
 
+    `marks` are those from when it was worded.
     Raise UserError if a petition changed or got another letter while this one was typeset.
     """
     free = waiting_petitions(tx.connection, choice, localtime(tx.now).date())
-    marks = {petition.id: batches.mark(petition) for petition in rows}
-    if not marks.items() <= {petition.id: batches.mark(petition) for petition in free}.items():
+    if not marks.items() <= batches.marks(tx.connection, free).items():
         raise UserError("sending.changed_meanwhile")
     note_letter(tx, paper, choice.kind, rows)
     usual = address_of(tx.connection, addressee_of(tx.connection, choice.body, choice.central))
@@ -56,8 +58,8 @@ def note_letter(tx: Change, paper: int, kind: Kind, rows: Sequence[Petition]) ->
     first, central = rows[0], rows[0].level == Level.CENTRAL
     to = {"addressee": addressee_of(tx.connection, first.body, central), "central": central}
     tx.insert(transfers, id=paper, kind=kind, body=first.body, unit=first.unit, **to)
-    for petition in rows:
-        tx.insert(lines, transfer=paper, petition=petition.id, mark=batches.mark(petition))
+    for petition, mark in batches.marks(tx.connection, rows).items():
+        tx.insert(lines, transfer=paper, petition=petition, mark=mark)
 
 
 def issued(tx: Change, paper: OutgoingPaper) -> None:

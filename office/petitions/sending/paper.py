@@ -5,7 +5,6 @@ choice is the set of petitions picked for it, and an edition is a version of it 
 for signing. A round is the series of meetings with voters before or after one session.
 """
 
-from collections import defaultdict
 from collections.abc import Sequence
 from datetime import date
 from functools import partial
@@ -30,6 +29,7 @@ from office.outgoing.tables import outgoing
 from office.paperwork.drafts import PaperDraft, own_issuer, own_leaders, say
 from office.paperwork.leaders import preferred_signers
 from office.paperwork.paper import AssembledPaper, build_paper
+from office.petitions.merged import merged_into, places_of, whole_text
 from office.petitions.permissions import KEEP, READ_PAPERS
 from office.petitions.rules import Level, deadline_code
 from office.petitions.sending import batches, operations
@@ -37,8 +37,7 @@ from office.petitions.sending.batches import PATH, Kind
 from office.petitions.sending.choices import LetterChoice, get_choice, waiting_petitions
 from office.petitions.sending.letter import outdated_petitions, warnings_about
 from office.petitions.sending.texts import WORDING, addressee_of
-from office.petitions.store import list_petitions
-from office.petitions.tables import Petition, petitions
+from office.petitions.tables import Petition
 from office.roster.queries import list_terms
 
 
@@ -120,7 +119,7 @@ def word_letter(
         recipients=tuple(filter(None, (to, *helpers, *words["recipients"].splitlines()))),
         parent=(say("sending.title"), PATH),
         may_edit=True,
-        on_submit=partial(operations.submitted, choice, rows),
+        on_submit=partial(operations.submitted, choice, rows, batches.marks(connection, rows)),
     )
 
 
@@ -166,18 +165,15 @@ def _values(
 
 def _table(connection: Connection, kind: Kind, rows: Sequence[Petition]) -> Table:
     """Build the annex: each petition with its places, and its helpers or its missed deadline."""
-    places = defaultdict(list, {entry.id: [entry.place] for entry in rows})
-    for row in list_petitions(connection, petitions.c.merged_into.in_(places)):
-        assert row.merged_into is not None  # it was selected by that column
-        places[row.merged_into].append(row.place)
+    merged = merged_into(connection, [row.id for row in rows])
     papers = select(outgoing).where(outgoing.c.id.in_({entry.transfer for entry in rows} - {None}))
     numbers = {entry.id: entry.notation for entry in connection.execute(papers)}
 
     def cells(place: int, row: Petition) -> tuple[str, ...]:
         owed = (numbers.get(row.transfer), format_value(row.due_again or row.due))
         last = "; ".join(filter(None, owed)) if kind is Kind.URGING else row.helping
-        where = ", ".join(filter(None, dict.fromkeys(places[row.id])))
-        return str(place), row.text, where, last
+        where = ", ".join(places_of(row, merged[row.id]))
+        return str(place), whole_text(row, merged[row.id]), where, last
 
     heads = ("place", "text", "where", "owed" if kind is Kind.URGING else "helping")
     return Table(

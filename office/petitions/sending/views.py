@@ -37,6 +37,7 @@ from office.outgoing.tables import outgoing
 from office.petitions.answering.notifications import people_of, with_accounts
 from office.petitions.answering.reminders import choose_days, chosen_days
 from office.petitions.links import list_link
+from office.petitions.merged import merged_into, whole_text
 from office.petitions.permissions import KEEP
 from office.petitions.sending import batches, operations
 from office.petitions.sending.batches import ON_ITS_WAY, PATH, Kind, SubmittedLetter
@@ -133,6 +134,8 @@ def compose(request: PageRequest) -> Response:
         ]
         paper = build_letter(connection, choice, chosen, request.site.council(), today)
         to = addressee_of(connection, choice.body, choice.central)
+        ticks = _checkbox_values(connection, rows)
+        merged = merged_into(connection, ticks)
         usual = address_of(connection, to)
         by_mail = kind is Kind.TRANSFER and not people_of(connection, rows[0].unit, request.now)
     stored = {"address": usual if choice.address is None else choice.address}
@@ -140,32 +143,39 @@ def compose(request: PageRequest) -> Response:
     try:
         if request.form and (not by_mail or form.accepted()):
             address = form.data["address"] if by_mail else None
-            return request.redirect(_choose(request, kind, rows, address))
+            return request.redirect(_choose(request, kind, rows, ticks, address))
     except UserError as refused:
         error = refused
-    values = {"rows": rows, "paper": paper, "sender": sender_of(request), "tick": _checkbox_value}
+    values = {"rows": rows, "paper": paper, "sender": sender_of(request), "ticks": ticks}
+    values["texts"] = {row.id: whole_text(row, merged[row.id]) for row in rows}
     values |= {"form": form if by_mail else None, "refusal": error, "to": to, "kind": kind}
     values["remember"] = (
         "remember" in request.form if request.form else not usual and choice.address is None
     )
     values["ticked"] = (
-        request.form_lists.get("row", ()) if form.errors else [*map(_checkbox_value, chosen)]
+        request.form_lists.get("row", ()) if form.errors else [ticks[row.id] for row in chosen]
     )
     return render(request, "sending/compose.html", **values)
 
 
-def _checkbox_value(petition: Petition) -> str:
-    """Return a petition's checkbox value: its id and its fingerprint.
+def _checkbox_values(connection: Connection, rows: list[Petition]) -> dict[int, str]:
+    """Return by petition its checkbox value: its id and its fingerprint.
 
     So a petition that changed after it was shown is not submitted.
     """
-    return f"{petition.id}:{batches.mark(petition)}"
+    return {id: f"{id}:{mark}" for id, mark in batches.marks(connection, rows).items()}
 
 
-def _choose(request: PageRequest, kind: Kind, shown: list[Petition], address: str | None) -> str:
+def _choose(
+    request: PageRequest,
+    kind: Kind,
+    shown: list[Petition],
+    ticks: dict[int, str],
+    address: str | None,
+) -> str:
     """Save the form and return the letter's page. Submit it, unless it needs editing."""
     site, ticked = request.site, set(request.form_lists.get("row", ()))
-    rows = [petition for petition in shown if _checkbox_value(petition) in ticked]
+    rows = [petition for petition in shown if ticks[petition.id] in ticked]
     if not ticked or len(rows) < len(ticked):
         raise UserError("sending.changed_meanwhile" if ticked else "sending.tick_first")
     with change(site.office, request.acting_user, request.now) as tx:

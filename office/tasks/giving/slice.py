@@ -6,7 +6,9 @@ from sqlalchemy import select
 
 from office.kit.hooks import Section, Slot
 from office.kit.slice import Area, Entry, Page, Slice
+from office.petitions.likeness.belongings import PART_REJOINED
 from office.tasks.giving import queries, secrecy, views
+from office.tasks.giving.rejoined import follow_rejoined
 from office.tasks.permissions import GIVE
 from office.tasks.store import IS_OPEN
 from office.tasks.tables import tasks
@@ -24,6 +26,7 @@ SLICE = Slice(
     erased=secrecy.forget_resolutions,
     made_secret=secrecy.on_made_secret,
     subjects_erased=secrecy.forget,
+    hooks=[PART_REJOINED.implement(follow_rejoined)],
     open_subjects=select(tasks.c.subject).where(IS_OPEN),
     sections=[
         Section(Slot.INCOMING, "giving/parts.html", "given_panel", queries.assigned_tasks_for),

@@ -51,6 +51,11 @@ class Matter:
     message: int = 0  # that its delegate still has
 
     @property
+    def along(self) -> dict[str, str]:
+        """The tick that moves the merged ones too."""
+        return {"along": "yes"} if self.senders[1:] else {}
+
+    @property
     def text(self) -> str:
         return f"Có {COMMON_WORD} ở nhà {' '.join(sender.text_mark for sender in self.senders)}."
 
@@ -127,7 +132,7 @@ class Matters:
             "inbox": (self.clerk, f"/office/inbox/{matter.id}?way=petition"),
             "report": (self.clerk, f"/office/feedback/{matter.id}/petition?skip="),
         }[matter.place]
-        submit(visitor, path, text=matter.text)
+        submit(visitor, path, text=matter.text, **matter.along)
         matter.place, matter.id = "petition", self.last(petitions)
 
     def to_letters(self, matter: Matter) -> None:
@@ -136,7 +141,9 @@ class Matters:
             "report": f"/office/feedback/{matter.id}/letter?skip=",
             "petition": f"/office/petitions/{matter.id}/letter",
         }[matter.place]
-        self.classify(matter, path, self.chance.choice(("complaint", "denunciation")))
+        self.classify(
+            matter, path, self.chance.choice(("complaint", "denunciation")), **matter.along
+        )
         matter.place, matter.id = "letter", self.last(letters)
 
     def protect(self, matter: Matter) -> None:

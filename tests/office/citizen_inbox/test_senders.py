@@ -239,7 +239,7 @@ def test_a_receipt_names_each_part_and_nobody_elses_signature(citizen, house, st
         lineage.split(tx, 1, ["Sửa đường.", SAID])
         lineage.merge(tx, 2, 4)
     assert 'href="/office/petitions/2/compare/4"' in clerk.open("/office/petitions/4/letter").text
-    clerk.follow(fill(clerk, "/office/petitions/4/letter", **DENOUNCE))
+    clerk.follow(fill(clerk, "/office/petitions/4/letter", along="yes", **DENOUNCE))
 
     own, merged = (look_up(citizen.guest, code) for code in codes)
     assert re.search("1. Đã nhận, nhưng chưa phải là đơn.+2. .*KN-0003", own, re.DOTALL)

@@ -101,7 +101,7 @@ def test_a_merged_sender_stays_protected_and_erases_only_their_own_files(council
     with council.change() as tx:
         lineage.merge(tx, 1, 2)
     submit(clerk, MESSAGE, f"{MESSAGE}/protect")
-    submit(clerk, "/office/petitions/2/letter", kind="complaint")
+    submit(clerk, "/office/petitions/2/letter", kind="complaint", along="yes")
     assert not re.search("phong bì|Thị Hoa", page(clerk, ITEM))
     assert scan_ids(council) == [1, 2]
     submit(clerk, "/office/letters/1/edit", **DENOUNCE)

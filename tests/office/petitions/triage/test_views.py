@@ -182,7 +182,7 @@ def test_a_denunciation_leaves_no_word_with_the_petitions(backoffice, tmp_path):
     assert clerk.follow(clerk.fill_in(f"{own}/triage")) == f"{own}/letter"  # as proposed
     typed = {"kind": "denunciation", "name": "Lý Thị Quyên", "neutral": "Lý Thị Quyên tố cáo."}
     for _ in range(2):
-        assert where(clerk.fill_in(f"{own}/letter", **typed)) == "/office/letters/1"
+        assert where(clerk.fill_in(f"{own}/letter", along="yes", **typed)) == "/office/letters/1"
     assert backoffice.rows(letters, "kind", "received") == [("denunciation", SAID["received"])]
     assert holders(backoffice, "thị quyên", "thi quyen", "phong bì", "phong bi") == set()
     assert backoffice.rows(petitions, "state", "text")[-1] == ("received", BRIDGE)
