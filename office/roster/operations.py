@@ -55,8 +55,8 @@ def delete_empty_terms(tx: Change) -> list[Term]:
 def move_term(tx: Change, term: Term, first_day: date) -> None:
     """Move a term's first day, with all that begins on it or ends the day before."""
     previous = queries.term_on(tx.connection, term.first_day - ONE_DAY)
-    ending = _dated_rows(tx, previous) if previous else []
-    _move_boundary(tx, _dated_rows(tx, term), "first_day", term.first_day, first_day)
+    ending = dated_rows(tx, previous) if previous else []
+    _move_boundary(tx, dated_rows(tx, term), "first_day", term.first_day, first_day)
     _move_boundary(tx, ending, "last_day", term.first_day - ONE_DAY, first_day - ONE_DAY)
 
 
@@ -75,7 +75,7 @@ def _move_boundary(
                 raise UserError("roster.term_in_the_way", day=f"{other:%d/%m/%Y}")
 
 
-def _dated_rows(tx: Change, term: Term) -> list[tuple[Table, _Dated]]:
+def dated_rows(tx: Change, term: Term) -> list[tuple[Table, _Dated]]:
     """Return a term as it is stored, with its mandates, posts, suspensions and details."""
     connection = tx.connection
     stored = Term(*connection.execute(select(terms).filter_by(id=term.id)).one())

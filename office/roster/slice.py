@@ -52,6 +52,7 @@ SLICE = Slice(
         Page(f"{PATH}/bodies/add", KEEPERS, post=body_views.add_bodies),
         Page(HANDOVER, KEEPERS, term_end_views.page, term_end_views.save, term_end_views.FIELDS),
         Page(f"{PATH}/undo", KEEPERS, post=views.undo),
+        Page(f"{PATH}/terms/{{term}}/delete", KEEPERS, post=views.delete_term),
         Page(f"{PATH}/{{id}}", READERS, get=delegate_views.to_person),
         Page(f"{PATH}/{{id}}/resume", KEEPERS, post=delegate_views.resume),
         Page(

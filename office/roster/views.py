@@ -25,14 +25,15 @@ from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.rights.tables import BODY_KINDS, deputy, post, suspension, unit
 from office.kit.shortcuts import or_404
-from office.roster import operations, queries
+from office.roster import operations, queries, term_deletion
 from office.roster.accounts import change_roster, leavers
 from office.roster.directory import load_directory
 from office.roster.forms import TermForm
 from office.roster.paths import PATH, requested_day, to_roster
 from office.roster.permissions import KEEPERS
-from office.roster.rules import Term
+from office.roster.rules import Term, is_same_term
 from office.roster.tables import details, mandates, phones, terms
+from office.roster.term_deletion import find_obstacle
 from office.roster.term_end import ends_a_term
 
 log = logging.getLogger(__name__)
@@ -146,11 +147,14 @@ def edit_term(request: PageRequest) -> Response:
     """Begin a term, or correct the one in the path."""
     with request.site.office.connect() as connection:
         stored = _get_term(connection, request) if request.path else None
+        obstacle = stored and find_obstacle(connection, request.site.sessions.schedule(), stored)
     form = TermForm(
         request.user.language, request.form or None, structs.asdict(stored) if stored else None
     )
 
     def work(tx: Change) -> bool:
+        if stored is None or form.name.data != stored.name:
+            _refuse_duplicate(tx.connection, f"{form.name.data} ({form.years.data})", stored)
         if stored is None:
             operations.begin_term(tx, **form.data)
         else:
@@ -160,12 +164,34 @@ def edit_term(request: PageRequest) -> Response:
         return True
 
     name = "term" if stored else "new_term"
+    deletion = {"obstacle": obstacle} if stored else {}
     try:
         if request.form and form.accepted() and run_idempotent(request, work):
             return to_roster(request, form.first_day.data)
     except UserError as error:
-        return render_form(request, form, name, error)
-    return render_form(request, form, name)
+        return render_form(request, form, name, error, **deletion)
+    return render_form(request, form, name, None, **deletion)
+
+
+def _refuse_duplicate(connection: Connection, label: str, stored: Term | None) -> None:
+    """Raise UserError if a term other than `stored` has this number."""
+    for other in queries.list_terms(connection):
+        if other.id != (stored and stored.id) and is_same_term(label, other.label):
+            raise UserError("roster.term_exists", label=other.label)
+
+
+def delete_term(request: PageRequest) -> Response:
+    """Delete a term on which nothing depends."""
+
+    def work(tx: Change) -> bool:
+        term = _get_term(tx.connection, request)
+        if obstacle := find_obstacle(tx.connection, request.site.sessions.schedule(), term):
+            raise obstacle
+        term_deletion.delete_term(tx, term)
+        return True
+
+    run_idempotent(request, work)
+    return to_roster(request, request.today)
 
 
 def _get_term(connection: Connection, request: PageRequest) -> Term:
