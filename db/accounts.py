@@ -41,6 +41,18 @@ account = Table(
     Column("wrong", Integer, nullable=False, server_default="0"),  # passwords or codes in a row
     Column("locked_at", BigInteger, nullable=False, server_default="0"),
     Column("staff_seen_at", BigInteger, nullable=False, server_default="0"),  # last staff sign-in
+    # False for an account that is older than `given_role`, until its duties are saved.
+    Column("duties_checked", Boolean, nullable=False, server_default="0"),
+)
+
+# The staff roles that were given for one session. Others on its list rest on the account's duty.
+given_role = Table(
+    "given_role",
+    live,
+    Column("meeting", Integer, primary_key=True, autoincrement=False),
+    Column("person", Text, primary_key=True),
+    Column("role", Text, primary_key=True),
+    Column("at", BigInteger, nullable=False),
 )
 
 device = Table(

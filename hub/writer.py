@@ -14,6 +14,7 @@ from db import journal
 from db.box_proofs import ProofChecker
 from db.journal_connection import JournalConnection
 from hub.auth.audit import ActingUser, record_roles
+from hub.auth.given_roles import note_given
 from hub.batch import (
     EMPTY_CHECKPOINT,
     Batch,
@@ -37,11 +38,14 @@ type Publish = Callable[[int, Sequence[journal.Row]], None]
 
 
 def append_batch(connection: Connection, number: int, batch: Batch) -> None:
-    """Append a batch's rows to a meeting's journal, and audit the roles that they change."""
+    """Append a batch's rows to a meeting's journal, and note the roles that they change."""
     journal.append(connection, number, batch.chain.rows)
-    for context, (person, before, after) in batch.role_changes:
+    for context, change in batch.role_changes:
+        person, before, after = change
         user = ActingUser(context.requested_by or context.actor, context.address)
         record_roles(connection, user, person, context.now, before, after, meeting=number)
+        if batch.meeting.host is None:  # a body's staff are those of the council
+            note_given(connection, number, change, context.now)
 
 
 class JournalWriter:

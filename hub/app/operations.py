@@ -11,15 +11,13 @@ from db.engine import locked, write
 from hub.auth import accounts
 from hub.auth.accounts import NewAccount
 from hub.auth.audit import ActingUser
+from hub.auth.given_roles import PERMANENT_ROLES
 from hub.auth.service import AuthService
 from hub.batch import EMPTY_CHECKPOINT, Batch, Checkpoint, PendingCommand
 from hub.errors import UserError
 from hub.meeting.base import HUB_ACTOR, Command, CommandContext
-from hub.meeting.people import Role
 from hub.meeting.state.meeting import Meeting
 from hub.writer import append_batch
-
-PERMANENT_ROLES = frozenset({Role.ADMINISTRATOR, Role.TECHNICIAN})
 
 
 class DuplicateSession(Exception):

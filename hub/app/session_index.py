@@ -3,11 +3,14 @@
 from collections.abc import Iterable
 from threading import Lock
 
+from msgspec.structs import replace
 from sqlalchemy import Connection, Engine
 
 from db.journal import Row
 from db.summaries import JournalSummary, read_item_rows, read_outline_rows, read_summaries
+from hub.auth.given_roles import read_origins, read_unchecked
 from hub.meeting.kinds import Stage
+from hub.meeting.people import Role
 from hub.meeting.sitting.outline import Outline, outline_of
 from hub.meeting.state.meeting import Item, Meeting
 from hub.record.sketch import sketch_in
@@ -28,6 +31,7 @@ class SessionIndex:
         self._engine = engine
         self._outlines: dict[int, tuple[bytes, Outline]] = {}  # with the digest that validates each
         self._items: dict[int, tuple[JournalSummary | None, list[Item]]] = {}
+        self._unchecked: dict[str, frozenset[Role]] | None = None  # the accounts' duties
         self._lock = Lock()
 
     def refresh(self, after: int = 0) -> None:
@@ -35,6 +39,8 @@ class SessionIndex:
         with self._engine.connect() as connection:
             latest = read_summaries(connection, after)
             with self._lock:
+                if not after:
+                    self._refresh_unchecked(connection)
                 outlines = {
                     number: self._outline(connection, number, latest[number]) for number in latest
                 }
@@ -66,7 +72,26 @@ class SessionIndex:
         cached = self._outlines.get(number)
         if cached is not None and cached[0] == glance.outline_digest:
             return cached
-        return glance.outline_digest, outline_from_rows(read_outline_rows(connection, number))
+        outline = outline_from_rows(read_outline_rows(connection, number))
+        return glance.outline_digest, self._with_origins(connection, number, outline)
+
+    def _refresh_unchecked(self, connection: Connection) -> None:
+        """Read the unchecked accounts while there are any, and update the outlines by them."""
+        before = self._unchecked
+        if before == {}:
+            return
+        self._unchecked = read_unchecked(connection)
+        if self._unchecked == before:
+            return
+        for number, (digest, outline) in list(self._outlines.items()):
+            if outline.origins.by_duty:
+                self._outlines[number] = digest, self._with_origins(connection, number, outline)
+
+    def _with_origins(self, connection: Connection, number: int, outline: Outline) -> Outline:
+        if outline.host:
+            return outline
+        origins = read_origins(connection, number, outline.roles, self._unchecked or {})
+        return replace(outline, origins=origins)
 
 
 def outline_from_rows(rows: Iterable[Row]) -> Outline:

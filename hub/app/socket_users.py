@@ -29,6 +29,7 @@ class SocketUser:
         self.person = session.person
         self.through = rights.permitted_roles(session)
         self.standing = frozenset({Role.DISPLAY}) if session.is_display else roles
+        self.lapsed = frozenset[Role]()  # of those on its meeting's list
         self.private = private
         self.address = ""
         self.display_name = ""  # of a paired display
@@ -38,7 +39,13 @@ class SocketUser:
     def command_context(self, now: int) -> CommandContext:
         """Return a command context with the roles that this sign-in method permits."""
         return CommandContext(
-            self.person, now, self.through, self.standing, self.private, address=self.address
+            self.person,
+            now,
+            self.through,
+            self.standing,
+            self.private,
+            address=self.address,
+            lapsed=self.lapsed,
         )
 
 
@@ -48,7 +55,6 @@ class GuestUser:
     signed_in = True
     latest = True
     display_name = ""
-    standing: frozenset[Role] = frozenset()
 
     def __init__(self, person: str) -> None:
         self.person = person

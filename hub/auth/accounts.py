@@ -27,6 +27,9 @@ _STANDING = select(account.c.person, account.c.standing).where(
 _STANDING_OF = select(account.c.standing).where(
     account.c.person == bindparam("person"), ~account.c.closed
 )
+_WITH_DUTIES = select(account.c.person, account.c.standing).where(
+    account.c.standing != "", ~account.c.closed
+)
 # Built once: building a statement takes longer than running it, and a session has hundreds.
 _WITH_LOGIN = select(account.c.person).where(account.c.login == bindparam("login"))
 _WITH_NUMBER = select(account.c.person).where(account.c.number == bindparam("number"))
@@ -149,6 +152,18 @@ def standing_roles_in(connection: Connection, people: Iterable[str]) -> dict[str
     return roles
 
 
+def list_duties(auth: AuthService) -> dict[str, frozenset[Role]]:
+    """Return the standing roles of the open accounts that have any, by person."""
+    with auth.engine.connect() as connection:
+        return {person: _roles(standing) for person, standing in connection.execute(_WITH_DUTIES)}
+
+
+def stored_duties(connection: Connection, person: str) -> frozenset[Role] | None:
+    """Return an account's standing roles even if it is closed, or None without an account."""
+    standing = connection.scalar(select(account.c.standing).filter_by(person=person))
+    return None if standing is None else _roles(standing)
+
+
 def set_standing(
     auth: AuthService, person: str, roles: frozenset[Role], acting_user: ActingUser, now: int
 ) -> None:
@@ -161,8 +176,8 @@ def store_standing(
     connection: Connection, person: str, roles: frozenset[Role], acting_user: ActingUser, now: int
 ) -> None:
     """Like `set_standing`, in the caller's transaction."""
-    before = _roles(connection.scalar(_STANDING_OF, {"person": person}) or "")
-    update_row(connection, person, standing=" ".join(sorted(roles)))
+    before = stored_duties(connection, person) or frozenset()
+    update_row(connection, person, standing=" ".join(sorted(roles)), duties_checked=True)
     record_roles(connection, acting_user, person, now, before, roles)
 
 
@@ -174,6 +189,12 @@ def set_closed(
         update_row(connection, person, closed=closed)
         action = AuditAction.ACCOUNT_CLOSED if closed else AuditAction.ACCOUNT_OPENED
         record_audit(connection, action, acting_user, person, now)
+
+
+def refuse_closed(connection: Connection, person: str) -> None:
+    """Raise UserError if a person's account is closed: it gets no new way to sign in."""
+    if connection.scalar(select(account.c.closed).filter_by(person=person)):
+        raise UserError("doors.account_is_closed")
 
 
 def has_expired_password(auth: AuthService, person: str, now: int) -> bool:
@@ -232,6 +253,7 @@ def new_pin(auth: AuthService, person: str, acting_user: ActingUser, now: int) -
     pin = _random_digits(auth.settings.pin_length)
     stored = hashers.hash_pin(auth.key, person, pin)
     with write(auth.engine) as connection:
+        refuse_closed(connection, person)
         update_row(connection, person, pin=stored)
         record_audit(connection, AuditAction.PIN_ISSUED, acting_user, person, now)
     auth.accounts.reset(person)
@@ -242,6 +264,7 @@ def new_card(auth: AuthService, person: str, acting_user: ActingUser, now: int) 
     """Issue a personal QR card, replacing the previous one, and return its digits."""
     card = _random_digits(CARD_DIGITS)
     with write(auth.engine) as connection:
+        refuse_closed(connection, person)
         update_row(connection, person, card=token_digest(card))
         record_audit(connection, AuditAction.CARD_ISSUED, acting_user, person, now)
     return card
@@ -292,6 +315,7 @@ def _enrol(connection: Connection, new: NewAccount, acting_user: ActingUser, now
         "login": login,
         "number": _free_number(connection, new.person),
         "standing": " ".join(sorted(new.standing)),
+        "duties_checked": True,
         "created_at": now,
     }
     connection.execute(insert(account), row)

@@ -144,14 +144,16 @@ def bind(
     """Bind a tablet to a delegate's seat, or unbind it. An `enrolled` one always needs the PIN."""
     with write(auth.engine) as connection:
         if person is not None:
-            lookup = select(account.c.person).where(account.c.person == person)
-            if connection.execute(lookup).first() is None:
+            closed = connection.scalar(select(account.c.closed).filter_by(person=person))
+            if closed is None:
                 raise UserError("doors.nobody")
         before = connection.execute(select(device).where(device.c.id == id)).first()
         if before is None:
             raise UserError("doors.no_device")
         if before.bound_to == person:  # saving a row again must not change its kind
             return
+        if person is not None and closed:
+            raise UserError("doors.account_is_closed")
         values = {"bound_to": person, "enrolled": enrolled}
         connection.execute(update(device).where(device.c.id == id).values(values))
         record_audit(

@@ -52,9 +52,9 @@ def is_needed_today(
     """
     standing = accounts.standing_roles(auth, person) - {Role.ADMINISTRATOR}
     return any(
-        schedule.roles_in(
-            person, number, standing if on_screen or number not in schedule.private else frozenset()
-        )
+        schedule.roles_in(person, number, standing)
+        if on_screen or number not in schedule.private
+        else schedule.listed_roles(person, number, standing)
         for number in held_today(auth.engine, schedule, now)
     )
 

@@ -84,6 +84,7 @@ def issue(
     }
     earlier = (link.c.person == person) & (link.c.purpose == purpose) & link.c.ended_at.is_(None)
     with write(auth.engine) as connection:
+        accounts.refuse_closed(connection, person)
         if purpose is Purpose.SET_UP:
             connection.execute(update(link).where(earlier).values(ended_at=now))
         connection.execute(insert_into(link).values(row))

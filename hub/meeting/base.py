@@ -23,6 +23,7 @@ class CommandContext(Struct, frozen=True, gc=False):
     `through` limits the roles by kind of sign-in (None: no limit), so that a tablet opened with a
     PIN gives a presiding delegate no council desk. `standing` holds the roles outside any session.
     `private` means that the connection is safe from eavesdropping, which secret ballots require.
+    `lapsed` holds the roles that the meeting's list no longer gives the actor.
     `lost` holds the people whose tablets have lost their connection, or None if that is unknown.
     """
 
@@ -34,10 +35,12 @@ class CommandContext(Struct, frozen=True, gc=False):
     lost: frozenset[str] | None = frozenset()
     address: str = ""  # for the audit log; no rule reads it
     requested_by: str = ""  # likewise: the person for whom the hub sends a command as its own
+    lapsed: frozenset[Role] = frozenset()
 
     def roles(self, meeting: Meeting, room: str = HALL) -> frozenset[Role]:
         """Return the actor's current roles, limited by their kind of sign-in."""
-        roles = meeting.roles_of(self.actor, room) | account_roles_in(meeting.host, self.standing)
+        listed = meeting.roles_of(self.actor, room) - self.lapsed
+        roles = listed | account_roles_in(meeting.host, self.standing)
         if self.through is None:
             return roles
         return roles & sign_in_roles_in(meeting.host, self.through)

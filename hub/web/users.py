@@ -23,7 +23,7 @@ from hub.meeting.base import SECOND
 from hub.meeting.kinds import Mark
 from hub.meeting.people import Role
 from hub.meeting.sitting.outline import Outline
-from hub.meeting.sitting.schedule import DUTIES, Schedule
+from hub.meeting.sitting.schedule import Schedule
 from hub.meeting.sitting.suspensions import WITHHELD
 from hub.meeting.state.host_state import sign_in_roles_in
 from hub.meeting.state.meeting import Meeting
@@ -360,21 +360,14 @@ def _permitted_roles(site: Site, user: User, session: Session) -> frozenset[Role
     return permitted if OWN_ACCOUNT_PATHS.fullmatch(user.path) else permitted - {Role.ADMINISTRATOR}
 
 
-def _attach_roles(
-    site: Site, user: User, session: Session, standing: frozenset[Role]
-) -> frozenset[Role]:
-    """Set the roles that count outside any one session. Off a sitting, the roster decides.
-
-    Return the duties that the sessions still list, but that no longer count on this page.
-    """
+def _attach_roles(site: Site, user: User, session: Session, standing: frozenset[Role]) -> None:
+    """Set the roles that count outside any one session. Off a sitting, the roster decides."""
     listed = held = site.roles_of(session.person)
     may_be_unlisted = Role.DELEGATE not in listed and not user.path.startswith(SITTING_PATHS)
     if not session.is_display and (user.path.startswith(OFFICE_PATHS) or may_be_unlisted):
         held = site.roles_today(session.person)
     user.roles = (held | standing) & _permitted_roles(site, user, session)
     user.unlisted_roles = held - listed
-    is_office = user.path.startswith(OFFICE_PATHS)
-    return (listed & DUTIES) - held - standing if is_office else frozenset()
 
 
 def _is_suspended(site: Site, user: User, session: Session) -> bool:
@@ -398,12 +391,12 @@ def _attach_session(site: Site, user: User, session: Session) -> None:
     person = session.person
     permitted = _permitted_roles(site, user, session)
     roles = permitted if session.is_display else accounts.standing_roles(site.auth, person)
-    ended = _attach_roles(site, user, session, roles)
+    _attach_roles(site, user, session, roles)
     suspended = cache(lambda: _is_suspended(site, user, session))
 
     def permitted_in(schedule: Schedule, number: int) -> frozenset[Role]:
         host = schedule.outlines[number].host
-        carried = sign_in_roles_in(host, permitted) - ended
+        carried = sign_in_roles_in(host, permitted)
         return carried - WITHHELD if (host is None or host.is_councils) and suspended() else carried
 
     def by_session() -> dict[int, frozenset[Role]]:

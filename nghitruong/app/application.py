@@ -55,6 +55,7 @@ from nghitruong.app.papers import follow_papers
 from nghitruong.app.presentations import monitor_presentations
 from nghitruong.app.replication import ReplicationMonitor
 from nghitruong.app.restart import restore_sign_ins
+from nghitruong.app.rights import RightsMonitor
 from nghitruong.app.session_bridge import SessionBridge
 from nghitruong.app.session_cache import SessionCache
 from nghitruong.app.session_switcher import SessionSwitcher
@@ -68,6 +69,7 @@ from nghitruong.app.worker_process import WorkerProcess
 from office.kit.council.store import last_profile
 from office.kit.rights.actors import posts_of
 from office.kit.stored_settings.store import follow_stored
+from office.roster.departures import DepartureCache
 from office.roster.in_office import is_suspended, mandate_ended, roles_by_roster
 
 START_SECONDS = 3.0
@@ -101,9 +103,11 @@ class Application:
         self.vote_priority = VotePriority(settings.data_dir)
         self.visitors = SocketUsers(self.doors, self.clock, self.vote_priority.is_voting)
         self.listing = SessionIndex(self.engine)
+        self.roster = DepartureCache(self.record.office)
         self.opened = SessionCache(self)
         self.meetings = self.opened.meetings  # the loaded sessions
         self.switching = SessionSwitcher(self)
+        self.rights = RightsMonitor(self)
         self._tasks: asyncio.TaskGroup | None = None
         self.media = create_media_client(settings, self.bus, shared=self.record.shared)
         self.watch = Monitor(self)
@@ -140,10 +144,14 @@ class Application:
             faults=self._faults,
             is_suspended=lambda person: is_suspended(self.record.office, person, self.clock.now()),
             mandate_ended=lambda who: mandate_ended(self.record.office, who, self.clock.now()),
-            roles_by_roster=lambda person: roles_by_roster(
-                self.record.office, self.opened.schedule(), person, self.clock.now()
-            ),
+            roles_by_roster=self._roles_by_roster,
         )
+
+    def _roles_by_roster(self, person: str) -> frozenset[Role]:
+        """Return a person's roles today. The page that asks need not wait for the next poll."""
+        now = self.clock.now()
+        self.roster.refresh(now)
+        return roles_by_roster(self.record.office, self.opened.schedule(), person, now)
 
     def _faults(self) -> HubFaults:
         return HubFaults(
@@ -214,6 +222,8 @@ class Application:
             self.enrolling.run,
             self.opened.run,
             self.switching.run,
+            self.rights.follow_roster,
+            self.rights.run,
             self._tidy,
             self.watch.run,
             self._feed_edges,

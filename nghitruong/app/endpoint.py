@@ -72,6 +72,8 @@ class LiveEndpoint:
             await reject_socket(websocket, NOT_SIGNED_IN, reason)
             return
         await websocket.accept()
+        schedule = self._app.opened.schedule()
+        visitor.lapsed = schedule.lapsed(visitor.person, meeting.processor.number, visitor.standing)
         screen = self._screen(websocket, meeting, visitor)  # no await from here to the snapshot
         if screen is None:
             self._count_rejection(NOT_ALLOWED)
@@ -82,6 +84,7 @@ class LiveEndpoint:
         conversation = Conversation(screen, visitor, meeting.processor, meeting.fanout)
         # Register the screen and handle its frames until the socket closes.
         self._app.visitors.register(visitor, conversation.on_sign_in_changed)
+        self._app.rights.add(screen, visitor, meeting)
         conversation.following = meeting.following.handle_frame
         if meeting.hybrid is not None:
             meeting.hybrid.join(conversation)
@@ -94,6 +97,7 @@ class LiveEndpoint:
             if meeting.hybrid is not None:
                 meeting.hybrid.leave(conversation)
             meeting.following.leave(conversation.screen)
+            self._app.rights.remove(screen)
             self._app.visitors.unregister(visitor)
             self._app.watch.on_disconnect(meeting.processor.number, conversation.screen)
 
@@ -179,11 +183,9 @@ class LiveEndpoint:
         if room not in meeting.rooms:
             return None
         kind = websocket.query_params.get("screen", "")
-        lapsed = self._app.opened.schedule().lapsed(visitor.person, live.processor.number)
-        lapsed -= visitor.standing
 
         def eyes_now(meeting: Meeting) -> ViewerKind | None:
-            roles = roles_in_force(meeting, visitor.command_context(0), room) - lapsed
+            roles = roles_in_force(meeting, visitor.command_context(0), room)
             return viewer_for(kind, roles, meeting, visitor.person)
 
         viewer = eyes_now(meeting)

@@ -12,8 +12,10 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, NamedTuple
 
 from msgspec import DecodeError
+from msgspec.structs import replace
 
 from db.journal import OUTLINE_EVENTS
+from hub.app.enrolment import PEOPLE_EVENTS
 from hub.app.replay import BackgroundReplay
 from hub.app.session_index import STAGES
 from hub.batch import BrokenJournal
@@ -37,6 +39,7 @@ IDLE_SECONDS = 600.0
 MIN_IDLE_SECONDS = 15.0  # any pending request is answered by then
 POLL_SECONDS = 2.0
 POLLS_PER_REFRESH = 15  # polls for new sessions between full refreshes
+_PEOPLE_EVENTS = {event.__name__ for event in PEOPLE_EVENTS}
 
 
 class TooManyOpen(UserError):
@@ -73,9 +76,14 @@ class SessionCache:
         now = localtime(self._app.clock.now()).replace(second=0, microsecond=0)
         served = {number: live.outline for number, live in list(self.meetings.items())}
         listed = self._listing.known
-        cached = self._schedule
-        if cached is None or cached[0] != (now, listed, served):
-            cached = self._schedule = (now, listed, served), Schedule(listed | served, now)
+        departures = self._app.roster.departures
+        cached, sources = self._schedule, (now, listed, served, departures)
+        if cached is None or cached[0] != sources:
+            outlines = listed | {
+                number: replace(outline, origins=listed.get(number, outline).origins)
+                for number, outline in served.items()
+            }
+            cached = self._schedule = sources, Schedule(outlines, now, departures)
         return cached[1]
 
     def at_start(self, unsettled: Iterable[int]) -> list[int]:
@@ -183,10 +191,14 @@ class SessionCache:
     def on_events(self, names: Iterable[str], *, here: bool) -> None:
         """Update the schedule if events with these names affect it.
 
-        A session that is not loaded `here` is refreshed from the journal.
+        A session that is not loaded `here` is refreshed from the journal. So is one whose people
+        have changed, for the origins of their roles.
         """
-        if any(f"'{name}'" in OUTLINE_EVENTS for name in set(names)):
-            self.choose() if here else self._wakeup.set()
+        affecting = {name for name in set(names) if f"'{name}'" in OUTLINE_EVENTS}
+        if affecting and here:
+            self.choose()
+        if affecting and (not here or affecting & _PEOPLE_EVENTS):
+            self._wakeup.set()
 
     async def run(self) -> None:
         """Load needed sessions and evict idle ones, until cancelled."""

@@ -5,7 +5,8 @@ from typing import TYPE_CHECKING
 
 from hub.app.socket_users import SocketUser
 from hub.meeting.base import SECOND
-from hub.meeting.sitting.schedule import NO_ROLES, Timing
+from hub.meeting.sitting.lapses import NO_ROLES
+from hub.meeting.sitting.schedule import Timing
 from hub.screens import Screen
 from hub.web.access import SCREENS
 

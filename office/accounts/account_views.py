@@ -54,6 +54,7 @@ def _set_standing(request: PageRequest, person: str) -> Response:
     if held - roles:
         _review(request, person, roles=roles | request.site.roles_of(person))
     accounts.set_standing(request.site.auth, person, roles, request.acting_user, request.now)
+    request.site.sessions.outlines()  # reads again which accounts are unchecked
     if held - roles:
         hand_over(request, person, former_roles=held)
     return request.redirect(f"/office/people/{person}")

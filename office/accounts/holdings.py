@@ -17,12 +17,15 @@ from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
 from hub.meeting.people import Role
-from hub.meeting.sitting.schedule import DUTIES, Timing
+from hub.meeting.sitting.lapses import DUTIES, LEADERS
 from hub.web.rendering import format_timestamp
+from office.accounts.management import role_names
 from office.kit.changes import Change
 from office.kit.holdings import Departure, Held, Holding
 from office.kit.notices.tables import Notice
 from office.kit.rights.departures import has_left
+
+BY_MANDATE = LEADERS | {Role.DELEGATE}
 
 
 def notice_outdated(connection: Connection, notice: Notice, now: int) -> bool:
@@ -47,14 +50,18 @@ def _end_duty(tx: Change, departure: Departure, role: str) -> None:
     accounts.set_standing(auth, person, roles, tx.by, tx.now)
 
 
-def _desks(_: Connection, departure: Departure) -> Iterator[Held]:
-    """Yield the unfinished sessions whose own list of people gives a leaver a staff role."""
-    schedule, person = departure.request.site.sessions.schedule(), departure.person
-    for number, outline in schedule.outlines.items() if departure.leaves_staff else ():
-        is_open = number not in schedule.private and schedule.timing[number] < Timing.CLOSED
-        if is_open and schedule.roles_in(person, number) & DUTIES:
-            path = f"/office/sessions/{number}/people/{quote(person)}"
-            yield Held(id=str(number), title=outline.session.name, path=path, lost=True)
+def _session_roles(_: Connection, departure: Departure) -> Iterator[Held]:
+    """Yield each session that gives the person a role of its own, with the roles."""
+    request, person = departure.request, departure.person
+    schedule = request.site.sessions.schedule()
+    for number in (number for number in schedule.order if number not in schedule.private):
+        if roles := schedule.listed_roles(person, number) - BY_MANDATE:
+            yield Held(
+                id=str(number),
+                title=f"{schedule.names[number]} · {role_names(request, roles)}",
+                path=f"/office/sessions/{number}/people/{quote(person)}",
+                lost=departure.closing,
+            )
 
 
 def _sign_ins(_: Connection, departure: Departure) -> Iterator[Held]:
@@ -99,7 +106,7 @@ def _unbind(tx: Change, departure: Departure, device: str) -> None:
 
 HOLDINGS = (
     Holding(label="accounts.held_duties", find=_duties, end=_end_duty, unowned="holdings.keep"),
-    Holding(label="accounts.held_desks", find=_desks, unowned="accounts.held_desk_stays"),
+    Holding(label="accounts.held_roles", find=_session_roles, unowned="accounts.held_role_stays"),
     Holding(
         label="accounts.held_sign_ins",
         find=_sign_ins,

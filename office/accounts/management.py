@@ -6,6 +6,7 @@ is its open work and its means of access.
 
 import logging
 import re
+from collections.abc import Iterable
 from contextlib import suppress
 
 from msgspec.structs import replace
@@ -14,6 +15,7 @@ from sqlalchemy.exc import SQLAlchemyError
 from hub.auth import accounts, identities, links, lockout, sessions
 from hub.errors import UserError
 from hub.meeting.people import Role
+from hub.web.rendering import translate_name
 from hub.web.requests import PageRequest
 from hub.web.typed_text import within
 from office.kit.changes import change
@@ -52,12 +54,19 @@ def create_account(request: PageRequest) -> str:
 
 def account_context(request: PageRequest, person: str) -> dict[str, object]:
     """Return what the macro `account_panel` shows. The caller checks the user's rights."""
+    doubtful = request.site.sessions.schedule().doubtful_roles()
     return {
         "sessions": sessions.of_person(request.site.auth, person, request.now),
         "standing": STANDING,
         "lock": lockout.find_lock(request.site.auth, person, request.now),
         "identity": identities.find(request.site.auth, person),
+        "ended_roles": role_names(request, doubtful.get(person, ())),
     }
+
+
+def role_names(request: PageRequest, roles: Iterable[Role]) -> str:
+    """Return the names of some roles in the user's language, for one line."""
+    return ", ".join(translate_name(request.user.language, "role", role) for role in sorted(roles))
 
 
 def selected_roles(request: PageRequest) -> frozenset[Role]:

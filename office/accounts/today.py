@@ -1,4 +1,4 @@
-"""Adds to the home page's to-dos the locked devices, and work whose holder can no longer act."""
+"""Adds to the home page's to-dos the locked devices, ended roles and unattended work."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -8,14 +8,15 @@ from urllib.parse import quote
 
 from sqlalchemy import CompoundSelect, union
 
-from hub.auth import devices
+from hub.auth import accounts, devices
 from hub.catalogue import text
 from hub.web.requests import PageRequest
+from office.accounts.management import role_names
 from office.accounts.paths import DEVICES
 from office.kit.council.cached_sql import cached_sql
 from office.kit.holdings.departure import departure_of
 from office.kit.holdings.handover import holdings
-from office.kit.roles import CARD_ISSUERS
+from office.kit.roles import ADMINISTRATOR, CARD_ISSUERS
 from office.kit.today import Todo
 
 NAMED = 10
@@ -24,8 +25,24 @@ LISTED_PEOPLE = 5  # the next ones appear as these are dealt with
 
 def today(request: PageRequest) -> Iterator[Todo]:
     yield from _locked_devices(request)
+    if request.user.may(ADMINISTRATOR):
+        yield from _ended_roles(request)
     if request.user.may(CARD_ISSUERS):
         yield from islice(_unattended_work(request), LISTED_PEOPLE)
+
+
+def _ended_roles(request: PageRequest) -> Iterator[Todo]:
+    """Yield a line for each person whose role in an older release's list has no duty behind it."""
+    t = partial(text, request.user.language)
+    doubtful = request.site.sessions.schedule().doubtful_roles()
+    for account in accounts.list_accounts(request.site.auth) if doubtful else ():
+        if account.person in doubtful and not account.closed:
+            yield Todo(
+                title=t("accounts.role_ended", name=account.name),
+                detail=role_names(request, doubtful[account.person]),
+                path=f"/office/people/{quote(account.person)}",
+                act=t("accounts.check_duties"),
+            )
 
 
 def _unattended_work(request: PageRequest) -> Iterator[Todo]:

@@ -87,7 +87,7 @@ class Agenda:
 
     @classmethod
     def of(cls, request: PageRequest, session: int) -> Agenda:
-        return cls(request.site, session, command_context(request))
+        return cls(request.site, session, command_context(request, session))
 
     def place(self, matter: Matter, before: Item | None = None) -> Item:
         """Return the matter's item, which is added if there is none."""

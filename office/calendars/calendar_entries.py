@@ -15,8 +15,9 @@ from hub.auth import accounts
 from hub.catalogue import text
 from hub.meeting.kinds import Mark
 from hub.meeting.people import Role
+from hub.meeting.sitting.lapses import NO_ROLES
 from hub.meeting.sitting.outline import Outline
-from hub.meeting.sitting.schedule import NO_ROLES, Timing
+from hub.meeting.sitting.schedule import Timing
 from hub.meeting.state.meeting import Sitting
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest

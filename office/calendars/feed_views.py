@@ -61,7 +61,10 @@ def subscribed(request: PageRequest) -> Response:
         last=request.today + AHEAD,
         language=account.language or LANGUAGES[0],
         actor=Actor(account.person),
-        roles={number: schedule.roles_in(account.person, number) for number in schedule.order},
+        roles={
+            number: schedule.listed_roles(account.person, number, account.standing)
+            for number in schedule.order
+        },
     )
     attends = any(roles & PARTICIPANTS for roles in query.roles.values())
     return _calendar(request, query, OWN if attends else PATH)

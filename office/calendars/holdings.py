@@ -11,6 +11,7 @@ from msgspec.structs import replace
 from sqlalchemy import Connection
 
 from hub.catalogue import text
+from hub.meeting.sitting.lapses import JOBS
 from office.calendars import store
 from office.kit.holdings import Departure, Held, Holding
 from office.kit.tables.cells import format_value
@@ -23,7 +24,10 @@ def _find(_: Connection, departure: Departure) -> Iterator[Held]:
     request, person = departure.request, departure.person
     user_query = store.query_for(request, departure.day, departure.day + AHEAD)
     schedule = request.site.sessions.schedule()
-    roles = {number: schedule.roles_in(person, number) for number in schedule.order}
+    roles = {
+        number: schedule.listed_roles(person, number, departure.before.roles & JOBS)
+        for number in schedule.order
+    }
     entries = store.own_entries(replace(user_query, actor=departure.before, roles=roles))
     known = {entry.key for entry in store.council_entries(user_query)} if entries else set()
     left = {post.unit_name for post in departure.before.posts if post.unit in departure.left_units}

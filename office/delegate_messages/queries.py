@@ -21,7 +21,7 @@ from office.delegate_messages.tables import (
     switches,
 )
 from office.kit.database.records import fetch_all, fetch_first
-from office.kit.rights.ability import Action, list_obstacles
+from office.kit.rights.ability import Action, leaving_delegates, list_obstacles
 from office.kit.rights.actors import covers
 from office.petitions.tables import Petition, petitions
 from office.publishing.sessions import public
@@ -58,8 +58,10 @@ def reachable(connection: Connection, now: int) -> list[public.Delegate]:
 
 
 def recipients(connection: Connection, now: int) -> dict[str, str]:
-    """Return the names of the delegates who can be written to, by key."""
-    return {delegate.key: delegate.name for delegate in reachable(connection, now)}
+    """Return the names of the delegates to whom the Office can give a message, by key."""
+    leaving = set(map(public.delegate_key, leaving_delegates(connection, localtime(now).date())))
+    delegates = reachable(connection, now)
+    return {delegate.key: delegate.name for delegate in delegates if delegate.key not in leaving}
 
 
 def departed(connection: Connection, now: int, keys: set[str]) -> set[str]:

@@ -57,7 +57,7 @@ def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
     if not unanswered:
         return
     reachable = queries.recipients(connection, departure.request.now)
-    able = [person for person in departure.colleagues if delegate_key(person) in reachable]
+    able = [person for person in departure.staying if delegate_key(person) in reachable]
     lost = departure.closing or bool(queries.departed(connection, departure.at, {key}))
     language = departure.request.user.language
     for message in unanswered:

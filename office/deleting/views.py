@@ -87,10 +87,9 @@ def _obstacle(request: PageRequest, context: SessionContext) -> UserError | None
 
 def _schedule_without(request: PageRequest, context: SessionContext) -> Schedule:
     """Return the schedule as it would be after deleting this session."""
-    outlines = request.site.sessions.schedule().outlines.items()
-    return Schedule(
-        {key: outline for key, outline in outlines if key != context.number}, localtime(request.now)
-    )
+    schedule = request.site.sessions.schedule()
+    others = {key: outline for key, outline in schedule.outlines.items() if key != context.number}
+    return Schedule(others, localtime(request.now), schedule.departures)
 
 
 def _related(request: PageRequest, context: SessionContext) -> RelatedRows:

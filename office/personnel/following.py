@@ -17,7 +17,7 @@ from hub.auth.audit import ActingUser
 from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import Mark
 from hub.meeting.personnel.offices import Office
-from hub.meeting.sitting.schedule import JOBS
+from hub.meeting.sitting.lapses import JOBS
 from hub.meeting.state.meeting import Meeting
 from hub.web.users import Site, roles_held
 from office.kit.changes import Stale, change_within, revisions

@@ -12,7 +12,8 @@ from sqlalchemy import Connection, select
 from hub.auth import accounts
 from hub.errors import UserError
 from hub.meeting.people import Role
-from hub.meeting.sitting.schedule import JOBS, Timing
+from hub.meeting.sitting.lapses import JOBS
+from hub.meeting.sitting.schedule import Timing
 from hub.web.requests import PageRequest
 from office.accounts.management import close_account
 from office.kit.acts import run_idempotent

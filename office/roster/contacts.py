@@ -7,7 +7,7 @@ from sqlalchemy import Connection, select
 
 from hub.auth import accounts
 from hub.meeting.people import Role
-from hub.meeting.sitting.schedule import JOBS
+from hub.meeting.sitting.lapses import JOBS
 from hub.web.requests import PageRequest
 from office.kit.changes import Change
 from office.kit.notices.mail import get_mailbox

@@ -16,8 +16,8 @@ from starlette.responses import Response
 from hub.auth import accounts
 from hub.catalogue import text
 from hub.errors import UserError
+from hub.meeting.sitting.lapses import JOBS
 from hub.meeting.sitting.names import fold
-from hub.meeting.sitting.schedule import JOBS
 from hub.web.requests import PageRequest
 from office.kit.acts import submission_key
 from office.kit.changes import Change

@@ -1,25 +1,23 @@
 """Corrects a copied list of people, such as a session's, by the roster and posts of a day.
 
 The roster is the dated list of the council's delegates. A mandate is one person's time in office as
-a delegate within one term. `WITHHELD` are the roles that a suspended delegate loses, and `DUTIES`
-the staff roles that end with a person's last post.
+a delegate within one term. `WITHHELD` are the roles that a suspended delegate loses.
 """
 
 import logging
 from collections.abc import Collection
 from datetime import date
 
-from sqlalchemy import ColumnElement, Connection, Engine, func, literal, select
+from sqlalchemy import ColumnElement, Connection, Engine, func, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from hub.clock import localtime
 from hub.meeting.people import Role
-from hub.meeting.sitting.schedule import DUTIES, Schedule
+from hub.meeting.sitting.schedule import Schedule
 from hub.meeting.sitting.suspensions import WITHHELD
 from office.kit.rights.actors import covers, post_is_held, suspended_on
-from office.kit.rights.departures import has_left
 from office.kit.rights.tables import post, suspension, unit
-from office.roster.tables import mandates, terms
+from office.roster.tables import mandates
 
 log = logging.getLogger(__name__)
 
@@ -123,25 +121,11 @@ def _roles(connection: Connection, schedule: Schedule, person: str, day: date) -
     if roles & WITHHELD and person in connection.scalars(suspended_on(day)).all():
         return roles - WITHHELD
     if Role.DELEGATE not in roles or schedule.council is None:
-        has_left_post = select(has_left(literal(person), date.min, day))
-        loses_duties = roles & DUTIES and connection.scalar(has_left_post)
-        return roles - DUTIES if loses_duties else roles
+        return roles
     people = schedule.outlines[schedule.council].roles.items()
     listed = {person, *(key for key, held in people if Role.DELEGATE in held)}
     if person not in Mandates(connection).former(listed, day):
         return roles
+    # The roster never names them, or only in an earlier term than the session's.
     without_mandate = roles - {Role.DELEGATE}
-    if _is_caretaker(connection, person, day):
-        return without_mandate
-    return without_mandate - LEADING
-
-
-def _is_caretaker(connection: Connection, person: str, day: date) -> bool:
-    """Return whether a former delegate served to the end of a term, and not in the present one.
-
-    Such a person goes on leading the council until the new one has elected its own leaders.
-    """
-    theirs = select(mandates.c.id).filter_by(person=person).join(terms)
-    served_to_the_end = connection.scalar(theirs.where(mandates.c.last_day == terms.c.last_day))
-    served_in_this_term = connection.scalar(theirs.where(covers(terms, day)))
-    return bool(served_to_the_end and not served_in_this_term)
+    return without_mandate if person in schedule.departures.outgoing else without_mandate - LEADING

@@ -228,9 +228,10 @@ def _ended_posts(connection: Connection, day: date) -> dict[str, list[tuple[date
 
 
 def positions_on(connection: Connection, day: date) -> dict[str, tuple[Position, ...]]:
-    """Return everybody's posts in the council's bodies, by person."""
+    """Return everybody's posts in the council's bodies by person, even without a mandate."""
     positions = defaultdict(set)
-    for held in fetch_all(connection, PostInUnit, _BODY_POSTS.where(post_is_held(day))):
+    query = _BODY_POSTS.where(covers(post, day), covers(unit, day))
+    for held in fetch_all(connection, PostInUnit, query):
         positions[held.person].add(held.position)
     return {person: tuple(sorted(theirs)) for person, theirs in positions.items()}
 

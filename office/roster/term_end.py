@@ -18,8 +18,8 @@ from hub.auth import accounts
 from hub.auth.service import DAY
 from hub.catalogue import text
 from hub.meeting.people import Role
+from hub.meeting.sitting.lapses import JOBS
 from hub.meeting.sitting.names import sort_key
-from hub.meeting.sitting.schedule import JOBS
 from hub.web.requests import PageRequest
 from office.kit.database.tables import changed_rows
 from office.kit.holdings import Departure, handover
@@ -161,7 +161,9 @@ def _departure(
         for key, who in departure.colleagues.items()
         if key not in leaving or who.roles & JOBS or key in posted
     }
-    return replace(departure, before=before, colleagues=colleagues)
+    return replace(
+        departure, before=before, colleagues=colleagues, leaving=departure.leaving | leaving
+    )
 
 
 def _lost_post(before: Delegate, after: Delegate) -> bool:

@@ -14,6 +14,7 @@ from hub.auth import accounts, rights
 from hub.errors import NotFound, UserError
 from hub.meeting.base import Command, CommandContext
 from hub.meeting.people import Role
+from hub.meeting.sitting.lapses import NO_ROLES
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.state.meeting import Meeting
 from hub.web.access import Everyone
@@ -40,13 +41,18 @@ class SessionContext(Struct, frozen=True):
         return f"/office/sessions/{self.number}"
 
 
-def command_context(request: PageRequest) -> CommandContext:
-    """Return the user's command context: roles their sign-in allows, and account-wide roles."""
+def command_context(request: PageRequest, number: int = 0) -> CommandContext:
+    """Return the user's command context: roles their sign-in allows, and account-wide roles.
+
+    For a session's `number`, it also has the roles that this session no longer gives them.
+    """
     person = request.session.person
     account_roles = accounts.standing_roles(request.site.auth, person)
     permitted = rights.permitted_roles(request.session)
+    schedule = request.site.sessions.schedule()
+    lapsed = schedule.lapsed(person, number, account_roles) if number else NO_ROLES
     return CommandContext(
-        person, request.now, permitted, account_roles, address=request.user.address
+        person, request.now, permitted, account_roles, address=request.user.address, lapsed=lapsed
     )
 
 
@@ -67,9 +73,7 @@ def get_session_by_number(request: PageRequest, number: int) -> SessionContext:
     meeting = request.site.sessions.meeting(number, FORM_TIMEOUT if request.form else PAGE_TIMEOUT)
     if meeting.host and number != parse_id(request.path.get("session", "")):
         raise NotFound  # the guard has checked only the number in the path
-    context = command_context(request)
-    lapsed = request.site.sessions.schedule().lapsed(context.actor, number) - context.standing
-    roles = context.roles(meeting) - lapsed
+    roles = command_context(request, number).roles(meeting)
     if not roles & allowed:
         raise UserError("doors.not_allowed")
     return SessionContext(number, meeting, roles)
@@ -137,7 +141,7 @@ def run_commands(
     numbered = [
         (command_id(request, step), command) for step, command in enumerate(commands, first)
     ]
-    request.site.sessions.ask(session.number, command_context(request), numbered)
+    request.site.sessions.ask(session.number, command_context(request, session.number), numbered)
 
 
 def command_id(request: PageRequest, step: int = 0) -> str:

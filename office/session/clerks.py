@@ -4,11 +4,15 @@ The desk, the console from which a sitting is run, is read-only for a clerk who 
 """
 
 from collections.abc import Iterable
+from functools import reduce
 
 from msgspec.structs import replace
 
 from hub.auth import accounts
 from hub.meeting.people import Person, Role
+from hub.meeting.sitting.lapses import NO_ROLES
+from hub.meeting.sitting.membership import STAFF
+from hub.meeting.state.meeting import Meeting
 from hub.web.requests import PageRequest
 
 
@@ -19,6 +23,22 @@ def office_clerks(request: PageRequest) -> dict[str, Person]:
         for account in accounts.list_accounts(request.site.auth)
         if Role.CLERK in account.standing and not account.closed
     }
+
+
+def without_ended_staff(request: PageRequest, number: int, meeting: Meeting) -> Meeting:
+    """Return a session without the staff roles that have ended, and those who had no other.
+
+    A new list is copied from this, or it would give those roles anew.
+    """
+    schedule, duties = request.site.sessions.schedule(), accounts.list_duties(request.site.auth)
+    people = dict(meeting.people)
+    for key, person in meeting.people.items():
+        staff = STAFF.intersection(person.roles)
+        ended = staff and staff & schedule.unfounded(key, number, duties.get(key, NO_ROLES))
+        people[key] = reduce(without_role, ended, person)
+        if ended and not (people[key].roles or person.suspended):
+            del people[key]
+    return replace(meeting, people=people)
 
 
 def with_role(person: Person, role: Role) -> Person:

@@ -127,6 +127,7 @@
       while (owed) {
         owed = false;
         const answer = await fetch(location.href, { redirect: "error", signal: AbortSignal.timeout(PATIENCE) });
+        if (answer.status === 403) return location.reload(); // the right has ended, so the content goes
         const page = new DOMParser().parseFromString(await answer.text(), "text/html");
         if (!answer.ok || !page.querySelector('meta[name="changes"]')) throw new Error("another page");
         draw(page.querySelector("main"));

@@ -13,6 +13,7 @@ from msgspec.structs import replace
 from sqlalchemy import ColumnElement, Connection, Select, select
 
 from hub.auth.posts import DELEGATION_POSTS, HEADS
+from hub.meeting.sitting.lapses import JOBS
 from hub.web.users import Site
 from office.kit.council.cached_sql import cached_sql
 from office.kit.council.workspace import call_in_workspace
@@ -120,7 +121,9 @@ def possible_givers(site: Site, people: Iterable[Actor], task: Task) -> tuple[st
     able = [who for who in people if call_in_workspace(task.workspace, may, who, GIVE, None)]
     schedule = site.sessions.schedule()
     if task.session in schedule.private:
-        able = [who for who in able if schedule.roles_in(who.person, task.session)]
+        able = [
+            who for who in able if schedule.listed_roles(who.person, task.session, who.roles & JOBS)
+        ]
     return tuple(who.person for who in able)
 
 

@@ -27,7 +27,7 @@ from office.units import appointments
 from office.units.appointments import DEPUTY, POST, Appointment, AppointmentKind
 from office.units.forms import AppointmentForm
 from office.units.permissions import SEE_UNIT, in_own_right
-from office.units.queries import accounts_by_name, colleagues, get_by_id
+from office.units.queries import accounts_by_name, colleagues, get_by_id, required_delegates
 from office.units.tables import DeputyAppointment
 
 
@@ -132,7 +132,7 @@ def _load(
         del form["person"]  # a successor gets an appointment of their own, with their own days
     else:
         form.person.choices = (
-            _open_accounts(request)
+            _candidates(connection, request, parent.id)
             if kind is POST
             else colleagues(connection, request, parent.as_dict())
         )
@@ -153,8 +153,11 @@ def _get_parent(connection: Connection, kind: AppointmentKind, id: int | str) ->
     return get_by_id(connection, HeldPost, id)
 
 
-def _open_accounts(request: PageRequest) -> dict[str, str]:
-    people = accounts_by_name(request).values()
+def _candidates(connection: Connection, request: PageRequest, unit_id: int) -> dict[str, str]:
+    """Return the labels of those who can get a post in a unit, by person."""
+    people = list(accounts_by_name(request).values())
+    if delegates := required_delegates(connection, unit_id, request.today):
+        people = [account for account in people if account.person in delegates]
     return {
         account.person: f"{account.name} ({account.login})"
         for account in people

@@ -4,17 +4,19 @@ A unit is an organisation or a part of one, such as a committee or a department.
 somebody who stands in for the holder of a post on certain days.
 """
 
+from datetime import date
 from typing import NamedTuple
 
 from sqlalchemy import Connection, Table, select
 
 from hub.clock import localtime
+from hub.errors import UserError
 from office.kit.changes import Change
 from office.kit.database.rows import Values
 from office.kit.notices import notify
 from office.kit.rights import Policy
 from office.kit.rights.ability import Action, require_able
-from office.kit.rights.actors import deputy_in_force, post_in_force
+from office.kit.rights.actors import deputy_in_force, has_needed_mandate, post_in_force
 from office.kit.rights.departures import notices_of
 from office.kit.rights.tables import HeldPost, Unit, deputy, post, unit
 from office.units.forms import AppointmentForm, DeputyForm, PostForm
@@ -56,6 +58,8 @@ def appoint(tx: Change, kind: AppointmentKind, values: Values) -> int:
     if kind is DEPUTY:
         require_able(tx.connection, Action.WORK, values["person"], max(first, today), unit_id)
     id = int(tx.insert(kind.table, **values))
+    if kind is POST:
+        _require_mandate(tx.connection, id, max(first, min(today, last or today)))
     holds = select(post.c.id).join(unit).where(post_in_force(today))
     if kind is DEPUTY:
         holds = holds.join(deputy, deputy.c.post == post.c.id).where(deputy_in_force(today))
@@ -72,6 +76,13 @@ def appoint(tx: Change, kind: AppointmentKind, values: Values) -> int:
         days=" – ".join(f"{day:%d/%m/%Y}" for day in (first, last) if day),
     )
     return id
+
+
+def _require_mandate(connection: Connection, id: int, day: date) -> None:
+    """Refuse a post in one of the council's bodies whose holder is no delegate on a day."""
+    query = select(post.c.id).filter_by(id=id).where(has_needed_mandate(post.c.person, day))
+    if connection.scalar(query) is None:
+        raise UserError("units.needs_mandate", day=f"{day:%d/%m/%Y}")
 
 
 def remove(tx: Change, kind: AppointmentKind, id: int) -> None:

@@ -1,5 +1,7 @@
 """Loads units, posts and people for the pages of units."""
 
+from datetime import date
+
 from sqlalchemy import Connection, func, select
 
 from hub.auth import accounts
@@ -9,7 +11,8 @@ from office.kit.database.records import Record, fetch_first
 from office.kit.database.rows import Values
 from office.kit.lists.page import parse_ids
 from office.kit.rights.ability import Action, can_act, only_able
-from office.kit.rights.tables import post
+from office.kit.rights.actors import lasts
+from office.kit.rights.tables import BODY_KINDS, Unit, mandates, post
 from office.kit.shortcuts import or_404
 
 
@@ -27,6 +30,13 @@ def accounts_by_name(request: PageRequest) -> dict[str, accounts.Account]:
         accounts.list_accounts(request.site.auth), key=lambda account: sort_key(account.name)
     )
     return {account.person: account for account in results}
+
+
+def required_delegates(connection: Connection, unit_id: int, today: date) -> set[str]:
+    """Return the present and future delegates, if a unit's posts need a mandate. Else nobody."""
+    if get_by_id(connection, Unit, unit_id).kind not in BODY_KINDS:
+        return set()
+    return set(connection.scalars(select(mandates.c.person).where(lasts(mandates, today))))
 
 
 def colleagues(connection: Connection, request: PageRequest, held: Values) -> dict[str, str]:

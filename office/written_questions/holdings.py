@@ -41,7 +41,7 @@ def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
         if candidate.is_open(request.today) and _holds(recipients, candidate, person)
     ]
     serving = acting_delegates(connection, departure.day) if held else {}
-    able = [other for other in departure.colleagues if other in serving]
+    able = [other for other in departure.staying if other in serving]
     reads = may(actor_of(request), queries.READ, None)
     for question in held:
         name = question.code or text(request.user.language, "written_questions.of_meeting")

@@ -15,6 +15,7 @@ from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.kit.changes import Change
 from office.kit.files.evidence import StoredFiles
+from office.kit.rights.ability import leaving_delegates
 from office.kit.tables.words import normalize_text
 from office.meetings.rules import FRONT
 from office.roster.queries import bodies_on
@@ -100,7 +101,9 @@ def step_form(
 def _recipient_form(
     connection: Connection, request: PageRequest, question: Question
 ) -> forms.RecipientForm:
-    choices = {key: label for key, (_, label) in delegates(connection, request).items()}
+    leaving = leaving_delegates(connection, request.today) - {question.recipient}
+    serving = delegates(connection, request).items()
+    choices = {key: label for key, (_, label) in serving if key not in leaving}
     stored = {"recipient": question.recipient if question.recipient in choices else ""}
     form = forms.RecipientForm(request.user.language, request.form or None, stored)
     form.recipient.choices = choices

@@ -7,6 +7,7 @@ from msgspec import Struct
 from hub.meeting.kinds import Convener, Mark, Stage
 from hub.meeting.people import Role
 from hub.meeting.sitting.discussion import roles_anywhere
+from hub.meeting.sitting.lapses import Origins
 from hub.meeting.state.host_state import Host
 from hub.meeting.state.meeting import Meeting, Session, Sitting
 
@@ -28,6 +29,7 @@ class Outline(Struct, frozen=True, kw_only=True):
     convener: Convener | None = None
     host: Host | None = None
     guest_chairs: tuple[str, ...] = ()  # listed in the presidium, although they are no delegates
+    origins: Origins = Origins()  # of its staff roles; the journal does not have them
 
 
 def outline_of(meeting: Meeting) -> Outline:

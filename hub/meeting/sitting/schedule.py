@@ -9,6 +9,7 @@ from hub.meeting.base import SECOND
 from hub.meeting.kinds import Stage
 from hub.meeting.people import Role
 from hub.meeting.sitting.bodies import council_sessions
+from hub.meeting.sitting.lapses import JOBS, LEADERS, NO_DEPARTURES, NO_ROLES, SIGNERS, Departures
 from hub.meeting.sitting.membership import STAFF
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.session_changes import DAY
@@ -17,10 +18,7 @@ from hub.meeting.state.host_state import account_roles_in
 
 RECENT_SECONDS = 3 * 24 * 3600  # after this, somebody has forgotten to close a session
 MEMBERS = STAFF | {Role.DELEGATE, Role.PRESIDIUM, Role.PRESIDING}
-JOBS = STAFF - {Role.SECRETARY}  # held in the Office, whereas each session has its own secretary
-DUTIES = STAFF - {Role.ADMINISTRATOR}  # they end with a person's last post
-SIGNERS = frozenset({Role.PRESIDIUM, Role.PRESIDING, Role.SECRETARY})
-NO_ROLES = frozenset[Role]()
+UNDATED = "9999"  # sorts after every day of a term that has ended
 AFTER_ITS_DATES = "T24:01"  # sorts after everything that is due today
 
 
@@ -40,7 +38,10 @@ class Schedule:
     the council. `private` are the meetings with a host, which are never either of these.
     """
 
-    def __init__(self, outlines: Mapping[int, Outline], now: datetime) -> None:
+    def __init__(
+        self, outlines: Mapping[int, Outline], now: datetime, departures: Departures = NO_DEPARTURES
+    ) -> None:
+        self.departures = departures
         self.outlines = {
             number: outline for number, outline in outlines.items() if not outline.deleted
         }
@@ -65,19 +66,34 @@ class Schedule:
         }
         self._now = now
         in_force = self.plenary & {*ahead, self.council}
-        self._lists = [self.outlines[number].roles for number in self.order if number in in_force]
+        self._in_force = [number for number in self.order if number in in_force]
 
     @cached_property
     def names(self) -> dict[int, str]:
         """The sessions' names, for wherever several terms can stand together."""
         return distinct_names(self.outlines)
 
-    def council_roles(self, person: str) -> frozenset[Role]:
-        """Return the roles that count outside any one session.
+    def council_roles(
+        self, person: str, account_roles: frozenset[Role] = NO_ROLES
+    ) -> frozenset[Role]:
+        """Return the listed roles that count outside any one session.
 
-        A newcomer has them from the first coming session that lists them.
+        A newcomer has them from the first coming session that lists them. One that rests on a duty
+        is among them only if `account_roles` has it.
         """
-        return next((roles[person] for roles in self._lists if person in roles), NO_ROLES)
+        number = self._council_list(person)
+        if number is None:
+            return NO_ROLES
+        return self.outlines[number].roles[person] - self.unfounded(person, number, account_roles)
+
+    def doubtful_roles(self) -> dict[str, frozenset[Role]]:
+        """Return, by person, the roles that an older release's lists would otherwise still give."""
+        found: dict[str, frozenset[Role]] = {}
+        for number, outline in self.outlines.items():
+            is_current = self.timing[number] < Timing.CLOSED or number == self.council
+            for person, roles in outline.origins.doubtful.items() if is_current else ():
+                found[person] = found.get(person, NO_ROLES) | roles
+        return found
 
     def roles_in(
         self, person: str, number: int, account_roles: frozenset[Role] = NO_ROLES
@@ -86,9 +102,15 @@ class Schedule:
         outline = self.outlines.get(number)
         if outline is None:
             return NO_ROLES if number in self.private else account_roles
-        listed = outline.roles.get(person, NO_ROLES)
-        kept = listed and listed - self.lapsed(person, number)
+        kept = self.listed_roles(person, number, account_roles)
         return kept | account_roles_in(outline.host, account_roles)
+
+    def listed_roles(
+        self, person: str, number: int, account_roles: frozenset[Role] = NO_ROLES
+    ) -> frozenset[Role]:
+        """Return the roles that a meeting's own list still gives a person."""
+        listed = self.outlines[number].roles.get(person, NO_ROLES)
+        return listed and listed - self.lapsed(person, number, account_roles)
 
     def knows_of(self, person: str, number: int, account_roles: frozenset[Role] = NO_ROLES) -> bool:
         """Say whether a person may learn that a meeting exists. A body's takes a role in it."""
@@ -96,14 +118,68 @@ class Schedule:
             return bool(self.roles_in(person, number, account_roles))
         return number in self.outlines
 
-    def lapsed(self, person: str, number: int) -> frozenset[Role]:
-        """Return the roles that a past session no longer gives a person."""
-        if number in self.private:
-            return JOBS - self.council_roles(person)
-        timing = self.timing.get(number, Timing.CLOSED)
-        if timing <= Timing.UPCOMING or number == self.council:
+    def lapsed(
+        self, person: str, number: int, account_roles: frozenset[Role] = NO_ROLES
+    ) -> frozenset[Role]:
+        """Return the roles that a meeting's list no longer gives a person, for any reason."""
+        outdated = self._outdated(person, number, account_roles) - account_roles
+        return outdated | self.ended(person, number, account_roles)
+
+    def ended(
+        self, person: str, number: int, account_roles: frozenset[Role] = NO_ROLES
+    ) -> frozenset[Role]:
+        """Return the roles in a meeting that have ended with a person's duty, post or mandate."""
+        lost = self.unfounded(person, number, account_roles)
+        return lost and lost - self._still_needed(person, number)
+
+    def unfounded(
+        self, person: str, number: int, account_roles: frozenset[Role]
+    ) -> frozenset[Role]:
+        """Like `ended`, but with the roles that a sitting or a session's papers still need."""
+        return self._lost(person, number) - account_roles if number in self.outlines else NO_ROLES
+
+    def _lost(self, person: str, number: int) -> frozenset[Role]:
+        """Return the roles in a meeting whose source has ended, or is the person's account."""
+        outline, departures = self.outlines[number], self.departures
+        listed, day = outline.roles.get(person, NO_ROLES), first_day(outline) or UNDATED
+        if outline.host:
+            jobs = JOBS - self.council_roles(person)
+            return jobs | departures.lost_in_body(person, outline.host, day)
+        lost = departures.lost_as_delegate(person, listed, day)
+        if lost and person in departures.outgoing and not self._is_superseded(number):
+            lost -= SIGNERS  # they lead the council until the new one has elected its own
+        by_duty = outline.origins.by_duty.get(person, NO_ROLES)
+        return lost | by_duty | departures.lost_as_staff(person, outline.origins)
+
+    def _still_needed(self, person: str, number: int) -> frozenset[Role]:
+        """Return the roles that outlast their source, for a sitting or for signing."""
+        outline, timing = self.outlines[number], self.timing[number]
+        listed = outline.roles.get(person, NO_ROLES)
+        chair = LEADERS if Role.PRESIDING in listed else NO_ROLES
+        if timing is Timing.RUNNING:
+            source = self._council_list(person) if outline.host else number
+            doubtful = self.outlines[source].origins.doubtful if source else {}
+            return chair | doubtful.get(person, NO_ROLES)
+        if number != self._last_held:
             return NO_ROLES
-        now = self.council_roles(person)
+        signs_minutes = timing is Timing.CLOSED and person not in self.departures.staff
+        return chair | {Role.SECRETARY} if signs_minutes else chair
+
+    def _council_list(self, person: str) -> int | None:
+        """Return the session whose list says what a person is on the council."""
+        return next((key for key in self._in_force if person in self.outlines[key].roles), None)
+
+    def _is_superseded(self, number: int) -> bool:
+        return number not in self._in_force and number != self._last_held
+
+    def _outdated(
+        self, person: str, number: int, account_roles: frozenset[Role]
+    ) -> frozenset[Role]:
+        """Return the roles that a session no longer gives a person because it is past."""
+        timing = self.timing.get(number, Timing.CLOSED)
+        if number in self.private or timing <= Timing.UPCOMING or number == self.council:
+            return NO_ROLES
+        now = self.council_roles(person, account_roles)
         if not now & MEMBERS and self._has_served(person):
             # The last session's papers need their signers, whoever is on the next list.
             return frozenset(Role) - (SIGNERS if number == self.last_held() else NO_ROLES)
@@ -159,6 +235,10 @@ class Schedule:
 
     def last_held(self) -> int | None:
         """Return the council's latest session that has opened."""
+        return self._last_held
+
+    @cached_property
+    def _last_held(self) -> int | None:
         begun = (number for number in self.latest_first if self.outlines[number].begun)
         return next((number for number in begun if number in self.plenary), None)
 

@@ -54,7 +54,7 @@ def present(request: PageRequest) -> Response:
         pages=row.pages,
         page=parse_id(request.form.get("page", "1")),
         person=request.session.person,
-        capacity=capacity_of(meeting, command_context(request), room),
+        capacity=capacity_of(meeting, command_context(request, session), room),
     )
     request.site.sessions.ask(
         session, CommandContext(HUB_ACTOR, request.now), [(secrets.token_hex(16), command)]

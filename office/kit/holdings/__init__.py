@@ -33,6 +33,7 @@ class Departure(Struct, frozen=True, kw_only=True):
     before: Actor
     after: Actor
     colleagues: Mapping[str, Actor]  # all others who can work; those of the same unit come first
+    leaving: frozenset[str] = frozenset()  # delegates who are colleagues only in another job
     names: Mapping[str, str]
     without_password: frozenset[str]  # the colleagues who cannot open a staff page
 
@@ -63,6 +64,11 @@ class Departure(Struct, frozen=True, kw_only=True):
     def left_units(self) -> set[int]:
         """The units in which the person had a post and keeps none."""
         return {post.unit for post in self.before.posts} - {post.unit for post in self.after.posts}
+
+    @property
+    def staying(self) -> list[str]:
+        """The colleagues who may take a delegate's work, if they are delegates themselves."""
+        return [person for person in self.colleagues if person not in self.leaving]
 
     def keeps(self, roles: Roles) -> bool:
         """Return whether one of these roles or posts remains."""

@@ -13,15 +13,15 @@ from sqlalchemy import Connection, select
 from hub.auth import accounts, identities
 from hub.auth.posts import Post
 from hub.meeting.people import Role
+from hub.meeting.sitting.lapses import DUTIES
 from hub.meeting.sitting.membership import STAFF
 from hub.meeting.sitting.names import sort_key
-from hub.meeting.sitting.schedule import DUTIES
 from hub.meeting.sitting.suspensions import WITHHELD
 from hub.web.requests import PageRequest
 from office.kit.holdings import Departure
-from office.kit.rights.ability import Action, Obstacle, find_unable, get_obstacle
+from office.kit.rights.ability import Action, Obstacle, find_unable, get_obstacle, leaving_delegates
 from office.kit.rights.actors import post_in_force, post_role
-from office.kit.rights.departures import session_roles
+from office.kit.rights.groups import COMMITTEES, GROUPS
 from office.kit.rights.rules import Actor
 from office.kit.rights.tables import post, unit
 
@@ -48,7 +48,7 @@ def departure_of(
     units = {held.unit for held in own_posts}
     # Colleagues of the same unit come first.
     users.sort(key=lambda user: units.isdisjoint(held.unit for held in posts[user.person]))
-    roles_before = accounts.standing_roles(site.auth, person) | session_roles(site, person)
+    roles_before = accounts.standing_roles(site.auth, person) | site.roles_of(person)
     before = Actor(person, roles_before, own_posts)
     kept_roles = before.roles if roles is None else roles
     obstacle = get_obstacle(connection, Action.SERVE, person, day)
@@ -59,6 +59,13 @@ def departure_of(
         kept_roles &= site.roles_today(person) | accounts.standing_roles(site.auth, person) | STAFF
     remaining = Actor(person, kept_roles, tuple(posts[person]))
     unable = find_unable(connection, site, Action.WORK, day)
+    leaving = leaving_delegates(connection, day)
+    others = [
+        Actor(user.person, user.standing | site.roles_of(user.person), tuple(posts[user.person]))
+        for user in users
+        if not user.closed and user.person not in (person, *unable)
+    ]
+    others = [_without_mandate(who) if who.person in leaving else who for who in others]
     departure = Departure(
         request=request,
         day=day,
@@ -68,20 +75,21 @@ def departure_of(
         before=before,
         after=Actor(person) if closing else remaining,
         colleagues={
-            user.person: Actor(
-                user.person,
-                user.standing | session_roles(site, user.person),
-                tuple(posts[user.person]),
-            )
-            for user in users
-            if not user.closed and user.person not in (person, *unable)
+            who.person: who for who in others if who.person not in leaving or who.roles or who.posts
         },
+        leaving=leaving,
         names={user.person: user.name for user in users},
         without_password=identities.without_password(site.auth, request.now),
     )
     if departure.leaves_staff:
         return replace(departure, after=replace(remaining, roles=remaining.roles - DUTIES))
     return departure
+
+
+def _without_mandate(delegate: Actor) -> Actor:
+    """Return a delegate with only the roles and posts that outlast a mandate."""
+    posts = tuple(held for held in delegate.posts if held.role not in COMMITTEES | GROUPS)
+    return Actor(delegate.person, delegate.roles - WITHHELD, posts)
 
 
 def _posts_on(connection: Connection, day: date) -> defaultdict[str, list[Post]]:

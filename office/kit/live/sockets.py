@@ -8,10 +8,11 @@ from starlette.status import WS_1013_TRY_AGAIN_LATER
 from starlette.websockets import WebSocket, WebSocketDisconnect
 
 from hub.web.access import Allowed
+from hub.web.users import anonymous_user, user_of_session
 from office.kit.live.watcher import Listener, StateReader, Watcher
 from office.kit.slice import Page
 
-LIFE_SECONDS = 600  # then the page reconnects and is authorized again
+LIFE_SECONDS = 600  # then the page reconnects
 
 
 def changes_page(
@@ -45,7 +46,9 @@ async def _listen(
         return
     since = socket.query_params.get("since", "")[:20]
     rendered_at = int(since) if since.isdecimal() else 0
-    listener = Listener(socket, person, tables, rendered_at, read_state)
+    listener = Listener(
+        socket, person, tables, rendered_at, read_state, partial(_is_allowed, socket)
+    )
     watcher.add(listener)
     try:
         watcher.start()
@@ -55,3 +58,11 @@ async def _listen(
         watcher.remove(listener)
     with suppress(WebSocketDisconnect, RuntimeError):
         await socket.close()
+
+
+def _is_allowed(socket: WebSocket) -> bool:
+    """Say whether a socket's user is still signed in, and may still open it."""
+    site, session = socket.app.state.site, socket.state.user.session
+    user = user_of_session(site, anonymous_user(site, socket), session.person, session.id)
+    rule = site.pages.rule_for(socket.state.user.path)
+    return bool(user and rule and user.may(rule.allowed, rule.session_in(user.path)))

@@ -5,14 +5,17 @@ The log is shared, so the watcher also sees what other hubs and the worker write
 
 import asyncio
 import logging
+import time
 from collections.abc import Callable, Hashable
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from operator import attrgetter
 from typing import NamedTuple
 
 from sqlalchemy import select
 from sqlalchemy.exc import SQLAlchemyError
 from starlette.concurrency import run_in_threadpool
+from starlette.status import WS_1008_POLICY_VIOLATION
 from starlette.websockets import WebSocket, WebSocketDisconnect
 
 from hub.errors import UserError
@@ -30,6 +33,7 @@ MAX_LISTENERS = 200
 MAX_LISTENERS_PER_USER = 10
 LATE_COMMIT = 30 * SECOND  # a change is timestamped before it waits for the lock
 SEND_SECONDS = 1
+RECHECK_SECONDS = 3.0
 
 
 class Pace(NamedTuple):
@@ -61,6 +65,8 @@ class Listener:
     tables: str | tuple[str, ...]  # table name prefixes
     rendered_at: int | None  # when the page was rendered; None after the first poll
     read_state: StateReader | None = None  # the listener is also notified when its result changes
+    is_allowed: Callable[[], bool] = lambda: True  # asks the databases
+    checked_at: float = field(default_factory=time.monotonic)
 
 
 def read_changes(site: Site, previous_id: int | None) -> RecentChanges:
@@ -141,7 +147,21 @@ class Watcher:
             self._pending.pop(listener, None)
             with suppress(WebSocketDisconnect, RuntimeError, OSError):  # it has disconnected
                 await asyncio.wait_for(listener.socket.send_text(CHANGED), SEND_SECONDS)
+        await self._recheck()
         return recent.pace.seconds
+
+    async def _recheck(self) -> None:
+        """Check the rights of the listener whose turn it is. Without them, its page ends."""
+        listener = min(self._listeners, key=attrgetter("checked_at"), default=None)
+        if listener is None or time.monotonic() - listener.checked_at < RECHECK_SECONDS:
+            return
+        listener.checked_at = time.monotonic()
+        if await run_in_threadpool(listener.is_allowed):
+            return
+        with suppress(WebSocketDisconnect, RuntimeError, OSError):
+            async with asyncio.timeout(SEND_SECONDS):
+                await listener.socket.send_text(CHANGED)  # the page asks again, and is refused
+                await listener.socket.close(WS_1008_POLICY_VIOLATION)
 
     def _changed_states(self, readers: set[StateReader]) -> set[StateReader]:
         """Call the readers, and return those whose result differs from their previous one."""

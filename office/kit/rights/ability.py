@@ -9,7 +9,7 @@ obstacle is the reason why somebody cannot act, such as a closed account.
 """
 
 from collections.abc import Iterable, Mapping
-from datetime import date
+from datetime import date, timedelta
 from enum import Enum, StrEnum, auto
 
 from sqlalchemy import ColumnElement, Connection, Select, case, exists, literal, select, union
@@ -21,12 +21,13 @@ from hub.meeting.people import Role
 from hub.web.requests import PageRequest
 from hub.web.users import Site
 from office.kit.council.cached_sql import cached_sql
-from office.kit.rights.actors import Day, covers, post_in_force, post_is_held, suspended_on
+from office.kit.rights.actors import Day, covers, lasts, post_in_force, post_is_held, suspended_on
 from office.kit.rights.closed_accounts import account_is_open
 from office.kit.rights.tables import absences, closed_account, mandates, post, suspension, unit
 
 # With only these roles, somebody has no work in the office apart from their mandate.
 NO_DUTY = frozenset({Role.DELEGATE, Role.INVITEE})
+LEAVING_SOON = timedelta(days=45)  # from an election to the new council's first session
 
 
 class Action(Enum):
@@ -123,6 +124,18 @@ def find_unable(connection: Connection, site: Site, action: Action, day: date) -
         return set(obstacles)
     excusable = [person for person in obstacles if obstacles[person] is not Obstacle.CLOSED]
     return obstacles.keys() - _with_duties(site, excusable)
+
+
+def leaving_delegates(connection: Connection, day: date) -> frozenset[str]:
+    """Return those whose mandate lasts on a day but ends soon, and who get no new one.
+
+    Work that is handed to them would come back. While a new term has no list, nobody is known
+    to leave.
+    """
+    later = day + LEAVING_SOON
+    staying = select(mandates.c.person).where(lasts(mandates, later)).correlate(None)
+    query = select(mandates.c.person).where(covers(mandates, day), exists(staying))
+    return frozenset(connection.scalars(query.where(mandates.c.person.not_in(staying))))
 
 
 def only_able(

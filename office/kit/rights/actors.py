@@ -29,7 +29,7 @@ from hub.web.requests import PageRequest
 from office.kit.council.cached_sql import cached_sql
 from office.kit.rights.closed_accounts import account_is_open
 from office.kit.rights.rules import Actor
-from office.kit.rights.tables import BODY_KINDS, RIGHTS_OF, deputy, post, suspension, unit
+from office.kit.rights.tables import BODY_KINDS, RIGHTS_OF, deputy, mandates, post, suspension, unit
 
 log = logging.getLogger(__name__)
 
@@ -100,8 +100,21 @@ def posts_of(office: Engine, person: str, now: int) -> tuple[Post, ...]:
 
 @cached_sql
 def post_is_held(day: Day) -> ColumnElement[bool]:
-    """Return the condition, on `post` joined with `unit`, that both exist on a day."""
-    return covers(post, day) & covers(unit, day)
+    """Return the condition, on `post` joined with `unit`, that both exist on a day.
+
+    In one of the council's bodies, its holder must also be a delegate.
+    """
+    return covers(post, day) & covers(unit, day) & has_needed_mandate(post.c.person, day)
+
+
+def has_needed_mandate(person: ColumnElement[str], day: Day) -> ColumnElement[bool]:
+    """Return the condition, on `post`, that a person has the mandate that its unit may need.
+
+    Until the roster's first day, nobody knows who is a delegate.
+    """
+    serving = select(mandates.c.person).where(covers(mandates, day)).correlate_except(mandates)
+    begun = select(mandates.c.id).where(mandates.c.first_day <= day).correlate_except(mandates)
+    return post.c.unit.not_in(_bodies()) | person.in_(serving) | ~exists(begun)
 
 
 @cached_sql
@@ -121,9 +134,13 @@ def _may_act(person: ColumnElement[str], day: Day) -> ColumnElement[bool]:
 
     A suspended delegate loses only their posts in the council's own bodies.
     """
+    return person.not_in(suspended_on(day)) | post.c.unit.not_in(_bodies())
+
+
+def _bodies() -> Select[int]:
+    """Select the ids of the council's own bodies."""
     body = unit.alias()
-    bodies = select(body.c.id).where(body.c.kind.in_(BODY_KINDS))
-    return person.not_in(suspended_on(day)) | post.c.unit.not_in(bodies)
+    return select(body.c.id).where(body.c.kind.in_(BODY_KINDS))
 
 
 @cached_sql
@@ -146,7 +163,12 @@ def deputy_in_force(day: date) -> ColumnElement[bool]:
     )
     is_colleague = exists().where(*belongs).correlate_except(own_post)
     is_able = _may_act(deputy.c.person, day) & account_is_open(deputy.c.person)
-    return covers(deputy, day) & is_colleague & is_able
+    return covers(deputy, day) & is_colleague & is_able & has_needed_mandate(deputy.c.person, day)
+
+
+def lasts(table: FromClause, day: date) -> ColumnElement[bool]:
+    """Return the condition that a row's `last_day` is not before a day. It may begin later."""
+    return table.c.last_day.is_(None) | (table.c.last_day >= day)
 
 
 def covers(table: FromClause, day: Day) -> ColumnElement[bool]:

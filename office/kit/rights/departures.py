@@ -11,7 +11,6 @@ from sqlalchemy import ColumnElement, Connection, Select, exists, literal, selec
 from hub.auth import accounts
 from hub.clock import localtime
 from hub.meeting.people import Role
-from hub.meeting.sitting.schedule import DUTIES
 from hub.web.users import Site
 from office.kit.changes import Change
 from office.kit.notices import NOTICES_PATH
@@ -70,16 +69,10 @@ def office_staff(connection: Connection, site: Site | None, now: int) -> list[st
     return sorted({*people, *(clerks(site) if site else ())})
 
 
-def session_roles(site: Site, person: str) -> frozenset[Role]:
-    """Return the roles that somebody has in sessions, without the `DUTIES` that they lack today."""
-    roles = site.roles_of(person)
-    return roles - (DUTIES - site.roles_today(person)) if roles & DUTIES else roles
-
-
 def clerks(site: Site) -> list[str]:
     """Return the clerks with an open account, or else the administrators."""
     roles = {
-        account.person: account.standing | session_roles(site, account.person)
+        account.person: account.standing | site.roles_of(account.person)
         for account in accounts.list_accounts(site.auth)
         if not account.closed
     }
@@ -101,7 +94,7 @@ def owner_or_clerks(tx: Change, owner: str) -> list[str]:
     )
     is_inside = tx.connection.scalar(inside.where(post.c.person == owner).limit(1)) is not None
     is_open = tx.connection.scalar(select(account_is_open(literal(owner))))
-    roles = session_roles(site, owner) | accounts.standing_roles(site.auth, owner)
+    roles = site.roles_of(owner) | accounts.standing_roles(site.auth, owner)
     if is_open and (is_inside or roles):
         return [owner]
     return [person for person in clerks(site) if person != tx.by.actor]

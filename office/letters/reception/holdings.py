@@ -35,7 +35,8 @@ def _find(connection: Connection, departure: Departure) -> Iterator[Held]:
     unable = find_unable(connection, departure.request.site, Action.SERVE, departure.day)
     leaders_first = sorted(roster, key=lambda delegate: not delegate.leads)
     serving = [delegate.id for delegate in leaders_first if delegate.id not in unable]
-    able = [person for person in serving if person in departure.colleagues]
+    staying = set(departure.staying)
+    able = [person for person in serving if person in staying]
     for reception in coming:
         yield Held(
             id=str(reception.id),

@@ -25,9 +25,10 @@ from office.session.access import (
     accessible_sessions,
     command_context,
     command_id,
+    get_session_by_number,
     run_commands,
 )
-from office.session.clerks import office_clerks, with_clerks
+from office.session.clerks import office_clerks, with_clerks, without_ended_staff
 from office.session.importing.differences import changes_nothing
 from office.session.importing.placement import NO_ROSTER, RosterDays
 from office.session.settings.following import apply_rules
@@ -88,7 +89,14 @@ def mark_plan(request: PageRequest, plan: Plan) -> Plan:
 def council_session(request: PageRequest) -> Meeting | None:
     """Return the council's current session, whose staff a new one keeps, or None."""
     number = request.site.sessions.schedule().council
-    return None if number is None else request.site.sessions.meeting(number)
+    if number is None:
+        return None
+    return without_ended_staff(request, number, request.site.sessions.meeting(number))
+
+
+def lender_session(request: PageRequest, number: int) -> Meeting:
+    """Return a session whose people a new list takes. The user must be able to open it."""
+    return without_ended_staff(request, number, get_session_by_number(request, number).meeting)
 
 
 def roster_days(request: PageRequest) -> RosterDays:

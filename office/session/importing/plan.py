@@ -32,7 +32,13 @@ from office.session.access import SessionContext, get_session_by_number
 from office.session.convener import parse_convener
 from office.session.importing.defaults import complete_plan, with_profile
 from office.session.importing.labels import KIND
-from office.session.importing.operations import council_session, mark_plan, open_to, roster_days
+from office.session.importing.operations import (
+    council_session,
+    lender_session,
+    mark_plan,
+    open_to,
+    roster_days,
+)
 from office.session.importing.placement import RosterDays
 from office.session.importing.rules import refuse_more_rights
 from office.session.importing.state import MOST_FILES, ImportState, read, with_doubts
@@ -132,7 +138,7 @@ def prepare_import(request: PageRequest, work: ImportState) -> PreparedImport:
     """Return what storing the work, as it was read last, would do."""
     placed = work.placed
     target = get_session_by_number(request, placed.target) if placed.target else None
-    lender = get_session_by_number(request, placed.lender).meeting if placed.lender else None
+    lender = lender_session(request, placed.lender) if placed.lender else None
     before = target.meeting if target else council_session(request)
     served = sorted(request.site.sessions.meetings().items())
     latest = [meeting for _, meeting in served if not (meeting.deleted or meeting.host)][-1:]

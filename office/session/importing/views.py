@@ -32,7 +32,7 @@ from office.kit.preview.view import return_query
 from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.roster.queries import roster_on
-from office.session.access import command_id, get_session_by_number
+from office.session.access import command_id
 from office.session.convener import parse_convener, set_convener
 from office.session.importing import by_hand, sample
 from office.session.importing.appraisers import save_appraisers
@@ -41,6 +41,7 @@ from office.session.importing.labels import KIND, labels_in
 from office.session.importing.operations import (
     after_storing,
     council_session,
+    lender_session,
     mark_plan,
     open_to,
     roster_days,
@@ -173,7 +174,7 @@ def write_down(request: PageRequest) -> Response:
     """Create a session from the form that is filled in by hand, without a file."""
     chosen = request.form.get("people", "roster" if roster_days(request).spans else "")
     try:
-        before = get_session_by_number(request, int(chosen)).meeting if chosen.isdecimal() else None
+        before = lender_session(request, int(chosen)) if chosen.isdecimal() else None
         plan = by_hand.parse_plan_form(request.form, before, LANGUAGES[0])
         plan = carry_over(plan, council_session(request)) if before is None else plan
         if chosen == "roster":

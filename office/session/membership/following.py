@@ -23,8 +23,9 @@ from hub.meeting.kinds import Convener
 from hub.meeting.people import Person
 from hub.meeting.questioning.office_holders import UnlistOfficeHolder
 from hub.meeting.sitting.bodies import names_a_body
+from hub.meeting.sitting.lapses import JOBS
 from hub.meeting.sitting.membership import without_mandate
-from hub.meeting.sitting.schedule import JOBS, Schedule, Timing
+from hub.meeting.sitting.schedule import Schedule, Timing
 from hub.meeting.sitting.session import Plan, ReplanMeeting
 from hub.meeting.sitting.suspensions import reinstate
 from hub.meeting.state.meeting import Meeting

@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from hub.meeting.base import HALL
 from hub.meeting.people import Group, Person, Role, Sex
-from hub.meeting.sitting.schedule import JOBS
+from hub.meeting.sitting.lapses import JOBS
 from hub.meeting.sitting.session import Plan
 from hub.meeting.sitting.suspensions import reinstate, suspend
 from hub.meeting.state.meeting import Meeting, Session, Sitting

@@ -177,6 +177,7 @@ def render_people(
     asked, kind = request.query.get("q", "").strip()[:60], request.query.get("kind", "")
     kind = kind if kind in rules.KINDS else "everybody"
     known = {account.person: account for account in accounts.list_accounts(request.site.auth)}
+    schedule = request.site.sessions.schedule()
     only = request.query.get("person", "")
     listed = [
         candidate
@@ -198,6 +199,11 @@ def render_people(
         page="people",
         refusal=error,
         people=listed,
+        ended={
+            person.id: schedule.ended(person.id, context.number, known[person.id].standing)
+            for person in listed
+            if person.id in known and context.meeting.session.stage is not Stage.CLOSED
+        },
         issuable=issuable,
         ticked={person for person in issuable if only or not has_card_and_pin(known, person)},
         what=request.form.get("what", "both"),

@@ -16,6 +16,7 @@ from hub.web.requests import PageRequest
 from office.kit.hooks import ChecklistItem, Phase
 from office.kit.registry import active_slices
 from office.session.access import SessionContext
+from office.session.clerks import without_ended_staff
 from office.session.start.rules import (
     Step,
     checklist,
@@ -73,9 +74,10 @@ def steps_of(request: PageRequest, context: SessionContext) -> tuple[Step, ...]:
     opened_on = desks.opened_on(auth, chair, context.number, request.now)
     last = desk_step(context.meeting, context.path, known, len(desks.list_desks(auth)), opened_on)
     clerk = request.session.person if Role.CLERK in context.roles else None
+    staffed = without_ended_staff(request, context.number, context.meeting)
     steps = (
         *checklist(context.meeting, context.path, known, displays),
-        *staff_steps(context.meeting, context.path, clerk),
+        *staff_steps(staffed, context.path, clerk),
         last,
     )
     return tuple(sorted(steps, key=_phase))

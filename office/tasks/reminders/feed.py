@@ -8,7 +8,6 @@ from starlette.responses import Response
 
 from hub.catalogue import LANGUAGES, text
 from hub.web.requests import PageRequest
-from hub.web.users import roles_held
 from office.kit.database.records import fetch_all
 from office.kit.download import download
 from office.kit.ical import Appointment, build_calendar
@@ -54,8 +53,9 @@ def subscribed(request: PageRequest) -> Response:
     """Send the calendar at a secret address, with its owner's present rights."""
     account = FEEDS.owner(request)
     person = account.person
+    roles = request.site.roles_today(person) | account.standing
     with request.site.office.connect() as connection:
-        who = actor(connection, person, request.now, roles_held(request.site, person))
+        who = actor(connection, person, request.now, roles)
     return _calendar(request, who, account.language or LANGUAGES[0])
 
 

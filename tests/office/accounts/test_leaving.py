@@ -374,12 +374,11 @@ def test_a_clerk_is_not_led_back_to_a_persons_page_that_only_administrators_have
     assert f'href="{path}"' not in backoffice.clerk.open(f"{path}/holdings").raise_for_status().text
 
 
-def test_a_clerk_whom_only_a_session_still_lists_is_not_told_of_their_old_work(office):
+def test_a_clerk_whose_role_has_ended_is_not_told_of_their_old_work(office):
     def told(today: set[Role]) -> list[str]:
         site = replace(
             office.house.site,
-            roles_of=lambda person: frozenset({Role.CLERK} if person == LAN else ()),
-            roles_by_roster=lambda _: frozenset(today),
+            roles_of=lambda person: frozenset(today if person == LAN else ()),
         )
         with office.change(ADMIN) as tx:
             tx.request = SimpleNamespace(site=site)

@@ -82,7 +82,7 @@ def test_the_roster_gives_and_ends_a_delegates_pages(office, engine):
     assert former.open("/my/messages").status_code == 403
     assert f"đã kết thúc ngày {today() - timedelta(days=1):%d/%m/%Y}" in former.text()
     assert "/my/messages" not in former.open("/my").text
-    assert former.open("/tablet").status_code == 200
+    assert former.open("/tablet").status_code == 403
     assert vice_chair.open("/office/petitions").status_code == 403
     assert office.visitor("A4", Door.SEAT).open("/my/messages").status_code == 200
 
@@ -146,7 +146,7 @@ def test_a_leaver_is_off_a_supervisions_team_and_its_visits(office, engine):
     clerk.follow(travelling.plan(clerk, ["A4", "A5"]))
     assert leaver.open(travelling.OWN).status_code == 200
     end(engine, "A5", today())
-    assert leaver.open(travelling.OWN).status_code == 404
+    assert leaver.open(travelling.OWN).status_code == 403
     for path in ("/office/supervision/1", "/office/roster/handover"):
         assert "Thôi làm đại biểu: A5" in clerk.open(path).text
     with engine.connect() as connection:
@@ -154,14 +154,14 @@ def test_a_leaver_is_off_a_supervisions_team_and_its_visits(office, engine):
 
 
 @pytest.mark.slow
-def test_a_sessions_clerk_loses_the_office_with_her_last_post_but_not_the_desk(office, engine):
+def test_a_sessions_clerk_loses_the_office_and_the_desk_with_her_last_post(office, engine):
     clerk, pages = office.visitor("C1"), ("/office/letters", "/office/sessions/1/people")
     with change(engine, BY, 1) as tx:
         unit = tx.connection.scalar(select(post.c.unit))
         own = {"unit": unit, "person": "C1", "rank": "member", "title": "CV"}
         held = tx.insert(post, **own, first_day=FIRST_DAY, last_day=today())
     assert [clerk.open(path).status_code for path in pages] == [200, 200]
-    with change(engine, BY, 2) as tx:
+    with change(engine, BY, office.hub.clock.now()) as tx:
         tx.update(post, held, last_day=today() - timedelta(days=1))
     assert [clerk.open(path).status_code for path in pages] == [403, 403]
-    assert clerk.open("/desk").status_code == 200
+    assert clerk.open("/desk").status_code == 403

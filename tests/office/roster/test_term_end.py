@@ -12,10 +12,10 @@ from hub.meeting.people import Role
 from office.kit.council import store as profile
 from office.kit.notices.tables import notice
 from office.kit.rights.bodies import Body
-from office.kit.rights.tables import unit
+from office.kit.rights.tables import post, unit
 from office.ledger.tables import promises
 from office.roster.in_office import mandate_ended
-from office.roster.operations import begin_term, save_list
+from office.roster.operations import begin_term, get_or_create_unit, save_list
 from office.roster.paths import HANDOVER
 from office.roster.queries import list_terms
 from office.roster.rules import Delegate, Position, with_role
@@ -23,7 +23,7 @@ from office.tasks.tables import tasks
 from office.written_questions.operations import submit as submit_question
 from office.written_questions.rules import Question
 from office.written_questions.tables import questions
-from tests.hub.auth.hall import CLERK, HA, THE_HUB
+from tests.hub.auth.hall import ADMIN, CLERK, HA, THE_HUB
 from tests.office.accounts.test_leaving import choices
 from tests.office.paperwork.issuing import issue_paper
 from tests.office.roster.lists import FIRST, ROSTER, SECOND, import_list, panel, preview, submit
@@ -247,3 +247,19 @@ def test_no_work_is_found_only_while_a_leaver_holds_none(backoffice):
     with council.change() as tx:
         profile.save(tx, modules_off="tasks supervision")
     assert not has_none()
+
+
+def test_nobody_who_leaves_with_the_term_is_offered_as_a_receiver(backoffice):
+    council = Council(backoffice, AHEAD)
+    backoffice.roles["D1"] = frozenset({Role.DELEGATE, Role.PRESIDING})
+    with council.change() as tx:  # a job beside the mandate, which brings no delegate's work
+        own = {"unit": get_or_create_unit(tx, "department", "Sở Tư pháp", PAST), "person": "D1"}
+        tx.insert(post, **own, rank="head", title="Giám đốc", first_day=PAST)
+    admin = backoffice.signed_in(ADMIN, Door.DESK)
+    for page in (
+        council.clerk.open(HANDOVER).text,
+        admin.open(f"/office/people/{HA}/holdings").text,
+    ):
+        assert 'value="to:D3"' in page
+        assert 'value="to:D1"' not in page
+    assert council.press({QUESTION: "to:D1"}) == 409

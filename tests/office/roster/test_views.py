@@ -6,13 +6,16 @@ import pytest
 
 from hub.auth import accounts
 from hub.auth.posts import PostRole
+from hub.auth.service import Door
+from office.kit.changes import change
 from office.kit.rights.actors import posts_of
-from office.kit.rights.tables import unit
-from office.roster.queries import bodies_on, members_on
+from office.kit.rights.tables import BODY_KINDS, post, unit
+from office.roster.operations import end_mandate
+from office.roster.queries import bodies_on, list_mandates, members_on
 from office.roster.tables import mandates
 from office.tasks.giving.bodies import Bodies
 from office.units.forms import UnitForm
-from tests.hub.auth.hall import CLERK, THE_HUB
+from tests.hub.auth.hall import ADMIN, CLERK, THE_HUB
 from tests.office.forms import filled
 from tests.office.roster.lists import (
     FIRST,
@@ -211,3 +214,21 @@ def test_the_preview_asks_about_a_mistyped_committee(backoffice):
     assert "“Ban Pháp chếê” là Ban nào?" in clerk.page
     clerk.follow(clerk.fill_in(path))
     assert members(backoffice, "committee", "2026-11-30") == [("DB001", "Trưởng ban")]
+
+
+def test_a_post_in_the_councils_bodies_needs_a_mandate(backoffice, clerk):
+    admin, today = backoffice.signed_in(ADMIN, Door.DESK), date(2026, 11, 30)
+    values = {"title": "Tổ trưởng", "rank": "head"}
+    for kind in BODY_KINDS:
+        with change(backoffice.office, THE_HUB, backoffice.now) as tx:
+            body = bodies_on(tx.connection, today, kind)[0].id
+            tx.insert(post, unit=body, person=CLERK, first_day=today, **values)
+        form = f"/office/units/{body}/posts/new"
+        assert not submit(admin, form, person=CLERK, **values)
+        assert CLERK not in [member[0] for member in members(backoffice, kind, str(today))]
+    assert posts_of(backoffice.office, CLERK, backoffice.now) == ()
+    assert submit(admin, form, person="DB005", **values)
+    with change(backoffice.office, THE_HUB, backoffice.now) as tx:
+        end_mandate(tx, list_mandates(tx.connection)[3], date(2027, 1, 1))
+    assert not submit(admin, form, person="DB004", first_day="01/02/2027", **values)
+    assert "Chỉ đại biểu mới giữ chức vụ" in admin.page

@@ -9,12 +9,13 @@ from sqlalchemy import NullPool, create_engine
 from starlette.testclient import TestClient
 from starlette.websockets import WebSocketDisconnect
 
+from hub.auth import accounts
 from hub.meeting.base import SECOND
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import VoteStage
 from office.kit.live import sockets, watcher
 from office.kit.live.watcher import NORMAL_PACE, VOTING_PACE, Listener, Watcher, read_changes
-from tests.hub.auth.hall import HA
+from tests.hub.auth.hall import CLERK, HA, THE_HUB
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.tasks.conftest import shop
 
@@ -100,3 +101,17 @@ def test_an_open_vote_slows_the_watcher_and_a_lost_database_does_not_end_it(shop
         return any(it.get_name() == "office changes" for it in asyncio.all_tasks())
 
     assert asyncio.run(survives())
+
+
+@on_sqlite
+def test_an_open_page_ends_with_its_users_duty(shop, monkeypatch):
+    house = shop.house
+    monkeypatch.setattr(watcher, "RECHECK_SECONDS", 0)
+    with TestClient(house.app) as client, socket_of(client, house, house.clerk) as socket:
+        assert socket.receive_text() == "changed"
+        shop.give()
+        assert socket.receive_text() == "changed"
+        house.roles.pop(CLERK, None)
+        accounts.set_standing(house.doors, CLERK, frozenset(), THE_HUB, house.now)
+        assert socket.receive_text() == "changed"
+        assert socket.receive()["code"] == 1008
