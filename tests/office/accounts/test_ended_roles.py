@@ -139,4 +139,4 @@ def test_a_closed_account_gets_no_way_to_sign_in(backoffice):
     for act in acts:
         admin.page = offering
         admin.fill_in(act)
-        assert "Tài khoản này đã đóng" in admin.page, act
+        assert "Tài khoản này đã khóa" in admin.page, act
