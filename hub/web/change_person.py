@@ -108,8 +108,10 @@ def _chosen_command(request: PageRequest, person: str) -> Command | None:
 
 def _send(request: PageRequest, sender: Session, command: Command) -> UserError | None:
     """Return a refusal instead of raising it, because the sign-in stands all the same."""
+    lapsed = request.site.sessions.schedule().lapsed(sender.person, _number(request))
+    permitted = rights.permitted_roles(sender)
     context = CommandContext(
-        sender.person, request.now, rights.permitted_roles(sender), address=request.user.address
+        sender.person, request.now, permitted, address=request.user.address, lapsed=lapsed
     )
     try:
         request.site.sessions.ask(_number(request), context, [(secrets.token_hex(16), command)])
@@ -124,10 +126,11 @@ def _ways(request: PageRequest, person: str) -> list[Way]:
     chair, listed = _chair_of(meeting), meeting.people.get(person)
     if listed is None or person == chair:
         return []
-    eligible = Role.PRESIDIUM in listed.roles or person in entitled_to_chair(meeting)
+    leads = Role.PRESIDIUM not in request.site.sessions.schedule().ended(person, _number(request))
+    eligible = (leads and Role.PRESIDIUM in listed.roles) or person in entitled_to_chair(meeting)
     possible = {
         Way.HAND_OVER: eligible and chair == request.session.person,
-        Way.TAKE_OVER: Role.PRESIDIUM in meeting.roles_of(person),
+        Way.TAKE_OVER: leads and Role.PRESIDIUM in meeting.roles_of(person),
     }
     return [way for way, is_possible in possible.items() if is_possible]
 

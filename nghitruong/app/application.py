@@ -222,7 +222,7 @@ class Application:
             self.enrolling.run,
             self.opened.run,
             self.switching.run,
-            self.rights.follow_roster,
+            partial(self._with_office, self.rights.follow_roster),
             self.rights.run,
             self._tidy,
             self.watch.run,

@@ -25,6 +25,7 @@ from office.kit.lists import ListPage
 from office.kit.registry import pages
 from tests.compiled import sharing_statements
 from tests.hub.served import at
+from tests.releases.duties import tick_duties
 from tests.releases.test_opening import NOW, opened, unpack
 
 pytestmark = [pytest.mark.no_cover, pytest.mark.timeout(60)]
@@ -137,6 +138,7 @@ def another(column):
 class Reader:
     def __init__(self, house):
         self.house = house
+        tick_duties(house.engine)
         self.statements = []
         self.tables = set()
         app = ASGIApplication(house, stop=lambda: None)

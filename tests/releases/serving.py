@@ -20,6 +20,7 @@ from office.kit.registry import job_kinds
 from office.outgoing.tables import outgoing
 from tests.hub.served import at
 from tests.office.secretariat import Visitor
+from tests.releases.duties import tick_duties
 
 CLERK = "VP01"
 
@@ -93,6 +94,7 @@ def served(data, now=None):
         app = stack.enter_context(closing(QuietApplication(settings)))
         if now:
             app.clock.set_to(now)
+        tick_duties(app.engine)
         app.load()
         app.site.office.connect().close()
         office = Office(app, stack)

@@ -29,6 +29,7 @@ from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.served import a_hub, at
 from tests.office.publishing.council import portal_on
+from tests.releases.duties import tick_duties
 
 FOLDERS = {
     "b858770": ("demo", "secret"),
@@ -193,6 +194,8 @@ def test_pages_show_what_was_stored(release, office_pages, portal_pages, tmp_pat
     now = WRITTEN.get(release, NOW)
     with opened(unpack(release, "demo", tmp_path), now) as house:
         settings = house.settings
+        assert house.site.sessions.schedule().doubtful_roles()["VP01"] == {"clerk"}
+        tick_duties(house.engine)
         with write(house.engine) as connection:
             clerk = sessions.create_session(
                 connection, settings, "VP01", Door.DESK, at("pc", Door.DESK), now

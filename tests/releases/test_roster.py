@@ -18,6 +18,7 @@ from office.roster.queries import bodies_on, roster_on
 from office.session.membership.plans import plan_of_meeting, with_roster
 from tests.hub.served import at
 from tests.office.forms import filled
+from tests.releases.duties import tick_duties
 from tests.releases.test_opening import NOW, opened, unpack
 
 PATH = "/office/roster/proposal"
@@ -34,6 +35,7 @@ def test_the_confirmed_roster_gives_the_sessions_own_list(release, tmp_path, bun
     data = unpack(release, "demo", tmp_path)
     today = localtime(NOW).date()
     with opened(data) as house:
+        tick_duties(house.engine)
         with write(house.engine) as connection:
             clerk = sessions.create_session(
                 connection, house.settings, "VP01", Door.DESK, at("pc", Door.DESK), NOW

@@ -65,6 +65,7 @@ class Schedule:
             if times[number][1].endswith(AFTER_ITS_DATES) and _sits(self.outlines[number])
         }
         self._now = now
+        self._lapsed: dict[tuple[str, int, frozenset[Role]], frozenset[Role]] = {}
         in_force = self.plenary & {*ahead, self.council}
         self._in_force = [number for number in self.order if number in in_force]
 
@@ -122,8 +123,11 @@ class Schedule:
         self, person: str, number: int, account_roles: frozenset[Role] = NO_ROLES
     ) -> frozenset[Role]:
         """Return the roles that a meeting's list no longer gives a person, for any reason."""
-        outdated = self._outdated(person, number, account_roles) - account_roles
-        return outdated | self.ended(person, number, account_roles)
+        key = person, number, account_roles
+        if key not in self._lapsed:  # each of a clerk's pages asks about hundreds of meetings
+            outdated = self._outdated(*key) - account_roles
+            self._lapsed[key] = outdated | self.ended(*key)
+        return self._lapsed[key]
 
     def ended(
         self, person: str, number: int, account_roles: frozenset[Role] = NO_ROLES

@@ -8,11 +8,13 @@ from datetime import date
 from pathlib import Path
 
 from msgspec import json
+from sqlalchemy import Connection
 
 from db import journal
 from db.box import counted_ballot
 from db.engine import live_engine, write
 from db.migrate import upgrade
+from hub.auth.given_roles import note_given
 from hub.batch import EMPTY_CHECKPOINT, Batch
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.base import HALL, HUB_ACTOR, SECOND
@@ -23,8 +25,9 @@ from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.session import PlanSession
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
-from hub.meeting.state.meeting import Item
+from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.votes.vote_results import DeclareResult
+from hub.role_changes import role_changes
 from media.clips.workspace import Workspace
 from office.record.transcripts.tables import passages, transcripts
 from tests.hub.meeting.sentences import CHAIR, START, plan
@@ -91,13 +94,20 @@ class Held(Recorded):
         self.over(vote)
 
 
+def append_record(connection: Connection, record) -> None:
+    """Write the first session's journal, with the staff roles that it gives."""
+    journal.append(connection, 1, record.rows)
+    for change in role_changes(Meeting(), record.meeting):
+        note_given(connection, 1, change, 0)
+
+
 def stored(data: Path, record: Held) -> Path:
     """Write the session with a document for each item, and each speech's sound and text."""
     data.mkdir(exist_ok=True)
     engine = live_engine(data)
     upgrade(engine)
     with write(engine) as connection:
-        journal.append(connection, 1, record.rows)
+        append_record(connection, record)
         for vote, box in record.boxes.items():
             own = {"meeting": 1, "vote": vote}
             rows = [{**own, "random": key, "choice": choice} for key, choice in box.counted]

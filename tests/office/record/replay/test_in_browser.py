@@ -3,7 +3,6 @@
 import pytest
 from playwright.sync_api import BrowserContext, Locator, Page, expect
 
-from db import journal
 from db.engine import write
 from hub.app.operations import enrol
 from hub.meeting.agenda.agenda import FinishItem, StartItem
@@ -14,6 +13,7 @@ from hub.meeting.state.presentation_state import Capacity
 from tests.hub.meeting.sentences import CHAIR, SECRETARY
 from tests.hub.record.records import AGAINST, PRESENT, Recorded
 from tests.office.documents.papers import papers_in
+from tests.office.record.archive.sessions import append_record
 from tests.office.record.replay.test_views import REPLAY
 from tests.office.secretariat import Secretariat
 from tests.office.test_in_browser import context, look_at, signed_in
@@ -53,7 +53,7 @@ def a_morning(office: Secretariat) -> dict[str, int]:
     record.now += 10 * MINUTE
     record.ask(CHAIR, FinishItem(item="3"))
     with write(office.hub.engine) as connection:
-        journal.append(connection, 1, record.rows)
+        append_record(connection, record)
     enrol(office.hub.doors, record.meeting, office.hub.clock.now())
     office.hub.start()
     return events
