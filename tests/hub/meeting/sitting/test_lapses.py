@@ -42,6 +42,8 @@ def test_a_role_that_rests_on_a_duty_holds_only_with_it() -> None:
     assert roles(CLERK, *outlines) == [set()] * 5
     schedule = Schedule(dict(enumerate(outlines, 1)), NOW)
     assert [schedule.listed_roles(CLERK, number, CLERKS) for number in range(1, 5)] == [CLERKS] * 4
+    assert schedule.lapsed(CLERK, 2, CLERKS) == set()
+    assert schedule.lapsed(CLERK, 2) == CLERKS
     assert schedule.doubtful_roles() == {}
     assert schedule.ended(CLERK, 9) == set()
     assert roles(CLERK, COMING) == [CLERKS, CLERKS]
