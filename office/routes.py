@@ -10,6 +10,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import BaseRoute, Mount, Route, WebSocketRoute
 
+from hub.auth.restores import REVIEW_PATH
 from hub.catalogue import meeting_wording
 from hub.errors import UserError
 from hub.web.access import ANYBODY, AccessTable, precedence
@@ -30,9 +31,17 @@ from office.kit.refusal_page import explain_lost_page, nearest_page
 from office.kit.registry import pages, slices
 from office.kit.rendering import STATIC, render
 from office.kit.shortcuts import or_404
-from office.kit.slice import Handler, Page
+from office.kit.slice import SESSION, Handler, Page
 from office.meetings.pin_pages import opens_by_pin
 from office.profile.rules import NEEDS
+
+# The routes that begin like this work while the accounts of a restored record are unconfirmed: the
+# page that confirms them, what sets the hall up, and what the desk opens during a sitting.
+NEVER_WAITING = (
+    REVIEW_PATH,
+    *("/office/devices", "/office/desks", "/office/displays", "/office/counts"),
+    *(f"{SESSION}/paper", f"{SESSION}/counts", f"{SESSION}/voter-questions/chair"),
+)
 
 
 @cache
@@ -47,6 +56,7 @@ def page_table(*public: str) -> AccessTable:
         for_meeting,
         opens_by_pin,
         serve_page,
+        NEVER_WAITING,
     )
 
 

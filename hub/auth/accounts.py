@@ -72,13 +72,13 @@ def enrol(
 ) -> int:
     """Create missing accounts and update the others' names. Return the number created."""
     with write(auth.engine) as connection:
-        return sum(_enrol(connection, person, acting_user, now) for person in people)
+        return sum(enrol_in(connection, person, acting_user, now) for person in people)
 
 
 def add(auth: AuthService, new: NewAccount, acting_user: ActingUser, now: int) -> None:
     """Create an account. Raise UserError if the person already has one."""
     with write(auth.engine) as connection:
-        if not _enrol(connection, new, acting_user, now):
+        if not enrol_in(connection, new, acting_user, now):
             raise UserError("doors.login_taken", login=new.login or new.person)
 
 
@@ -280,7 +280,8 @@ def row_by_identifier(connection: Connection, identifier: str) -> RowMapping | N
     return connection.execute(query).mappings().first()
 
 
-def _enrol(connection: Connection, new: NewAccount, acting_user: ActingUser, now: int) -> bool:
+def enrol_in(connection: Connection, new: NewAccount, acting_user: ActingUser, now: int) -> bool:
+    """Like `enrol` for one account, in the caller's transaction. Return whether it is new."""
     if rename(connection, new.person, new.name, acting_user, now):
         return False
     login = (new.login or new.person).casefold()

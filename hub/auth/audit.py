@@ -67,6 +67,10 @@ class AuditAction(StrEnum):
     RESTORE_TRIAL_FAILED = "restore_trial_failed"
     KEY_ADDED = "key_added"
     RECORD_RESTORED = "record_restored"
+    SIGN_INS_ENDED = "sign_ins_ended"
+    REPEATED = "repeated"
+    NOT_REPEATED = "not_repeated"
+    ACCOUNTS_CONFIRMED = "accounts_confirmed"
     EVENTS_LOST = "events_lost"
     SESSION_LOST = "session_lost"
 

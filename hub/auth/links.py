@@ -126,6 +126,9 @@ def first_administrator(auth: AuthService, name: str, now: int) -> str | None:
     if any(secret is None or auth.key.can_unseal(secret) for secret in totp_secrets):
         _end_printed(auth, acting_user, now)
         return None
+    others = administrators(auth).values()
+    if existing_name is not None and others and FIRST_ADMINISTRATOR not in others:
+        return None  # that account is closed or has other duties now, so its link would not help
     if existing_name is None and not totp_secrets:
         with suppress(OSError):  # Health offers it later
             recovery.encrypt_once_printed(auth.settings.keys_dir)

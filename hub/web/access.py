@@ -185,7 +185,9 @@ class AccessTable:
         for_meeting: Callable[[str, Host], bool] = lambda _route, _host: True,
         opens_by_pin: Callable[[str], bool] = lambda _route: False,
         serve: Callable[..., Response] | None = None,
+        never_waiting: tuple[str, ...] = (),
     ) -> None:
+        self._never_waiting = never_waiting
         self.serve = serve  # answers a page's request with the page at another URL
         self.opens_by_pin = opens_by_pin  # whether a staff route opens to a meeting's leader
         self.for_meeting = for_meeting  # whether a body's meeting has a route with `{session}`
@@ -205,6 +207,10 @@ class AccessTable:
         if "{" not in path and path in self.rules:
             return self.rules[path]
         return self._match(path) if len(path) <= LONGEST_KEPT else self._first_match(path)
+
+    def waits_after_restore(self, rule: AccessRule) -> bool:
+        """Return whether a page is closed until the accounts of a restored record are confirmed."""
+        return rule.path.startswith(OFFICE_PATHS) and not rule.path.startswith(self._never_waiting)
 
     def _first_match(self, path: str) -> AccessRule | None:
         return next((rule for rule in self.rules.values() if rule.pattern.match(path)), None)

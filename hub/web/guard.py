@@ -16,7 +16,7 @@ from starlette.status import WS_1008_POLICY_VIOLATION
 from starlette.types import ASGIApp, Receive, Scope, Send
 from starlette.websockets import WebSocketClose
 
-from hub.auth import accounts, desks, networks, rights
+from hub.auth import accounts, desks, networks, restores, rights
 from hub.auth.policy import policy_of
 from hub.auth.service import Door
 from hub.errors import NotFound, UserError
@@ -155,7 +155,9 @@ class GuardMiddleware:
             user = await run_in_threadpool(
                 authenticate, self._site, connection, rule.doors, rule.allowed
             )
-            allowed = await run_in_threadpool(user.may, rule.allowed)
+            allowed = await run_in_threadpool(
+                lambda: user.may(rule.allowed) and not self._is_waiting(rule)
+            )
             session = rule.session_in(scope["path"])
             if allowed and user.session and page_exists(self._site, user, rule, session):
                 scope.setdefault("state", {})["user"] = user
@@ -190,6 +192,8 @@ class GuardMiddleware:
         if user.may(rule.allowed, session):
             if self._must_change_password(rule, user):
                 return user, with_cookies(self._site, user, RedirectResponse(PASSWORD_PATH, 303))
+            if self._is_waiting(rule):
+                return user, self._ask_to_wait(user, connection)
             if page_exists(self._site, user, rule, session):
                 return user, self._answer_form_check(user, connection)
             # As a handler answers for a number that no session has.
@@ -215,6 +219,16 @@ class GuardMiddleware:
             error = UserError("doors.admin_network", address=user.address)
         values = {"refusal": error, "has_no_page": has_no_page}
         return user, render_page(self._site, user, "refused.html", 403, **values)
+
+    def _is_waiting(self, rule: AccessRule) -> bool:
+        site = self._site
+        return site.pages.waits_after_restore(rule) and restores.is_waiting(site.auth.engine)
+
+    def _ask_to_wait(self, user: User, connection: HTTPConnection) -> Response:
+        """Lead an administrator to the accounts of a restored record, and tell others to wait."""
+        if Role.ADMINISTRATOR in user.roles and connection.scope["method"] == "GET":
+            return with_cookies(self._site, user, RedirectResponse(restores.REVIEW_PATH, 303))
+        return render_page(self._site, user, "restored.html", 503)
 
     def _has_no_page(self, user: User, person: str) -> bool:
         """Return whether somebody has no role and no post, however they sign in."""

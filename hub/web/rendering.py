@@ -159,6 +159,8 @@ def format_audit_detail(language: str, name: str, value: object) -> str:
     """Translate one detail of an audit entry, falling back to the raw name and value."""
     texts = catalogue(language)
     label = texts.get(f"doors.detail_{name}", name)
+    if name.endswith("_at") and isinstance(value, int):
+        value = format_timestamp(value)
     translated = (
         texts.get(str(value)) or texts.get(f"doors.detail_{name}_{value}".lower()) or str(value)
     )

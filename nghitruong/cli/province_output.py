@@ -46,7 +46,7 @@ def print_restored(status: ProvinceStatus, *, is_served: bool, as_json: bool) ->
         print(refusal, file=sys.stderr)
     counts = {"count": len(status.councils) - len(failed), "total": len(status.councils)}
     print(text(language, "province.restore_summary", **counts))
-    print(text(language, "cli.restore_erasures"))
+    print(text(language, "cli.restore_waits"))
     if not is_served:
         print(text(language, "province.restore_start"))
 

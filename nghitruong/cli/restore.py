@@ -38,6 +38,7 @@ from nghitruong.cli import (
     Subparsers,
     command_parser,
     load_settings,
+    non_empty,
     restore_keys,
     terminal_language,
 )
@@ -45,6 +46,7 @@ from nghitruong.cli.archive import as_backup, is_archive
 from nghitruong.cli.copy import is_empty, open_location
 from nghitruong.cli.ownership import preserve_ownership
 from nghitruong.cli.restore_exchange import exchange_warning, has_exchanged
+from nghitruong.cli.restore_newer import findings_of, lend_keys, newer_place, print_caught_up
 from nghitruong.cli.storage_errors import not_done, unreadable
 from nghitruong.cli.verify import (
     add_witness,
@@ -55,8 +57,9 @@ from nghitruong.cli.verify import (
 )
 from office.admin.backups import extras
 from office.admin.backups.damage import verify_for_restore
-from office.admin.backups.erased import undone_erasures
 from office.admin.backups.portable import forget_old_place, stage_settings
+from office.admin.backups.repeating.newer import replaced_places
+from office.admin.backups.repeating.staged import CaughtUp, catch_up
 from office.admin.backups.restoring import log_restore
 from office.admin.backups.trusted import restore_trusted
 from office.kit.database import backup as office_backup
@@ -74,7 +77,7 @@ class Proof(NamedTuple):
     exchanged: bool
     skipped_settings: Sequence[str] = ()
     damaged: Sequence[str] = ()  # names of the files that are not restored
-    unerased: Sequence[str] = ()  # what was erased after the backup
+    caught_up: CaughtUp = CaughtUp()
 
 
 def add_parser(subparsers: Subparsers) -> None:
@@ -90,6 +93,8 @@ def add_parser(subparsers: Subparsers) -> None:
     parser.add_argument("--keys", action="store_true", help=text(language, "cli.restore_keys"))
     about = text(language, "cli.restore_keys_only")
     parser.add_argument("--keys-only", action="store_true", help=about)
+    about = text(language, "cli.restore_newer")
+    parser.add_argument("--newer", type=non_empty, metavar="PLACE", help=about)
     add_witness(parser)
 
 
@@ -98,6 +103,7 @@ def run(arguments: Namespace) -> int:
     if arguments.keys_only:
         return restore_keys.run(arguments)
     settings, witness = load_settings(arguments.data), witness_of(arguments)
+    named = [newer_place(arguments.newer)] if arguments.newer else []
     copy, key_files, code = choose_source(arguments, settings)
     if settings.on_province_server and has_links(copy.parent.resolve() / copy.name):
         raise CommandError("cli.restore_links", source=copy)
@@ -119,8 +125,11 @@ def run(arguments: Namespace) -> int:
                 )
                 if code:
                     log_sheet_holder(staged, code, copy)
-                replaced = [settings.data_dir] if arguments.replace else []
-                return found._replace(unerased=undone_erasures(copy, staged, key, replaced))
+                if is_archive(copy):  # it holds no account
+                    return found
+                places = [*replaced_places(settings), *named]
+                lend_keys(staged, key_files, [settings.data_dir, *(one.folder for one in places)])
+                return found._replace(caught_up=catch_up(staged, copy, places))
 
             if settings.database_url:
                 proof, aside = into_database(settings, backup, prepare, bring), None
@@ -146,16 +155,18 @@ def run(arguments: Namespace) -> int:
     losses = {
         "damaged": [*proof.damaged, *lost_extras],
         "repaired": repaired,
-        "unerased": proof.unerased,
     }
     for name, found in losses.items():
         if found:
             more[name] = found
             names = "; ".join(found)
             print(text(terminal_language(), f"cli.restore_{name}", names=names), file=sys.stderr)
+    more |= findings_of(proof.caught_up)
     print_results(proof.sessions, proof.office or VerifiedOffice(), as_json=arguments.json, **more)
     if not arguments.json:
         print_result(settings, copy, aside, whole=proof.office is not None)
+        if not is_archive(copy):
+            print_caught_up(proof.caught_up)
     for note in filter(None, notes):
         print(note, file=sys.stderr if arguments.json else sys.stdout)
     return 0
@@ -341,8 +352,6 @@ def print_result(settings: Settings, copy: Path, aside: Path | None, *, whole: b
     language = terminal_language()
     restored = "cli.restored" if whole else "cli.restored_sessions"
     print(text(language, "archive.cli_restored" if is_archive(copy) else restored, copy=copy))
-    if not is_archive(copy):
-        print(text(language, "cli.restore_erasures"))
     if aside is not None:
         print(text(language, "cli.restored_aside", aside=aside))
     has_keys = keys.VARIABLE in os.environ or (settings.keys_dir / keys.FILE).exists()

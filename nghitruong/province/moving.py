@@ -34,13 +34,11 @@ class Losses(msgspec.Struct, frozen=True):
 
     damaged: list[str] = []
     repaired: list[str] = []
-    unerased: list[str] = []
 
     def notices(self, council: Council) -> list[Notice]:
         found = {
             "province.restore_damaged": self.damaged,
             "province.restore_repaired": self.repaired,
-            "province.restore_unerased": self.unerased,
         }
         return [
             Notice(key, council=council.record.territory, names="; ".join(names))

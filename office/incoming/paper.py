@@ -115,13 +115,18 @@ def erase(request: PageRequest) -> Response:
     paper = _get_paper(request)
 
     def erase_paper(tx: Change, _: str) -> None:
-        blank = dict.fromkeys(("notation", "note", "instruction", "outcome", "identity"), "")
-        digests = erase_entry(tx, incoming, paper.id, title=NO_NAME, **blank)
-        erase_subjects(tx, [f"document:{paper.id}"])
-        tx.connection.execute(checks.delete().where(checks.c.digest.in_(digests)))
-        book.amend(tx, book.get_paper(tx.connection, request), state=State.RETURNED)
+        erase_secret(tx, book.get_paper(tx.connection, request).id)
 
     return confirm_action(request, "registers.erase", paper.title, erase_paper, needs_reason=False)
+
+
+def erase_secret(tx: Change, id: int) -> None:
+    """Erase a paper's text and files, and mark it as returned."""
+    blank = dict.fromkeys(("notation", "note", "instruction", "outcome", "identity"), "")
+    digests = erase_entry(tx, incoming, id, title=NO_NAME, **blank)
+    erase_subjects(tx, [f"document:{id}"])
+    tx.connection.execute(checks.delete().where(checks.c.digest.in_(digests)))
+    book.amend(tx, book.read_paper(tx.connection, id), state=State.RETURNED)
 
 
 def _get_paper(request: PageRequest) -> IncomingPaper:

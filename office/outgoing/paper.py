@@ -47,7 +47,7 @@ from office.outgoing.recipients import (
 from office.outgoing.scans import RECEIVE, issue_attached
 from office.outgoing.sending import send_as_ticked
 from office.outgoing.series import next_number
-from office.outgoing.store import list_papers
+from office.outgoing.store import find_paper, list_papers
 from office.outgoing.tables import OutgoingPaper, deliveries, outgoing
 from office.registers.books import OUT
 from office.registers.permissions import KEEP, OVERSEE
@@ -166,10 +166,15 @@ def erase(request: PageRequest) -> Response:
     paper, about = _get_paper(request, entered=True)
 
     def erase_paper(tx: Change, _: str) -> None:
-        _erase(tx, paper.id, title=NO_NAME)
-        operations.amend(tx, get_paper(tx.connection, request))
+        erase_secret(tx, paper.id)
 
     return confirm_action(request, "registers.erase", about, erase_paper, needs_reason=False)
+
+
+def erase_secret(tx: Change, id: int) -> None:
+    """Erase an entered paper's text and files."""
+    _erase(tx, id, title=NO_NAME)
+    operations.amend(tx, or_404(find_paper(tx.connection, id)))
 
 
 def erase_secret_items(tx: Change, session: int, items: Collection[str]) -> None:

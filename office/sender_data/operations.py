@@ -92,3 +92,6 @@ def stop_publishing(tx: Change, settings: Settings, sender: Sender) -> None:
         details = {name: value for name, value in content.details.items() if name != NAMED}
         store.replace_content(connection, settings, submission, details=details)
         connection.execute(comments.update().filter_by(submission=submission).values(author=""))
+
+
+STOPS = {"messages": stop_messages, "publishing": stop_publishing}

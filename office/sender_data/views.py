@@ -34,12 +34,12 @@ from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.letters.identity import mask_writer
 from office.sender_data import operations, queries
+from office.sender_data.operations import STOPS
 from office.sender_data.queries import Sender
 from office.submissions import data_requests, store, subjects
 from office.submissions.data_requests import PATH, DataRequest, Kind, State, get_request
 
 FIELDS = {Kind.COPY: (), Kind.CORRECTION: store.CONTACT, Kind.OBJECTION: ("measures",)}
-STOPS = {"messages": operations.stop_messages, "publishing": operations.stop_publishing}
 
 
 class GrantForm(Form):

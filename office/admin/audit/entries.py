@@ -51,6 +51,7 @@ _CATEGORIES = {
         AuditAction.ACCOUNT_LOCKED,
         AuditAction.BACKUP_FAILED,
         AuditAction.RESTORE_TRIAL_FAILED,
+        AuditAction.NOT_REPEATED,
         AuditAction.EVENTS_LOST,
         AuditAction.SESSION_LOST,
     ),

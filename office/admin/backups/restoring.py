@@ -38,8 +38,9 @@ from hub.record.restore import has_links
 from hub.settings import Settings
 from office.admin.backups import extras, meter
 from office.admin.backups.damage import verify_for_restore
-from office.admin.backups.erased import undone_erasures
 from office.admin.backups.portable import forget_old_place, stage_settings
+from office.admin.backups.repeating.newer import replaced_places
+from office.admin.backups.repeating.staged import catch_up
 from office.admin.backups.trusted import restore_trusted
 from office.admin.backups.work import explain_errors, stage_tables
 from office.kit.database.backup import backup_store, copy_files, has_changes, verify_office
@@ -171,7 +172,6 @@ class Preparation(Thread):
         self.damaged: list[str] = []
         self.newly_damaged: list[str] = []
         self.repaired = [*damaged_seals]  # what was read from a second copy
-        self.unerased: list[str] = []
         self.administrators: dict[str, str] = {}  # names by person
         self.set_up_token = ""
         self.error: UserError | None = None
@@ -186,6 +186,7 @@ class Preparation(Thread):
                 self.unpacked() as backup,
             ):
                 counts = self.verify(backup)
+                self._catch_up()
                 self._bring_files(backup)
                 self.counts = counts
             return
@@ -235,10 +236,14 @@ class Preparation(Thread):
         self.skipped_settings = stage_settings(self._settings, backup, self._folder)
         return {"sessions": session_count, "files": len(office.needed)}
 
+    def _catch_up(self) -> None:
+        """Repeat what was taken back since the backup, and see which administrators that leaves."""
+        catch_up(self._folder, self.source.path, replaced_places(self._settings))
+        with read_only_engine(self._folder, idle=True).connect() as connection:
+            self.administrators = _administrators(connection)
+
     def _bring_files(self, backup: Path) -> None:
-        """Copy the stored files, stage the extras, and find the erasures that would be undone."""
-        key = recovery.key_in(self._key_files)
-        self.unerased = undone_erasures(self.source.path, self._folder, key)
+        """Copy the stored files, and stage the extras."""
         copy_files(backup_store(backup), self._settings, self._folder)
         # The disk may have been pulled out while its files were copied.
         verify_office(open_store(self._settings), self._folder, skip_marked=True)
@@ -258,7 +263,6 @@ class Preparation(Thread):
         engine = live_engine(self._folder)
         try:
             with write(engine) as connection:
-                self.administrators = _administrators(connection)
                 used = used_keys(connection)
                 log_restore(connection, self._acting_user, self.source.path)
         finally:

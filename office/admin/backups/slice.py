@@ -2,9 +2,10 @@
 
 from starlette.responses import Response
 
+from hub.auth.restores import REVIEW_PATH
 from hub.web.access import ANYBODY
 from hub.web.requests import PageRequest
-from office.admin.backups import jobs, reset_views, views
+from office.admin.backups import jobs, reset_views, review_views, views
 from office.admin.backups.status import BACKUPS_PATH, RECOVERY_PATH
 from office.admin.pages import admin_page
 from office.kit.roles import ADMINISTRATOR
@@ -23,6 +24,9 @@ SLICE = Slice(
         admin_page(BACKUPS_PATH, views.show_backups, views.update_backups),
         Page(f"{BACKUPS_PATH}/progress", ADMINISTRATOR, get=views.show_progress),
         admin_page(f"{BACKUPS_PATH}/restore", restore, restore),
+        admin_page(
+            REVIEW_PATH, review_views.show, review_views.confirm, fields=review_views.FIELDS
+        ),
         # Stored health problems link to this address.
         admin_page(RECOVERY_PATH, redirect_to(f"{BACKUPS_PATH}#recovery"), views.make_sheet),
         admin_page(views.SHEET_PATH, views.show_sheet, views.confirm_sheet),

@@ -53,7 +53,7 @@ def erase_document(request: PageRequest) -> Response:
         _check_may_erase(tx, request, context, [version.document])
         if version.item:
             mark_paper_item(tx, context.number, context.meeting, version.item)
-        return version.item, _redact_documents(tx, [version.document])
+        return version.item, redact_documents(tx, [version.document])
 
     item, renditions = run_idempotent(request, hide) or ("", [])
     return request.redirect(
@@ -79,7 +79,7 @@ def change_item(request: PageRequest) -> Response:
         elif action == "erase" and marked:
             ids = tx.connection.scalars(select_unerased(context.number, item)).all()
             _check_may_erase(tx, request, context, ids)
-            return _redact_documents(tx, ids)
+            return redact_documents(tx, ids)
         else:
             raise UserError("changed_meanwhile")
         return []
@@ -113,7 +113,7 @@ def _check_may_erase(
         raise UserError("dossiers.erased_by_office")
 
 
-def _redact_documents(tx: Change, ids: Collection[int]) -> list[int]:
+def redact_documents(tx: Change, ids: Collection[int]) -> list[int]:
     """Remove the texts of some documents from tables, log and search. Return their renditions."""
     redact_rows(tx, documents.c.id, ids, **NAMELESS)
     version_ids = redact_rows(tx, versions.c.document, ids, reason="", withdrawn_because="")

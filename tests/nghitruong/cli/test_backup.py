@@ -40,7 +40,7 @@ def everything_of(data: Path) -> dict[str, list[tuple[object, ...]]]:
         tables = [name for (name,) in known if not name.startswith("sqlite")]
         rows = {name: record.execute(f"SELECT * FROM {name}").fetchall() for name in tables}
     # That it was copied or restored is written down once it is.
-    afterwards = {"backed_up", "record_restored"}
+    afterwards = {"backed_up", "record_restored", "sign_ins_ended"}
     return rows | {"audit": [row for row in rows["audit"] if afterwards.isdisjoint(row)]}
 
 

@@ -13,14 +13,16 @@ import pytest
 
 from db.engine import LIVE_FILE, OFFICE_FILE, write
 from hub import settings
-from hub.auth import keys, recovery
+from hub.auth import keys, recovery, restores
 from hub.record import backups, encrypted_backups
 from hub.record.encryption import CHUNK_BYTES, EncryptedFiles
+from office.centre.api_keys.keys import add as add_api_key
+from office.centre.api_keys.keys import find_valid
+from office.centre.api_keys.tables import api_keys
 from office.documents.tables import documents, pages, renditions, versions
 from office.kit.changes import change
 from office.kit.files.content import save_file, storage_key
 from office.kit.files.tables import attachments
-from office.submissions.tables import erasure_requests
 from tests.nghitruong.cli.test_office_backup import HOA, SCAN, everything, opened, work
 from tests.nghitruong.cli.test_office_backup import data as data
 from tests.nghitruong.cli.typed import asked, done, stopped
@@ -125,7 +127,7 @@ def test_a_finder_reads_nothing_once_the_unencrypted_backups_are_gone(data, stic
 
     new = stick.parent / "without-keys"
     assert "Add --keys" in stopped(asked("restore", stick, "--data", new))
-    assert "erased after the backup" in done(restore(stick, code))
+    assert "confirmed the accounts" in done(restore(stick, code))
 
 
 def test_backups_share_blocks_and_outlive_their_code_and_key(
@@ -231,19 +233,44 @@ def test_a_move_brings_its_recordings_also_after_an_hourly_backup(
     assert recovery.encrypts_backups(tmp_path / "new/keys")
 
 
-def test_a_restore_names_the_erasures_that_it_undoes(data, stick, code, restore):
+def revoke_api_key(data, database=""):
+    with opened(data, database) as office, change(office, HOA, 7) as tx:
+        tx.update(api_keys, 1, revoked_on=date(2026, 12, 1))
+
+
+@pytest.fixture
+def api_key(data):
+    with opened(data) as office, change(office, HOA, 6) as tx:
+        add_api_key(tx, "secret", "Sở Y tế", "data")
+
+
+@pytest.mark.usefixtures("api_key")
+def test_a_restore_repeats_what_a_later_encrypted_backup_has_revoked(data, stick, code, restore):
     recovery.start_encrypting(data / "keys")
     first = back_up(data, stick)
-    request = {"asked_on": date(2026, 12, 1), "due": date(2026, 12, 21), "in_person": True}
-    with opened(data) as office, change(office, HOA, 6) as tx:
-        tx.insert(erasure_requests, subject="submission:12", state="erased", **request)
-        tx.insert(erasure_requests, subject="submission:13", state="refused", **request)
-    replaced = shutil.copytree(data, data.with_name("replaced"))
-    warning = "must be erased again: submission:12."
-    assert warning in asked("restore", first, "--data", replaced, "--replace").stderr
+    revoke_api_key(data)
     back_up(data, stick)
-    assert warning in restore(first, code).stderr
-    done(restore(stick, code))
+    assert "API key revoked: Sở Y tế" in done(restore(first, code))
+    assert "API key revoked" not in done(restore(stick, code))
+
+
+@pytest.mark.usefixtures("api_key")
+@pytest.mark.parametrize("newer", ["database", pytest.param("dump", marks=pytest.mark.long)])
+def test_a_restore_into_postgresql_follows_newer_data(data, stick, postgres, tmp_path, newer):
+    first, second = (postgres.new_database(f"{newer}-{age}") for age in ("old", "new"))
+    done(asked("copy", data, first))
+    done(asked("backup", "--data", data, stick, DATABASE_URL=first))
+    [dump] = stick.glob("*.dump")
+    revoke_api_key(data, first)
+    if newer == "dump":
+        done(asked("backup", "--data", data, stick, DATABASE_URL=first))
+    options = ("--newer", first) if newer == "database" else ()
+    told = done(asked("restore", dump, "--data", tmp_path / "new", *options, DATABASE_URL=second))
+    assert ("API key revoked: Sở Y tế" in told, "Not repeated" in told) == (True, False)
+    with opened(data, second) as office, office.connect() as connection:
+        assert find_valid(connection, "secret", "data") is None
+        assert restores.is_waiting(office)  # one database has the tables of both
+    done(asked("verify", "--data", tmp_path / "new", DATABASE_URL=second))
 
 
 def test_a_postgresql_dump_is_encrypted_and_restores_into_both_databases(

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from db.engine import LIVE_FILE
 from hub import settings
-from hub.auth import recovery
+from hub.auth import accounts, recovery, restores
 from hub.auth.service import Door
 from hub.catalogue import text
 from nghitruong.__main__ import main
@@ -57,6 +57,17 @@ def with_session(province, council):
     return cookies
 
 
+def assert_restored(province, council, cookies):
+    """Check that a clerk must sign in again, and can work once the accounts are confirmed."""
+    host, record = council.record.hub_host, province.record_of(council)
+    assert province.http(host, cookies).get("/office").headers["location"] == "/sign-in/staff"
+    clerk = province.http(host, record.cookies(CLERK, Door.DESK))
+    assert clerk.get("/office").status_code == 503
+    restores.confirm(record.engine, restores.HUB, record.clock.now())
+    record.close()
+    assert clerk.get("/office").status_code == 200
+
+
 @expects_error("tan-phu: upgrade failed")
 def test_one_failed_upgrade_is_rolled_back_and_stops_no_other(provinces, tmp_path):
     install_release(tmp_path / "releases/new", "99.0.0")
@@ -71,7 +82,7 @@ def test_one_failed_upgrade_is_rolled_back_and_stops_no_other(provinces, tmp_pat
         assert failed.backed_up_at > 0
         assert upgraded.backed_up_at > 0
         assert events_in(commune.data) == events
-        assert province.http("hop-tan-phu", cookies).get("/office").status_code == 200
+        assert_restored(province, commune, cookies)
         older = province.act("upgrade", own.record.name, release=commune.record.version)
         assert "cannot go back" in older[0]
 
@@ -109,7 +120,7 @@ def test_a_council_moves_to_its_own_pc_and_back_with_all_it_has(provinces, tmp_p
         assert wrong == [text("en", "doors.recovery_other_sheet")]
         assert province.act("move_in", "tan-phu", folder=str(back), code=code) == []
         assert (commune.data / "recordings/1/later.ogg").read_bytes() == b"another"
-        assert province.http("hop-tan-phu", cookies).get("/office").status_code == 200
+        assert_restored(province, commune, cookies)
         with pytest.raises(Away, match="not_let_in"):
             end_of(province, commune.record.organ_id, token).waiting()
 
@@ -151,6 +162,8 @@ def test_the_provinces_code_restores_a_council_from_its_hourly_backup(provinces)
         assert province.act("backup") == []
         assert province.act("suspend", "tan-phu") == []
         assert "is suspended" in province.http("hop-tan-phu", cookies).get("/office").text
+        with closing(province.record_of(commune)) as record:
+            accounts.set_closed(record.doors, "A5", True, restores.HUB, record.clock.now())
 
         def restore(folder, **values):
             values |= {"folder": str(folder), "code": province.code}
@@ -164,7 +177,8 @@ def test_the_provinces_code_restores_a_council_from_its_hourly_backup(provinces)
         assert restore(commune.backups, replace=True) == []
         assert "data-before-" in province.client.status().notices[0]
         assert (commune.data / "keys/installation.key").read_bytes() == key
-        assert province.http("hop-tan-phu", cookies).get("/office").status_code == 200
+        assert accounts.find(province.record_of(commune).doors, "A5").closed
+        assert_restored(province, commune, cookies)
 
 
 def test_a_mistyped_commune_is_pointed_out_and_removed_unless_it_is_set_up(provinces):

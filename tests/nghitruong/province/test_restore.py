@@ -16,7 +16,12 @@ from nghitruong.province.records import State
 from tests.failures import expects_error
 from tests.machine import require
 from tests.nghitruong.province.served import a_province
-from tests.nghitruong.province.test_maintenance import end_of, events_in, with_session
+from tests.nghitruong.province.test_maintenance import (
+    assert_restored,
+    end_of,
+    events_in,
+    with_session,
+)
 from tests.pace import PATIENCE
 from tests.servers import wait_until
 
@@ -69,7 +74,7 @@ def test_a_server_that_was_set_up_again_gets_the_lost_province(tmp_path, bundled
     assert b"H99.01" not in sealed
 
     with a_province(tmp_path / "new", backups_at=str(disk)) as new:
-        new.prepare(["Ưu Lộc", "Tân Phú"])  # so that the identifiers differ
+        *_, new_commune = new.prepare(["Ưu Lộc", "Tân Phú"])  # so that the identifiers differ
         clerk = new.start().http("hop-tan-phu", cookies)
         assert clerk.get("/office").status_code != 200
         # The empty council is awake now, and may try this by itself too.
@@ -88,7 +93,7 @@ def test_a_server_that_was_set_up_again_gets_the_lost_province(tmp_path, bundled
         assert f"from the backup of {made_at:%H:%M:%S %d/%m/%Y}" in told
         assert "Councils that are back: 4 of 4" in told
         assert events_in(new.settings.councils_dir / "tan-phu/data") == events_in(commune.data)
-        assert clerk.get("/office").status_code == 200
+        assert_restored(new, new_commune, cookies)
         assert len(end_of(new, moved.record.organ_id, token).waiting()) == 1
         assert recovery.read_code(new.settings.keys_dir) == lost.code
         assert new.act("backup", "tan-phu") == []
@@ -156,6 +161,6 @@ def test_moving_in_takes_the_real_backup_while_the_empty_council_is_awake(tmp_pa
         assert backups.list_backups(real.backups) == before
         assert new.act("move_in", "tan-phu", folder=str(real.backups), code=lost.code) == []
         assert events_in(empty.data) == events_in(real.data)
-        assert clerk.get("/office").status_code == 200
+        assert_restored(new, empty, cookies)
         assert new.act("backup", "tan-phu") == []
         assert backups.list_backups(real.backups)[0] == before[0]

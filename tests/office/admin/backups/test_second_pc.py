@@ -13,6 +13,7 @@ from hub import settings
 from hub.auth import accounts, links, recovery, totp
 from hub.auth.audit import ActingUser, entries
 from hub.auth.keys import load_key
+from hub.auth.restores import REVIEW_PATH
 from hub.auth.service import Door
 from hub.record import disks
 from office.admin.backups.status import BACKUPS_PATH, backup_status
@@ -90,6 +91,14 @@ def restore(tab, code, other_code):
     press(tab, "Hoàn tất khôi phục")
 
 
+def confirm_accounts(tab, hub):
+    tab.goto(hub.url + BACKUPS_PATH)
+    press(tab, "Xác nhận tài khoản")
+    tab.wait_for_url(lambda url: not url.endswith(REVIEW_PATH))
+    tab.goto(hub.url + BACKUPS_PATH)
+    tab.get_by_text("khóa đã có trên ổ sao lưu").wait_for()
+
+
 def is_trusted(hub, trust):
     try:
         return httpx.get(f"{hub.url}/readyz", verify=trust, timeout=PATIENCE).status_code == 200
@@ -143,7 +152,7 @@ def test_disk_and_sheet_restore_everything(tab, mount, tmp_path, kind, request):
         wait_until(lambda: is_trusted(new, trust), PATIENCE)
         press(tab, "Đăng nhập")
         sign_in(tab, new, phone.at(new.clock.now() // 10**6 + 30))
-        tab.get_by_text("khóa đã có trên ổ sao lưu").wait_for()
+        confirm_accounts(tab, new)
         assert tab.goto(f"{link}/restore").status == 400
         with httpx.Client(base_url=new.url, verify=trust, timeout=PATIENCE) as client:
             tablet = Visitor(new.url)
@@ -206,8 +215,7 @@ def test_restore_after_setting_a_password_and_without_the_phone(tab, mount, tmp_
         link = new.url + tab.get_by_text("Đặt lại mật khẩu và điện thoại").get_attribute("href")
         tab.goto(link)
         set_up(tab)
-        tab.goto(new.url + BACKUPS_PATH)
-        tab.get_by_text("khóa đã có trên ổ sao lưu").wait_for()
+        confirm_accounts(tab, new)
         assert "Đường dẫn này đã được dùng" in tab.goto(link).text()
         assert len(list(new.data.glob("before-*/live.sqlite3"))) == 1
         holder = f"sheet:{recovery.sheet_number(code)}"

@@ -1,0 +1,1 @@
+"""Repeats in a staged backup what newer data has taken back, before the backup is installed."""
