@@ -46,7 +46,7 @@ _WITH_PASSWORD = ("totp_step", "password_set_at", "former_passwords")
 _ACCOUNT = account.c[
     "person", "created_at", "closed", "standing", "card", "pin", "password", "totp", *_WITH_PASSWORD
 ]
-_ENTRY = select(audit.c["number", "at", "act", "subject"])
+_ENTRY = select(*audit.c["number", "at", "act", "subject"])
 
 
 class Lineage(Enum):

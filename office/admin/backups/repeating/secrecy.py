@@ -3,9 +3,9 @@
 A finding names the page, since a title may itself be the secret.
 """
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
-from sqlalchemy import select
+from sqlalchemy import Table, select
 
 from db.engine import read_only_engine
 from hub.auth.restores import Finding, Later
@@ -27,6 +27,7 @@ from office.feedback.screening.tables import moved
 from office.feedback.tables import cases, reporters
 from office.incoming import paper as incoming_paper
 from office.incoming.tables import incoming
+from office.kit.changes import Change
 from office.kit.database.records import fetch_first
 from office.kit.subjects import Subject
 from office.outgoing import paper as outgoing_paper
@@ -98,17 +99,20 @@ def repeat_reports(offices: Offices) -> Iterator[Finding]:
 
 def repeat_papers(offices: Offices) -> Iterator[Finding]:
     """Erase the text and files of the registers' entries again."""
-    for path, table, erase_paper in (
-        (IN, incoming, incoming_paper.erase_secret),
-        (OUT, outgoing, outgoing_paper.erase_secret),
-    ):
-        is_erased = table.c.title == NO_NAME
-        erased = set(offices.theirs(table.c.id, where=is_erased))
-        for row in sorted(erased.intersection(offices.ours(table.c.id, where=~is_erased))):
-            if offices.continued:
-                with offices.change() as tx:
-                    erase_paper(tx, row.id)
-            yield Finding(Later.SECRET, f"{path}/{row.id}", offices.continued)
+    yield from _repeat_register(offices, IN, incoming, incoming_paper.erase_secret)
+    yield from _repeat_register(offices, OUT, outgoing, outgoing_paper.erase_secret)
+
+
+def _repeat_register(
+    offices: Offices, path: str, table: Table, erase_paper: Callable[[Change, int], None]
+) -> Iterator[Finding]:
+    is_erased = table.c.title == NO_NAME
+    erased = set(offices.theirs(table.c.id, where=is_erased))
+    for row in sorted(erased.intersection(offices.ours(table.c.id, where=~is_erased))):
+        if offices.continued:
+            with offices.change() as tx:
+                erase_paper(tx, row.id)
+        yield Finding(Later.SECRET, f"{path}/{row.id}", offices.continued)
 
 
 def repeat_packages(offices: Offices) -> Iterator[Finding]:
