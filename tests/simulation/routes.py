@@ -11,8 +11,8 @@ from portal.application import pages as portal_pages
 
 # These would reach other machines or folders, start processes, or replace keys and the record.
 NOT_SENT = re.compile(
-    r"/office/admin/(backups|certificate|connections|models|recovery|settings)|/office/rehearsal"
-    r"|/office/(sharing|maps)$"
+    r"/office/admin/(backups|certificate|connections|models|recovery|restored|settings)"
+    r"|/office/rehearsal|/office/(sharing|maps)$"
 )
 # The hub's own pages, the live screens, and what is no page of ours.
 NOT_OPENED = re.compile(

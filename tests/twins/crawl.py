@@ -63,25 +63,27 @@ def crawl(
     council: Council, readers: Iterable[str], touched: list[Place], marks: list[str]
 ) -> Shown:
     """Read from each reader's home pages, and from the pages that the cases have touched."""
-    shown: Shown = {}
-    for reader in readers:
-        waiting = deque((path, DEPTHS.get(reader, 1)) for path in _starts(council, reader, marks))
-        waiting += [(it.path, int(it.reader == reader)) for it in touched if _may_try(reader, it)]
-        opened = Counter(kind_of(path) for path, _ in waiting)
-        queued = {path for path, _ in waiting}
-        while waiting:
-            path, depth = waiting.popleft()
-            if Place(reader, path) in shown:
-                continue
-            page = _open(council, Place(reader, path))
-            shown[Place(reader, path)] = lines_of(page) if page else []
-            for link in _links(page) if page and depth else ():
-                is_wanted = opened[kind_of(link)] < ROWS_OF_A_KIND.get(reader, 1)
-                if link not in queued and (is_wanted or NEW_ROW.search(link)):
-                    queued.add(link)
-                    opened[kind_of(link)] += 1
-                    waiting.append((link, depth - 1))
-    return shown
+    return dict(it for reader in readers for it in _crawl_as(council, reader, touched, marks))
+
+
+def _crawl_as(
+    council: Council, reader: str, touched: list[Place], marks: list[str]
+) -> Iterator[tuple[Place, list[str]]]:
+    depths = dict.fromkeys(_starts(council, reader, marks), DEPTHS.get(reader, 1))
+    for place in touched:
+        if _may_try(reader, place):
+            depths.setdefault(place.path, int(place.reader == reader))
+    waiting, opened = deque(depths), Counter(map(kind_of, depths))
+    while waiting:
+        place = Place(reader, waiting.popleft())
+        page = _open(council, place)
+        yield place, lines_of(page) if page else []
+        for link in _links(page) if page and depths[place.path] else ():
+            is_wanted = opened[kind_of(link)] < ROWS_OF_A_KIND.get(reader, 1)
+            if link not in depths and (is_wanted or NEW_ROW.search(link)):
+                depths[link] = depths[place.path] - 1
+                opened[kind_of(link)] += 1
+                waiting.append(link)
 
 
 def read_again(council: Council, places: Iterable[Place]) -> Shown:
