@@ -21,7 +21,7 @@ from office.kit.changes import change
 from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.log_export import export_log
-from office.kit.notices import notify
+from office.kit.notices import notify, retract_notices
 from office.kit.paging import paginate
 from office.kit.periods import Period
 from office.kit.rendering import render
@@ -113,6 +113,8 @@ def grant(request: PageRequest) -> Response:
         tx.request = request  # the notice's link depends on its reader's roles
         is_valid, wanted = has_permit(tx.connection, person), "revoke" not in request.form
         if is_granted(tx.connection, person) and not (is_valid and wanted):
+            granted_at = tx.connection.scalars(select(permits.c.at).filter_by(id=person)).one()
+            retract_notices(tx.connection, granted_at, ["letters.granted"])
             tx.delete(permits, person)
         if wanted and not is_valid:
             if person in find_unable(tx.connection, request.site, Action.WORK, request.today):

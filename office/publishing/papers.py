@@ -141,10 +141,12 @@ def unmade_copies(connection: Connection, among: Iterable[int | str] | None = No
     query = query.where(public_copies.c.file.is_(None))
     query = query if among is None else query.where(renditions.c.id.in_(list(among)))
     return [
-        id
-        for id, source, pdf, made in connection.execute(query).all()
+        row.id
+        for row in connection.execute(query).all()
         if connection.scalar(
-            _PUBLISHED_FILES.where(edition_files.c.file.in_([source, pdf, *made])).limit(1)
+            _PUBLISHED_FILES.where(
+                edition_files.c.file.in_([row.source, row.pdf, *row.made])
+            ).limit(1)
         )
     ]
 

@@ -112,6 +112,12 @@ def separate(tx: Change, question: VoterQuestion) -> None:
     store.set_track(tx.connection, question.id, TRACK)
 
 
+def forget_wording(tx: Change, group: Group) -> None:
+    """Let an undecided group speak in its own words again, once their author has left it."""
+    if group.first.state == State.NEW and not group.reply:
+        tx.connection.execute(texts.delete().where(texts.c.id.in_(row.id for row in group.rows)))
+
+
 def cancel(tx: Change, session: int) -> None:
     """Close the queue of a session that is deleted, so that no voter waits for it."""
     open_until(tx, session, None)

@@ -63,9 +63,11 @@ def separate(request: PageRequest) -> Response:
     context, question = get_session(request), parse_id(request.path["id"])
 
     def work(tx: Change) -> bool:
-        rows = _get_group(tx.connection, request, context).rows
-        if rows[1:]:
-            operations.separate(tx, next(row for row in rows if row.id == question))
+        group = _get_group(tx.connection, request, context)
+        if group.rows[1:]:
+            operations.separate(tx, next(row for row in group.rows if row.id == question))
+            if _get_group(tx.connection, request, context).wording == group.wording:
+                operations.forget_wording(tx, group)
         return True
 
     run_idempotent(request, work)

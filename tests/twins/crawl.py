@@ -44,6 +44,9 @@ SKIPPED = re.compile(
     r"|^/office/(admin/health|devices|notices/\d|jobs/\d)|^/my/notices/\d|^/feeds/search|^/office.*/(pdf|file)$"
 )
 NEW_ROW = re.compile(r"(?<!\d)[1-9]0\d{3}(?!\d)")  # see `number_rows_from`
+MAIL_FRAME = re.compile(
+    r"http|^-- ?\r?$|^(Kính gửi|Văn phòng Hội đồng|Đường dẫn dùng)|đường dẫn sau"
+)
 SCREENS = ViewerKind.HALL, ViewerKind.CLERK, ViewerKind.FLOOR, ViewerKind.PUBLIC
 
 
@@ -148,7 +151,6 @@ def read_mail(council: Council) -> Shown:
             f"Subject: {mail['Subject']}",
             *mail.get_body(("plain",)).get_content().split("\n"),
         ]
-        # A link's key is made when the mail is.
-        words = (" ".join(re.sub(r"http\S+", "<link>", line).split()) for line in lines)
+        words = (" ".join(line.split()) for line in lines if not MAIL_FRAME.search(line))
         shown.setdefault(Place("mailbox", f"mail:{mail['To']}"), []).extend(filter(None, words))
     return shown

@@ -122,6 +122,16 @@ def _hand_over_pairs(connection: Connection, petition: int, head: int) -> None:
             connection.execute(pairs.insert().values(petition=first, other=other, score=row.score))
 
 
+def take_back_pairs(connection: Connection, petition: int, head: int) -> None:
+    """Delete the copies that `_hand_over_pairs` made. Each has the score of its original."""
+    if len({store.load_petition(connection, id).text for id in (petition, head)}) == 1:
+        return  # the same words have the same pairs
+    own = select(pairs).where((pairs.c.petition == petition) | (pairs.c.other == petition))
+    for row in connection.execute(own).all():
+        first, other = (head if end == petition else end for end in (row.petition, row.other))
+        connection.execute(pairs.delete().filter_by(petition=first, other=other, score=row.score))
+
+
 def unmerge(tx: Change, petition: int) -> None:
     """Count a merged petition on its own again, with those that were merged into it."""
     head = store.load_petition(tx.connection, petition).merged_into
@@ -134,6 +144,7 @@ def unmerge(tx: Change, petition: int) -> None:
     store.move(tx, petition, State(row.state) if row else State.RECEIVED, merged_into=None)
     if row:
         tx.update(verdicts, row.id, verdict=Verdict.APART)
+    take_back_pairs(tx.connection, petition, head)
     tell_body(tx, store.load_petition(tx.connection, head), "answering.notice_unmerged")
 
 

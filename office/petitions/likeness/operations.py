@@ -81,6 +81,8 @@ def _follow_undo(tx: Change, undone: Revision) -> None:
         head = store.load_petition(tx.connection, before["merged_into"] or after["merged_into"])
         key = "answering.notice_merged" if before["merged_into"] else "answering.notice_unmerged"
         lineage.tell_body(tx, head, key)
+        if after["merged_into"]:
+            lineage.take_back_pairs(tx.connection, undone.id, head.id)
 
 
 def _is_lineage(done: Revision) -> bool:

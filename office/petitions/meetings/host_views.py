@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from msgspec.structs import replace
 from sqlalchemy import Connection, select
 from starlette.responses import Response
 
@@ -11,9 +12,10 @@ from hub.errors import UserError
 from hub.web.requests import PageRequest
 from hub.web.typed_text import within
 from office.kit.acts import get_action_summary, run_idempotent, submission_key
-from office.kit.changes import Change
+from office.kit.changes import Change, revisions
 from office.kit.formats import parse_id
-from office.kit.notices import notify
+from office.kit.notices import notify, retract_notices
+from office.kit.notices.tables import notice
 from office.kit.rendering import render
 from office.kit.rights.actors import post_is_staffed
 from office.kit.rights.departures import owner_or_clerks
@@ -27,6 +29,7 @@ from office.petitions.meetings.store import HOSTING, PATH, MeetingWithGroup
 from office.petitions.meetings.week import template_helpers
 from office.petitions.tables import VoterMeeting, meetings
 
+REPLIES = "meetings.notice_confirmed", "meetings.notice_declined", "meetings.notice_declined_why"
 HOSTS = frozenset({PostRole.COMMUNE_HEAD, PostRole.COMMUNE_MEMBER})
 
 
@@ -48,6 +51,18 @@ def ask_commune(tx: Change, meeting: VoterMeeting) -> None:
             due=meeting.day,
             when=store.when_of(meeting),
         )
+
+
+def undo_and_tell(tx: Change, change: int) -> None:
+    """Undo a change, and correct what it has told a commune. Its mail may have gone."""
+    done = revisions(tx.connection, change)
+    was = {row.id: store.read(tx.connection, row.id) for row in done if row.table == meetings.name}
+    was_told = tx.connection.scalar(select(notice.c.id).filter_by(at=done[0].at, link=HOSTING))
+    tx.undo(change)
+    retract_notices(tx.connection, done[0].at, ("meetings.notice_off", "meetings.notice_host"))
+    for id, meeting in was.items() if was_told else ():
+        present = store.list_in_any_workspace(tx.connection, meetings.c.id == id)
+        ask_commune(tx, present[0] if present else replace(meeting, state=Stage.CANCELLED))
 
 
 def hosted(connection: Connection, request: PageRequest) -> list[MeetingWithGroup]:
@@ -80,10 +95,14 @@ def index(request: PageRequest) -> Response:
 def confirm(request: PageRequest) -> Response:
     """Confirm or decline a meeting, or undo that."""
     if "undo" in request.form:
-        store.undo(request)
+        store.undo(request, _undo_reply)
     else:
         run_idempotent(request, lambda tx: _confirm(tx, request))
     return request.redirect(f"{HOSTING}?done={submission_key(request)}")
+
+
+def _undo_reply(tx: Change, change: int) -> None:
+    retract_notices(tx.connection, tx.undo(change)[0].at, REPLIES)
 
 
 def _confirm(tx: Change, request: PageRequest) -> bool:

@@ -5,6 +5,7 @@ or after one session. A workspace holds the work of either the council or the Na
 delegation. The session at hand is the one that the request works in.
 """
 
+from collections.abc import Callable
 from datetime import date, timedelta
 from functools import partial
 from typing import Any
@@ -147,12 +148,12 @@ def move(tx: Change, meeting: VoterMeeting, stage: Stage) -> None:
     tx.update(meetings, meeting.id, state=stage)
 
 
-def undo(request: PageRequest) -> None:
-    """Undo the user's action that the form's field `undo` names."""
+def undo(request: PageRequest, undo_one: Callable[[Change, int], object] = Change.undo) -> None:
+    """Undo each change of the user's action that the form's field `undo` names."""
 
     def work(tx: Change) -> bool:
-        for result in undoable_changes(tx.connection, request.form["undo"], request.session.person):
-            tx.undo(result)
+        for change in undoable_changes(tx.connection, request.form["undo"], request.session.person):
+            undo_one(tx, change)
         return True
 
     run_idempotent(request, work)

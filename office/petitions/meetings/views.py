@@ -119,7 +119,7 @@ def _act(tx: Change, request: PageRequest, name: str) -> int:
 
 def _undo(request: PageRequest) -> Response:
     """Undo an action and go back to the meeting, or to the calendar if it no longer exists."""
-    store.undo(request)
+    store.undo(request, host_views.undo_and_tell)
     try:
         with request.site.office.connect() as connection:
             meeting = store.get_meeting(connection, request)

@@ -168,7 +168,8 @@ def _last_correcting(settings: Settings, session: int) -> int | None:
     event = journal.event.c
     query = select(event.number).filter_by(meeting=session).where(event.name.in_(_CORRECTING))
     with read_live(settings) as journals:
-        return journals.scalar(query.order_by(event.number.desc()).limit(1))
+        last: int | None = journals.scalar(query.order_by(event.number.desc()).limit(1))
+    return last
 
 
 CATCH_UP = JobKind("publishing.watching", _catch_up, quiet=True)

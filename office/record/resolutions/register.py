@@ -177,4 +177,6 @@ def load_issued(
         ends, read = values.pop("ends"), values.pop("read")
         typed = row.expires or (ends and ends - _DAY)
         values |= {"expires": typed or read, "doubted": bool(row.doubted)}
-        yield IssuedResolution(**values | ({"period_end": None} if typed else {}))
+        if typed:
+            values["period_end"] = None
+        yield IssuedResolution(**values)

@@ -73,6 +73,16 @@ def test_a_reply_that_names_somebody_needs_a_tick_and_hides_the_groups_other_sen
 
 
 @pytest.mark.slow
+def test_those_who_stay_in_a_group_do_not_keep_the_words_of_one_who_left(council):
+    clerk = opened(council)
+    for words in ("Thuốc?", "Bác sĩ?"):
+        council.ask(words)
+    submit(clerk, QUEUE, act="group", row=["1", "2"])
+    submit(clerk, f"{QUEUE}/1", f"{QUEUE}/1/separate")
+    assert [page(clerk, QUEUE).count(words) for words in ("Thuốc?", "Bác sĩ?")] == [1, 1]
+
+
+@pytest.mark.slow
 def test_a_group_shares_its_answer_and_one_that_leaves_it_starts_again(council):
     clerk = opened(council)
     codes = [council.ask(f"Câu {number}?") for number in range(1, 5)]

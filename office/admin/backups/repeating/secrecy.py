@@ -41,7 +41,8 @@ def repeat_marks(offices: Offices) -> Iterator[Finding]:
     columns = paper_items.c["session", "item"]
     folder = offices.settings.data_dir
     record = RecordLocation(read_only_engine(folder), folder / "keys")
-    for session, item in sorted(set(offices.theirs(*columns)) - set(offices.ours(*columns))):
+    for mark in sorted(set(offices.theirs(*columns)) - set(offices.ours(*columns))):
+        session, item = mark.session, mark.item
         meeting = verify_session(record, session).meeting if session in sessions(record) else None
         if meeting is None or item not in meeting.agenda:
             continue
@@ -69,7 +70,7 @@ def repeat_documents(offices: Offices) -> Iterator[Finding]:
                 redact_documents(tx, ids & nameless)
             erase(offices.staged, offices.settings, rendition)
         places = offices.ours(*documents.c["session", "item"], where=documents.c.id.in_(ids))
-        for path in [item_path(*place) for place in places] or [""]:
+        for path in [item_path(place.session, place.item) for place in places] or [""]:
             yield Finding(Later.SECRET, path, is_same)
 
 

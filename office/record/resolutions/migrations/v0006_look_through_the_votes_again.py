@@ -5,5 +5,7 @@ from alembic import op
 
 
 def upgrade() -> None:
-    column = sa.Column("with_grounds", sa.Boolean(), server_default="0", nullable=False)
-    op.add_column("resolution_watched", column)
+    op.add_column(
+        "resolution_watched",
+        sa.Column("with_grounds", sa.Boolean(), server_default="0", nullable=False),
+    )

@@ -1,0 +1,132 @@
+"""Citizens' reports from the field: merged, rejected, answered and erased."""
+
+from tests.simulation.council import RECEIPT_CODE
+from tests.simulation.people import CITIZEN
+from tests.twins.case import CLERK, OFFICIAL, Case, Stays
+from tests.twins.chores import sample_file
+
+NO_TWINS = {
+    "office/feedback/screening: remove": "a choice for a map point in a form that is not sent yet",
+}
+FEEDBACK, UNDO = "/office/feedback", "Hoàn tác"
+NEWS, HISTORY = "/office/notices|mail:", "the public history keeps each step"
+LAST_REQUEST = "SELECT max(id) FROM erasure_request"
+
+
+def code_of(case: Case, id: int) -> str:
+    code = case.query(f"SELECT code FROM feedback_case WHERE id = {id}")
+    case.open(CITIZEN, f"/feedback/{code}")
+    case.open(CLERK, f"{FEEDBACK}/{id}")
+    return code
+
+
+class UnmergedReport(Case):
+    """An urgent, public report of another body goes into an ordinary one."""
+
+    takes_back = ("/office/feedback/{id}/restore",)
+    stays = (
+        Stays("the lead is told to stop and to go on", NEWS, "47 01 41 7|Dây điện đứt"),
+        Stays(
+            "the other lead is told that it is not urgent", "mail:", "22 34 77 2|Rãnh thoát nước"
+        ),
+        Stays(HISTORY, "portal:/feedback/4701417", "ghép vào việc khác|khôi phục"),
+    )
+
+    def prepare(self):
+        self.send(CLERK, f"{FEEDBACK}/434/screen", "public=yes", body="Sở Y tế")
+        self.main, _ = code_of(self, 433), code_of(self, 434)
+
+    def do(self):
+        self.send(CLERK, f"{FEEDBACK}/434/merge", "/merge", code=self.main)
+
+    def take_back(self):
+        self.send(CLERK, f"{FEEDBACK}/434/restore", "/restore")
+
+
+class UndoneSpam(Case):
+    takes_back, at_once = ("/office/feedback/undo",), True
+
+    def do(self):
+        self.page = self.send(CLERK, f"{FEEDBACK}/435/screen", "/spam")
+
+    def take_back(self):
+        self.send(CLERK, self.page, "/undo")
+
+
+class ResumedReport(Case):
+    takes_back = ("/office/feedback/{id}/resume",)
+    stays = (
+        Stays("the reporter is asked only once", f"{FEEDBACK}/424", "STATUS|/424/merge"),
+        Stays("the lead is told that the clock runs", "mail:", "64 41 48 7"),
+        Stays(HISTORY, "portal:/feedback/6441487", "hỏi thêm người báo|tính giờ tiếp"),
+    )
+
+    def prepare(self):
+        code_of(self, 424)
+
+    def do(self):
+        self.send(CLERK, f"{FEEDBACK}/424/ask", "/ask", question=self.words)
+
+    def take_back(self):
+        self.send(CLERK, f"{FEEDBACK}/424/resume", "/resume")
+
+
+class UndoneReportAnswer(Case):
+    takes_back, at_once = ("office/feedback/cases: undo", "office/feedback/cases: remove"), True
+    stays = (Stays("the answer is a draft again", "/office/cases/426", "MARK"),)
+    PAGE = "/office/cases/426"
+
+    def do(self):
+        answer = {"text": self.words, "claim": "done"}
+        photo = {"photo": sample_file(self, "png")}
+        self.page = self.send(OFFICIAL, self.PAGE, "act=send", files=photo, **answer)
+
+    def take_back(self):
+        self.send(OFFICIAL, self.page, "act=undo")
+        self.send(OFFICIAL, self.PAGE, "remove=", text="")
+
+
+class DroppedTimeLimit(Case):
+    takes_back = ("office/feedback/screening: drop",)
+
+    def do(self):
+        self.send(CLERK, f"{FEEDBACK}/settings", "Đặt thời hạn", days=2)
+        self.id = self.query("SELECT max(id) FROM feedback_limit")
+
+    def take_back(self):
+        self.send(CLERK, f"{FEEDBACK}/settings", rf"limit\?{self.id} ")
+
+
+class UndoneOldCases(Case):
+    takes_back, at_once = ("office/feedback/old_cases: undo",), True
+
+    def do(self):
+        rows = (
+            f"Mã cũ\tNgày tiếp nhận\tNội dung\tTrạng thái\nPA-9\t01/12/2026\t{self.words}\tĐã xử lý"
+        )
+        preview = self.send(CLERK, f"{FEEDBACK}/old-cases/import", pasted=rows)
+        self.page = self.send(CLERK, preview.path, "/import/")
+
+    def take_back(self):
+        self.send(CLERK, self.page.path, UNDO)
+
+
+class ErasedSubmission(Case):
+    takes_back = ("/office/erasure/{id}/erase", "office/citizen_inbox: erase")
+    stays = (
+        Stays("the request and the empty entry stay", "/office/(erasure|inbox/)", "Đã xóa|STATUS"),
+        Stays("her receipts say so", "portal:/sent", "không xử lý|Đã xóa|chưa lưu nội dung"),
+    )
+
+    def do(self):
+        self.codes = [self._write(), self._write()]
+        self.id = self.query("SELECT max(id) FROM submission")
+
+    def _write(self) -> str:
+        receipt = self.send(CITIZEN, "/contact/petition", text=self.words, name=f"Lê {self.mark}")
+        return receipt.words(RECEIPT_CODE)
+
+    def take_back(self):
+        self.send(CLERK, "/office/erasure", code=self.codes[0], kind="erasure")
+        self.send(CLERK, f"/office/erasure/{self.query(LAST_REQUEST)}/erase", "/erase")
+        self.send(CLERK, f"/office/inbox/{self.id}?way=decline", "way=decline", erase="yes")
