@@ -13,7 +13,7 @@ NO_TWINS = {
     "portal/receipts: erase": "the name of a right in a list",
 }
 PETITIONS, UNDO = "/office/petitions", "Hoàn tác"
-TOLD, MAILED = "whoever was told of it is told that it is taken back", "the mail has gone"
+TOLD = "whoever was told of it is told that it is taken back"
 NEWS = "/(office|my)/notices|mail:"
 HEALTH = {"level": "province", "body": "Sở Y tế", "field": "Y tế"}
 
@@ -84,10 +84,7 @@ class UndonePetitionImport(Case):
 class UndonePetitionAnswer(Case):
     takes_back = ("/office/petitions/{id}/answer/undo", "office/petitions/answering: undo")
     at_once = True
-    stays = (
-        Stays("the answer is a draft again", f"{PETITIONS}/17/answer"),
-        Stays(MAILED, "mail:", "KN-0017|Trụ sở xã cũ"),
-    )
+    stays = (Stays("the answer is a draft again", f"{PETITIONS}/17/answer"),)
 
     def do(self):
         answer = {"text": self.words, "claim": "explained", "day": self.day()}

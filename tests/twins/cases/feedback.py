@@ -1,11 +1,15 @@
 """Citizens' reports from the field: merged, rejected, answered and erased."""
 
+import re
+
+from office.feedback.cases.forms import DECLINED
 from tests.simulation.council import RECEIPT_CODE
 from tests.simulation.people import CITIZEN
 from tests.twins.case import CLERK, OFFICIAL, Case, Stays
 from tests.twins.chores import sample_file
 
 NO_TWINS = {
+    "portal/following: reopen": "the name of a template; ReopenedByReporter sends its form",
     "office/feedback/screening: remove": "a choice for a map point in a form that is not sent yet",
 }
 FEEDBACK, UNDO = "/office/feedback", "Hoàn tác"
@@ -26,9 +30,7 @@ class UnmergedReport(Case):
     takes_back = ("/office/feedback/{id}/restore",)
     stays = (
         Stays("the lead is told to stop and to go on", NEWS, "47 01 41 7|Dây điện đứt"),
-        Stays(
-            "the other lead is told that it is not urgent", "mail:", "22 34 77 2|Rãnh thoát nước"
-        ),
+        Stays("its lead is told that it is not urgent", "mail:", "22 34 77 2|Rãnh thoát nước"),
         Stays(HISTORY, "portal:/feedback/4701417", "ghép vào việc khác|khôi phục"),
     )
 
@@ -130,3 +132,69 @@ class ErasedSubmission(Case):
         self.send(CLERK, "/office/erasure", code=self.codes[0], kind="erasure")
         self.send(CLERK, f"/office/erasure/{self.query(LAST_REQUEST)}/erase", "/erase")
         self.send(CLERK, f"/office/inbox/{self.id}?way=decline", "way=decline", erase="yes")
+
+
+def reopened(id: int, title: str) -> tuple[Stays, ...]:
+    """Return what rightly differs for a report with this id and title, once it is reopened."""
+    kept = "it is marked as reopened, with the answer that was given, and has another person"
+    return (
+        Stays(kept, f"/office/(feedback|cases)/{id}"),
+        Stays(kept, "/office/(assignments|cases|feedback|notices)$|mail:", title),
+        Stays(kept, "portal:/(data|open311|sent)", f"{title}.*(reopened|handling|Mở lại|Đang xử)"),
+        Stays(kept, "portal:/open311", f"(reopened|handling).*{title}"),
+        Stays(kept, r"portal:/(search|feedback/\d+$)", "MARK|(?i:mở lại|trả lời)|^Đang xử lý, hạn"),
+    )
+
+
+def answer_and_publish(case: Case, id: int) -> None:
+    case.send(OFFICIAL, f"/office/cases/{id}", "act=send", text=case.words, claim=DECLINED)
+    case.send(CLERK, f"{FEEDBACK}/{id}/review", "act=publish")
+
+
+def assign_newest(case: Case) -> int:
+    id = case.query("SELECT max(id) FROM feedback_case")
+    case.send(CLERK, f"{FEEDBACK}/{id}/screen", "public=yes", body="Sở Y tế")
+    code_of(case, id)
+    return id
+
+
+class ReopenedByReporter(Case):
+    takes_back = ("/feedback/{code}",)
+    stays = (
+        *reopened(10001, "Đèn đường hỏng"),
+        Stays("the lead is told", NEWS, r"Người báo mở lại|Subject: \d thông báo"),
+    )
+    FORM = "/feedback/new?commune=23"
+
+    def prepare(self):
+        kind = self.open(CITIZEN, self.FORM).tree.xpath("//*[@name='kind']/@value")[0]
+        sent = self.send(CITIZEN, self.FORM, said="Đèn đường hỏng", kind=kind)
+        self.own, self.key = re.search(r"(/feedback/\d+)#k=([\w-]+)", sent.text).groups()
+        self.id = assign_newest(self)
+
+    def do(self):
+        answer_and_publish(self, self.id)
+
+    def take_back(self):
+        own = self.send(CITIZEN, self.own, key=self.key)
+        self.send(CITIZEN, self.send(CITIZEN, own, "act=doubt"), ground="partly")
+
+
+class ReopenedAtCounter(Case):
+    takes_back = ("office/feedback/counter: reopen",)
+    stays = reopened(10002, "Giếng đục")
+
+    def prepare(self):
+        slip = self.send(CLERK, f"{FEEDBACK}/counter", said="Giếng đục", commune=23, consents=True)
+        self.slip = {
+            "code": slip.words("//*[@*='pairs']"),
+            "number": slip.words("//*[@*='number']"),
+        }
+        self.id = assign_newest(self)
+
+    def do(self):
+        answer_and_publish(self, self.id)
+
+    def take_back(self):
+        visit = self.send(CLERK, f"{FEEDBACK}/counter/slip", **self.slip)
+        self.send(CLERK, visit, "act=reopen", ground="partly")
