@@ -1,4 +1,4 @@
-"""Tells the office's database of annulled results and corrected promises, for the portal."""
+"""Tells the office's database of annulled results, corrected promises and moved sittings."""
 
 import asyncio
 import logging
@@ -10,6 +10,10 @@ from sqlalchemy import Engine
 from hub.meeting.base import Event
 from hub.meeting.personnel.sheet_results import SheetDeclared
 from hub.meeting.questioning.promises import PromiseReworded, PromiseWithdrawn
+from hub.meeting.sitting.outline import outline_of
+from hub.meeting.sitting.session import SessionPlanned
+from hub.meeting.sitting.session_changes import SessionCorrected, SessionDeleted, SittingCorrected
+from hub.meeting.sitting.sittings import SittingAdded
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.effective_results import results_of
 from hub.meeting.votes.vote_results import ResultDeclared, VoteAnnulled
@@ -18,6 +22,7 @@ log = logging.getLogger(__name__)
 
 WAIT_SECONDS = 1.0  # a busy office holds up the chair's command for no longer
 RETRY_SECONDS = 5.0
+_REPLANNING = SessionPlanned, SessionCorrected, SessionDeleted, SittingAdded, SittingCorrected
 
 
 class PortalNotes:
@@ -71,19 +76,26 @@ class PortalNotes:
         self._all_noted.set()
 
     def _note(self, number: int, meeting: Meeting) -> None:
-        from office.publishing.sessions.journal_notes import note  # a hub starts without the office
+        from office.publishing.sessions import journal_notes  # a hub starts without the office
+        from office.publishing.weeks import sittings
 
-        note(self._office, number, meeting)
+        journal_notes.note(self._office, number, meeting)
+        sittings.note(self._office, number, outline_of(meeting))
 
     def _catch_up(self) -> bool:
-        from office.publishing.sessions.journal_notes import queue_catch_up
+        from office.publishing.sessions import journal_notes
+        from office.publishing.weeks import sittings
 
-        queue_catch_up(self._office)
+        journal_notes.queue_catch_up(self._office)
+        sittings.queue_catch_up(self._office)
         return True
 
 
 def _any_corrects(meeting: Meeting, events: Sequence[Event]) -> bool:
-    """Return whether an event annuls or replaces a result, or changes a promise."""
+    """Return whether an event annuls or replaces a result, or changes a promise or a plan."""
+    is_new = meeting.number == len(events)
+    if not is_new and any(isinstance(event, _REPLANNING) for event in events):
+        return True
     if any(
         isinstance(event, VoteAnnulled | PromiseReworded | PromiseWithdrawn) for event in events
     ):

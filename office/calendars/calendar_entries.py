@@ -75,17 +75,33 @@ def line_key(line: int) -> str:
     return f"line-{line}"
 
 
-def _sittings(query: CalendarQuery) -> Iterator[tuple[int, Outline, Sitting]]:
-    """Yield the sittings within a query's days, each with its session's number and outline.
+def dated_sittings(outline: Outline) -> list[Sitting]:
+    """Return the sittings that have a day. Without any, the session counts as one sitting."""
+    session = outline.session
+    whole = Sitting(id="session", title="", starts=session.starts, ends=session.ends)
+    return [sitting for sitting in outline.timetable if sitting.starts] or [whole]
 
-    A session without a dated sitting counts as one sitting, as in its convening notice.
-    """
+
+def sitting_key(number: int, outline: Outline, sitting: Sitting) -> str:
+    suffix = quote(sitting.id, safe="")
+    return f"meeting-{number}" if outline.host else f"session-{number}-{suffix}"
+
+
+def title_of(outline: Outline, sitting: Sitting) -> str:
+    return outline.session.name if outline.host else joined(outline.session.name, sitting.title)
+
+
+def place_of(language: str, outline: Outline) -> str:
+    is_online = outline.host and outline.host.online
+    return joined(outline.session.venue, text(language, "calendars.online") if is_online else "")
+
+
+def _sittings(query: CalendarQuery) -> Iterator[tuple[int, Outline, Sitting]]:
+    """Yield the sittings within a query's days, each with its session's number and outline."""
     for number, outline in query.site.sessions.schedule().outlines.items():
         if outline.mark is Mark.REHEARSAL:
             continue
-        session = outline.session
-        whole = Sitting(id="session", title="", starts=session.starts, ends=session.ends)
-        for sitting in [sitting for sitting in outline.timetable if sitting.starts] or [whole]:
+        for sitting in dated_sittings(outline):
             if overlaps(sitting.starts, sitting.ends, query.first, query.last):
                 yield number, outline, sitting
 
@@ -110,11 +126,11 @@ def _sessions(
         notice = notices.get(number)
         suffix = quote(sitting.id, safe="")
         yield CalendarEntry(
-            key=f"session-{number}-{suffix}",
-            title=joined(outline.session.name, sitting.title),
+            key=sitting_key(number, outline, sitting),
+            title=title_of(outline, sitting),
             starts=sitting.starts,
             ends=sitting.ends,
-            place=outline.session.venue,
+            place=place_of(query.language, outline),
             chair=_chair(outline, names),
             attendees=text(query.language, "calendars.delegates") if number in plenary else "",
             uid=f"{notice.uid}-{suffix}" if notice else "",
@@ -142,15 +158,14 @@ def _meetings(
         if host is None:
             continue
         roles = query.roles.get(number, NO_ROLES)
-        online = text(query.language, "calendars.online") if host.online else ""
         bodies = tuple(body.name for body in host.bodies)
         attends = bool(roles - {Role.CLERK}) and replies.get(number) not in ABSENT
         yield MeetingEntry(
-            key=f"meeting-{number}",
-            title=outline.session.name,
+            key=sitting_key(number, outline, sitting),
+            title=title_of(outline, sitting),
             starts=sitting.starts,
             ends=sitting.ends,
-            place=joined(outline.session.venue, online),
+            place=place_of(query.language, outline),
             chair=_chair(outline, names),
             attendees=", ".join((*bodies, *host.invited)),
             bodies=bodies,

@@ -106,6 +106,11 @@ class _GroundsFinder:
                 later += self._ended_by_itself(other, lapse.status)
         if force.dates_doubted:
             later.append(Ground(self._translate("life.dates_doubted")))
+        if force.privately_changed:
+            hint = (
+                "library.change_proposed" if self._audience.is_public else "life.changed_in_private"
+            )
+            later.append(Ground(self._translate(hint)))
         reasons = [*self._from_own_text(act.history.acts[act.key], force), *later]
         if not later:
             reasons.append(Ground(self._translate("life.ground_nothing_later")))
@@ -134,6 +139,8 @@ class _GroundsFinder:
         if force.status in ("void", "unchecked"):
             key = "life.unchecked_about" if force.status == "unchecked" else status_key("void")
             yield Ground(self._translate("life.ground_register"), notes=[self._translate(key)])
+        if force.groundless:
+            yield Ground(self._translate("life.groundless"))
         if act.doubted or not act.checked:
             sections, unclear = self._sections_of(act.key), load_unclear(self._connection, act.key)
             found = [excerpt for sentence in unclear for excerpt in find_words(sections, sentence)]
@@ -237,6 +244,9 @@ class _GroundsFinder:
             self._action(relation),
             *(() if relation.kind in OWN_DATES else self._extent(relation)),
             self._translate("life.proposed") if is_open else "",
+            self._translate("life.limit_groundless")
+            if relation.by and relation.by.groundless
+            else "",
         )
         note = self._typed_note(relation, was_read=passage is not None)
         return self._ground(title[:1].upper() + title[1:], source, found, note)

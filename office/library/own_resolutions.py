@@ -1,6 +1,7 @@
 """Reads a session's issued resolution as an imported act is read, and stores what it says.
 
 Its relations are proposals until a clerk confirms them. They count only while its number stands.
+Of a closed sitting's resolution, only the numbers of the acts that it changes are stored.
 """
 
 import logging
@@ -29,9 +30,8 @@ from office.library.sections import Section, split_sections
 from office.official.document import Block, Official
 from office.outgoing.operations import State
 from office.outgoing.tables import OutgoingPaper, outgoing
-from office.record.life.rules import REPEALS
+from office.record.life.rules import AMENDS, BASED_ON, REPEALS
 from office.record.life.tables import own_readings
-from office.record.resolutions.register import NUMBERED
 from office.record.resolutions.store import KEPT
 from office.record.resolutions.tables import relations, resolutions, texts
 from office.record.resolutions.text.pieces import Piece
@@ -41,7 +41,7 @@ SOME_RULES = "một số quy định"
 _ISSUED = (
     select(resolutions.c.id, texts.c.locked, *outgoing.c["notation", "day"])
     .select_from(KEPT)
-    .where(NUMBERED, outgoing.c.state == State.ISSUED, texts.c.locked.is_not(None))
+    .where(outgoing.c.state == State.ISSUED, texts.c.locked.is_not(None))
 )
 _DIVISIONS_ONLY = re.compile(
     r"(?:(?:chương|mục|phần|phụ lục|số|và|của|[IVXL]+|\d+)\b[ ,;]*)*", re.IGNORECASE
@@ -104,12 +104,16 @@ def _read(connection: Connection, id: int) -> ParsedAct | None:
 
 def _store(tx: Change, id: int, parsed: ParsedAct | None) -> None:
     """Store a resolution's end, relations, dates and questions. A clerk's decisions stay."""
-    key = str(id)
-    ends = {"expires": parsed and parsed.expires, "period_end": parsed and parsed.period_end}
+    key, is_private = str(id), tx.connection.scalar(select(resolutions.c.withheld).filter_by(id=id))
+    told = None if is_private else parsed
+    ends = {"expires": told and told.expires, "period_end": told and told.period_end}
     if tx.connection.scalar(select(own_readings.c.id).filter_by(id=id)):
         tx.update(own_readings, id, **ends)
     else:
         tx.insert(own_readings, id=id, **ends)
+    if is_private:
+        _record_changed_acts(tx, id, parsed.relations if parsed else ())
+        return
     if parsed is None:
         add_doubts(tx, key, [UNCLEAR])
         return
@@ -124,6 +128,18 @@ def _store(tx: Change, id: int, parsed: ParsedAct | None) -> None:
     if "relation_unclear" in parsed.doubts and not recorded:
         add_doubts(tx, key, ["relation_unclear"])
     compare_titles_citing(tx, parsed.number)
+
+
+def _record_changed_acts(tx: Change, id: int, read: Iterable[ProposedRelation]) -> None:
+    """Add to a resolution's own page the acts that it changes. Nobody else may review them."""
+    recorded = select(*relations.c["notation", "year"]).filter_by(resolution=id)
+    known = set(map(tuple, tx.connection.execute(recorded)))
+    for relation in read:
+        effect, notation, year = _name(relation)
+        if effect != BASED_ON and notation and (notation, year) not in known:
+            known.add((notation, year))
+            kind = relation.kind if relation.kind in REPEALS and not relation.part else AMENDS
+            tx.insert(relations, resolution=id, kind=kind, notation=notation, year=year)
 
 
 def _name(relation: ProposedRelation) -> tuple[str, str, int]:

@@ -83,6 +83,17 @@ corrected_promises = Table(
     Column("wording", Text, nullable=False),  # the fingerprint of its words; empty if withdrawn
 )
 
+# And so is this: where the sittings stand that the weekly schedule has made public.
+sitting_plans = Table(
+    "edition_sitting_plan",
+    office,
+    Column("choice", Integer, primary_key=True, autoincrement=False),  # that made it public
+    Column("starts", Text, nullable=False),  # empty if the sitting is gone
+    Column("ends", Text, nullable=False),
+    Column("place", Text, nullable=False),  # these two: fingerprints
+    Column("title", Text, nullable=False),
+)
+
 # One row, which counts the changes that may affect what is public. The portal's caches ask it.
 change_count = Table(
     "edition_change_count",

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from hub.catalogue import LANGUAGES, text
 from office.kit.search.sources import joined
 from office.publishing.weeks.public import weeks
 from portal.council.entry import Entry
@@ -15,6 +16,7 @@ def entries(request: PortalRequest) -> Iterator[Entry]:
         published = weeks(connection, request.now)
     for week in published:
         for line in week.lines:
-            about = joined(f"{line.day:%d/%m/%Y}", line.hours, line.place)
-            text = joined(line.chair, line.attendees)
-            yield Entry("schedule", line.title, week.path, about, text, line.day)
+            moved = text(LANGUAGES[0], "feeds.moved") if line.moved else ""
+            about = joined(moved, f"{line.day:%d/%m/%Y}", line.hours, line.place)
+            people = joined(line.chair, line.attendees)
+            yield Entry("schedule", line.title, week.path, about, people, line.day)

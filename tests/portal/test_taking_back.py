@@ -6,6 +6,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
+from hub.auth.audit import ActingUser
 from hub.catalogue import text
 from office.documents.operations import add_version, address, issue, move
 from office.documents.redaction.tables import public_copies
@@ -26,6 +27,8 @@ from office.publishing.papers import FiledPaper
 from office.publishing.sessions.choices import Choice, keep_choice, proposed_choice
 from office.publishing.sessions.today import behind
 from office.publishing.tables import annulled_votes
+from office.record.transcripts import storage
+from office.record.transcripts.queries import Word
 from tests.hub.auth.hall import CLERK
 from tests.hub.meeting.sentences import START
 from tests.office.documents.papers import Papers
@@ -110,6 +113,25 @@ def test_an_annulled_result_stays_on_record_without_its_figures(guest, street):
     assert showing(guest, "60/85", *places) == [False] * 4
     for words in (RESOLUTION, "Kết quả đã bị hủy"):
         assert showing(guest, words, *places, "/data/sessions.json") == [True] * 5
+
+
+@pytest.mark.both_databases
+def test_a_corrected_speech_loses_its_changed_words_at_once(guest, street):
+    house = street.house
+    speech = next(it for it in published(house, sound=False).speeches if it.text)
+    first, second, *rest = speech.text.split()
+    places = speech.path, f"{speech.path}?version=1"
+    assert showing(guest, speech.text, *places) == [True, True]
+    with storage.rewording(house.office, ActingUser(CLERK, ""), house.now) as connection:
+        transcript = storage.find_transcript(connection, 1, speech.id)
+        passage, words = next(iter(storage.passages_of(connection, transcript).items()))
+        storage.rewrite(connection, passage, [words[0], Word("Zebra", 0, 0), *words[2:]])
+        storage.touch(connection, transcript.id, confirmed_at=2**61)
+        assert behind(connection, house.now) == [1]
+    for words in (" ".join([first, "[…]", *rest]), "đã được đính chính"):
+        assert showing(guest, words, *places) == [True, True]
+    for words in (f"{first} {second}", "Zebra"):
+        assert showing(guest, words, *places, f"/search?q={first}") == [False] * 3
 
 
 def signed_resolution(street, papers) -> tuple[int, int]:

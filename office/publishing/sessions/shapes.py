@@ -100,6 +100,7 @@ class Speech(Struct, frozen=True, kw_only=True):
     clip: str = ""  # the digest of a kept MP3
     clip_size: int = 0
     unrecorded: int = 0  # seconds of the clip
+    corrected: bool | UnsetType = UNSET  # since it was published; set on reading
 
     @property
     def path(self) -> str:
@@ -306,7 +307,8 @@ class Session(Struct, frozen=True, kw_only=True, dict=True):
     def is_behind(self) -> bool:
         """Whether a new version would show a correction that this one can only mark."""
         reworded = any(promise.reworded for promise in self.promises)
-        return self.outdated or reworded or bool(self.awaited)
+        corrected = any(speech.corrected for speech in self.speeches)
+        return self.outdated or reworded or corrected or bool(self.awaited)
 
     @cached_property
     def item_by_id(self) -> dict[str, Item]:

@@ -1,4 +1,4 @@
-"""Asks the sources of published sessions what still holds: results, papers and promises."""
+"""Asks what still holds of published sessions: their results, papers, speeches and promises."""
 
 from collections.abc import Iterator, Sequence
 
@@ -14,6 +14,7 @@ from office.publishing import papers
 from office.publishing.editions import Edition
 from office.publishing.papers import Correction, FiledPaper
 from office.publishing.reading import Reading
+from office.publishing.sessions.corrected_speeches import CorrectedSpeeches
 from office.publishing.sessions.journal_notes import WITHDRAWN, annulled_results, promise_wordings
 from office.publishing.sessions.parted import key_changes, with_key_changes
 from office.publishing.sessions.removals import without_overturned
@@ -24,10 +25,12 @@ def check(reading: Reading, stored: Sequence[Edition[Session]]) -> Iterator[Sess
     """Yield each session as it may be shown now. Delegates have their present keys."""
     connection = reading.connection
     results, wordings = annulled_results(connection), promise_wordings(connection)
-    dossiers = _Dossiers(connection, [edition.content.id for edition in stored])
+    ids = [edition.content.id for edition in stored]
+    dossiers, speeches = _Dossiers(connection, ids), CorrectedSpeeches(connection, ids)
     changes = key_changes(connection)
     for edition in stored:
-        session = without_overturned(edition.content, results.get(edition.content.id, ()))
+        session = speeches.applied_to(edition)
+        session = without_overturned(session, results.get(session.id, ()))
         session = _with_present_promises(dossiers.applied_to(session), wordings)
         session = with_key_changes(session, edition.day, changes)
         yield replace(session, version=edition.version, published=localtime(edition.shows_at))

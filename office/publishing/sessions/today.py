@@ -6,7 +6,7 @@ An edition is one stored, unchangeable version of something published on the por
 from collections.abc import Iterator
 from functools import partial
 
-from sqlalchemy import Connection, func, select
+from sqlalchemy import Connection, Text, cast, func, select
 
 from hub.catalogue import text
 from hub.web.requests import PageRequest
@@ -20,11 +20,19 @@ from office.publishing.sessions.jobs import page_of
 from office.publishing.sessions.journal_notes import annulled_results, promise_wordings
 from office.publishing.sessions.public import SESSIONS, sessions_among
 from office.publishing.tables import editions
+from office.record.transcripts.tables import transcripts
 
 _OWN = select(editions.c.key).where(editions.c.kind == SESSIONS)
 _ERASED = _OWN.group_by(editions.c.key).having(
     func.max(editions.c.version).filter(editions.c.state == State.ERASED)
     == func.max(editions.c.version)
+)
+_LAST_PUBLISHED = select(func.max(editions.c.shows_at)).where(
+    editions.c.kind == SESSIONS, editions.c.key == cast(transcripts.c.session, Text)
+)
+# A correction of a confirmed text confirms it anew.
+_CHECKED_SINCE = select(transcripts.c.session).where(
+    transcripts.c.confirmed_at > _LAST_PUBLISHED.scalar_subquery()
 )
 
 
@@ -35,6 +43,7 @@ def behind(connection: Connection, now: int) -> list[int]:
         *annulled_results(connection),
         *(id for id, _ in promise_wordings(connection)),
         *connection.scalars(with_wrong_scan),
+        *connection.scalars(_CHECKED_SINCE),
     }
     public = sessions_among(connection, corrected, now) if corrected else []
     return sorted(session.id for session in public if session.is_behind)

@@ -12,6 +12,7 @@ from office.publishing.kinds import make_offers
 from office.publishing.status import publication_statuses
 from office.publishing.weeks.offers import draft_of, planned_weeks
 from office.publishing.weeks.public import WEEKS
+from office.publishing.weeks.sittings import CATCH_UP
 
 TITLES = {"calendars.outdated": ("changed", "orphaned"), "calendars.unpublished": ("private",)}
 
@@ -35,4 +36,4 @@ def today(request: PageRequest) -> Iterator[Todo]:
             )
 
 
-SLICE = Slice(today=today)
+SLICE = Slice(today=today, jobs=[CATCH_UP])

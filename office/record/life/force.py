@@ -87,11 +87,22 @@ class History:
         self.dates: dict[str, list[Relation]] = defaultdict(list)
         self.amendments: dict[str, list[Relation]] = defaultdict(list)  # by the amending act
         self.redated: dict[str, list[Relation]] = defaultdict(list)  # those that change its days
+        # From when a closed sitting's resolution concerns an act. Nothing more of it is known here.
+        self.privately_changed: dict[str, date] = {}
         for relation in relations:
             if relation.kind in OWN_DATES:
                 self.dates[relation.source].append(relation)
+            elif relation.private_since:
+                self._add_private(relation.meant, relation.private_since)
             elif relation.kind in _EFFECTS and relation.by and relation.by.state == State.ISSUED:
                 self._add(relation)
+
+    def _add_private(self, keys: Iterable[str], since: date) -> None:
+        for key in keys:
+            self.privately_changed[key] = min(since, self.privately_changed.get(key, since))
+
+    def is_privately_changed(self, key: str, day: date) -> bool:
+        return key in self.privately_changed and self.privately_changed[key] <= day
 
     def _add(self, relation: Relation) -> None:
         """Index a relation under each act that it may concern, and an amendment by its source."""
@@ -124,10 +135,14 @@ class Force(Struct, frozen=True):
     places: tuple[Place, ...] = ()  # those of its act that these reasons name
     undone: tuple[Lapse, ...] = ()  # the acts that amended it, if they have ended since
     dates_doubted: bool = False  # its days, or those of what it amends, were changed unclearly
+    groundless: bool = False  # a result that its act rests on was annulled or replaced
+    privately_changed: bool = False  # by a resolution of a closed sitting
 
     @property
     def limits(self) -> list[Limit]:
-        """The limits of time and place that belong beside its badge."""
+        """The limits of time and place that belong beside its badge, or its lost ground."""
+        if self.groundless:
+            return [Limit("life.limit_groundless")]
         if self.dates_doubted or self.status not in (*IN_FORCE, "suspended"):
             return []
         # Only the latest new dates hold, and only the limits of what gives the status describe it.
@@ -227,15 +242,19 @@ class _ForceCalculator:
         act = history.acts.get(key)
         bounds = self.bounds(act, day) if act else None
         statuses, starts, dates, dates_doubted = _own_standing(act, bounds, day, place, annex)
+        groundless = bool(act and act.groundless and act.state == State.ISSUED)
+        private = history.is_privately_changed(key, day)
+        statuses += ["uncertain"] if groundless or private else []
         if not (dates or key in history.upon or key in history.amendments):
-            return Force(_strongest(statuses), starts=starts)
+            status = _strongest(statuses)
+            return Force(status, starts=starts, groundless=groundless, privately_changed=private)
         changes, doubts = [], []
         for relation in history.upon.get(key, ()):
             effect = effect_of(relation, place, annex)
             if not effect or (skip and skip(relation)):
                 continue
             acts = self._acts(relation, place, day)
-            if acts is _Truth.YES and not (relation.proposed or relation.ambiguous):
+            if acts is _Truth.YES and relation.is_settled:
                 changes.append(relation)
                 statuses.append(effect)
             elif acts is not _Truth.NO:
@@ -260,6 +279,8 @@ class _ForceCalculator:
             starts=starts,
             places=(*places, *amending_places),
             dates_doubted=dates_doubted,
+            groundless=groundless,
+            privately_changed=private,
         )
 
     def bounds(self, act: IssuedResolution, day: date) -> Bounds:
@@ -278,7 +299,7 @@ class _ForceCalculator:
 
     def _redate(self, bounds: Bounds, relation: Relation, day: date) -> Bounds:
         """Return the bounds after the changes of date that one relation has made by a day."""
-        is_settled = not (relation.proposed or relation.ambiguous or relation.area)
+        is_settled = relation.is_settled and not relation.area
         for change in relation.redatings:
             if (acts := self._acts(relation, change.at, day)) is _Truth.NO:
                 continue
@@ -379,7 +400,7 @@ class _ForceCalculator:
         stops = (
             self._acts(other, acting_place, day)
             for other in self._history.upon.get(relation.source, ())
-            if other.kind in kinds and not (other.proposed or other.ambiguous)
+            if other.kind in kinds and other.is_settled
             if other.reach(acting_place, 0) is Reach.ALL
         )
         return max(stops, default=_Truth.NO)

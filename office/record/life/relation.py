@@ -88,6 +88,7 @@ class Relation(Struct, frozen=True):
     redates: str = ""  # these two are as in `links`
     new_day: date | None = None
     redatings: tuple[Redating, ...] = ()
+    private_since: date | None = None  # the day of issue, if a closed sitting has made it
 
     @property
     def name(self) -> Name:
@@ -97,6 +98,11 @@ class Relation(Struct, frozen=True):
     @property
     def label(self) -> str:
         return self.cited.notation or self.cited.title
+
+    @property
+    def is_settled(self) -> bool:
+        """Whether it is confirmed, means one act, and rests on results that stand."""
+        return not (self.proposed or self.ambiguous or (self.by and self.by.groundless))
 
     @property
     def since(self) -> date:

@@ -21,6 +21,7 @@ from office.kit.council.profile import COUNCIL
 from office.kit.council.store import read_profile
 from office.kit.database.records import Record, fetch_all
 from office.outgoing.operations import State
+from office.outgoing.tables import outgoing
 from office.record.life.divisions import locate_divisions
 from office.record.life.force import History, days_of, force_of
 from office.record.life.issuers import territory_key
@@ -29,17 +30,18 @@ from office.record.life.redating import add_redatings
 from office.record.life.relation import Relation as Relation
 from office.record.life.rules import AMENDS, BASED_ON, OWN_DATES, LinkState
 from office.record.life.tables import links
-from office.record.resolutions.register import NUMBERED as NUMBERED
 from office.record.resolutions.register import (
+    ISSUED_IN_PRIVATE,
     TYPED,
     ActIndex,
     at_least,
     key_conditions,
     load_issued,
 )
+from office.record.resolutions.register import NUMBERED as NUMBERED
 from office.record.resolutions.register import IssuedResolution as IssuedResolution
 from office.record.resolutions.register import Name as Name
-from office.record.resolutions.tables import relations
+from office.record.resolutions.tables import relations, resolutions
 
 KINDS = {"amends": "amended", "replaces": "replaced", "annuls": "annulled"}
 MAX_ROUNDS = 12  # of following relations outwards; then it is quicker to load them all
@@ -48,6 +50,12 @@ _LINKS = select(
     *links.c["origins", "area", "redates", "new_day"],
     *links.c["notation", "year", "issuer", "issued_on", "title"],
 ).where(links.c.state != LinkState.REJECTED)
+_PRIVATE_SINCE = (
+    select(outgoing.c.day)
+    .join_from(resolutions, outgoing, outgoing.c.id == resolutions.c.paper)
+    .where(resolutions.c.id == relations.c.resolution, ISSUED_IN_PRIVATE)
+    .label("since")
+)
 _LOWER_BODY = re.compile(r"\b(?:xã|phường|huyện|quận|thị trấn|đặc khu)\b")
 
 
@@ -297,8 +305,10 @@ def _load_stored(
 
 def _load_recorded(connection: Connection, which: ColumnElement[bool]) -> Iterator[Relation]:
     """Yield the relations that were recorded with sessions' resolutions and meet `which`."""
-    for row in connection.execute(select(relations).where(which).order_by(relations.c.id)):
-        yield Relation(row.id, str(row.resolution), row.kind, Reference(row.notation, row.year))
+    query = select(relations, _PRIVATE_SINCE).where(which).order_by(relations.c.id)
+    for row in connection.execute(query):
+        cited = Reference(row.notation, row.year)
+        yield Relation(row.id, str(row.resolution), row.kind, cited, private_since=row.since)
 
 
 def _from_link(link: _Link) -> Relation:

@@ -25,10 +25,12 @@ from office.record.resolutions.tables import resolutions, texts
 
 # What a closed sitting has adopted has its number in the register alone.
 NUMBERED = outgoing.c.state.in_((State.ISSUED, State.ANNULLED)) & ~resolutions.c.withheld
+ISSUED_IN_PRIVATE = (outgoing.c.state == State.ISSUED) & resolutions.c.withheld
 # The council's own resolutions and proposals that somebody typed in.
 TYPED = ~entered.c.imported & (entered.c.issuer == "") & (entered.c.kind == "resolution")
 DOUBTED = entered.c.doubts.contains(AFTER_CHECK, autoescape=True)
 OWN_DOUBTED = own_readings.c.doubts.contains(AFTER_CHECK, autoescape=True)
+_GROUNDLESS = (resolutions.c.submitted_on != "") & (resolutions.c.submitted_on != texts.c.basis)
 # The keys of the entered acts whose numbers the outgoing register has annulled.
 VOID_KEYS = (
     select(registered_acts.c.act)
@@ -60,6 +62,7 @@ class IssuedResolution(Struct, frozen=True):
     period_end: date | None = None
     file_name: str = ""
     doubted: bool = False  # after it was checked
+    groundless: bool = False  # a result that it rests on was annulled or replaced
 
     @property
     def key(self) -> str:
@@ -151,7 +154,7 @@ _RECORDED = (
     .add_columns(*resolutions.c["normative", "effective", "expires"], outgoing.c.state)
     .add_columns(_stage_day(cast(resolutions.c.id, Text), Stage.EXPIRED).label("ends"))
     .add_columns(own_readings.c.expires.label("read"), own_readings.c.period_end)
-    .add_columns(OWN_DOUBTED.label("doubted"))
+    .add_columns(OWN_DOUBTED.label("doubted"), _GROUNDLESS.label("groundless"))
     .select_from(KEPT.outerjoin(own_readings, own_readings.c.id == resolutions.c.id))
     .where(NUMBERED)
     .order_by(outgoing.c.day.desc(), outgoing.c.number.desc())

@@ -14,8 +14,9 @@ from typing import NamedTuple
 from sqlalchemy import Connection, select
 
 from db.engine import write
+from hub.auth.audit import ActingUser
 from hub.errors import UserError
-from hub.meeting.base import SECOND
+from hub.meeting.base import HUB_ACTOR, SECOND
 from hub.meeting.media.clips import MADE, Made
 from hub.settings import Settings
 from office.kit.formats import parse_id
@@ -143,7 +144,7 @@ def _transcribe(
         raise
     except UserError:
         words, origin = [], Origin.FAILED
-    with write(job.office) as connection:
+    with storage.rewording(job.office, ActingUser(HUB_ACTOR, ""), job.now) as connection:
         storage.add(connection, speech, origin, in_passages(words), clip.made.wish)
     return origin is Origin.MACHINE
 

@@ -44,7 +44,7 @@ def save_form(request: PageRequest, speech: Speech, seconds: float) -> list[tupl
 
     Return the text of each corrected passage, before and after.
     """
-    with write(request.site.office) as connection:
+    with storage.rewording(request.site.office, request.acting_user, request.now) as connection:
         transcript = storage.find_transcript(connection, speech.session, speech.id)
         if "whole" in request.form:
             _save_typed(connection, request, speech, transcript, seconds)

@@ -4,12 +4,15 @@ A passage is a few consecutive sentences of a transcript. A transcript's revisio
 changes.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 
 from msgspec import convert, to_builtins
-from sqlalchemy import Connection, select
+from sqlalchemy import Connection, Engine, select
 
+from hub.auth.audit import ActingUser
 from office.documents.tables import paper_items
+from office.kit.changes import change
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.search.index import store_terms
 from office.kit.search.rules import terms_of
@@ -17,6 +20,14 @@ from office.record.transcripts.queries import Word
 from office.record.transcripts.rules import text_of
 from office.record.transcripts.speeches import Speech
 from office.record.transcripts.tables import Origin, Transcript, passages, replacements, transcripts
+
+
+@contextmanager
+def rewording(office: Engine, by: ActingUser, now: int) -> Iterator[Connection]:
+    """Take the write lock for a change of words, of which the portal's caches must learn."""
+    with change(office, by, now) as tx:
+        tx.touch(transcripts)
+        yield tx.connection
 
 
 def find_transcript(connection: Connection, session: int, speech: str) -> Transcript | None:

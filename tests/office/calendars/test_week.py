@@ -1,9 +1,11 @@
 """Lines added by hand, other slices' entries, and the way to the portal."""
 
 import re
+from datetime import date
 
 import pytest
 
+from db.engine import write
 from hub.auth.service import Door
 from office.calendars.paths import LINES, PATH
 from office.calendars.tables import lines
@@ -38,6 +40,30 @@ def test_a_line_is_public_from_its_review_until_it_is_taken_back(backoffice) -> 
     for audience in ("council", "portal"):
         submit(backoffice, WEEK, **{"line-1": audience})
         assert public_titles(backoffice) == []
+
+
+def marks(backoffice) -> list[tuple[str, bool]]:
+    with backoffice.office.connect() as connection:
+        return [
+            (it.title, bool(it.moved)) for week in weeks(connection, 2**62) for it in week.lines
+        ]
+
+
+@pytest.mark.both_databases
+def test_a_published_line_is_marked_when_moved_and_goes_when_retitled(backoffice) -> None:
+    submit(backoffice, NEW, title="Giao ban", day="3/1/2090", starts="8h")
+    submit(backoffice, WEEK, **{"line-1": "portal"})
+    submit(backoffice, EDITION)
+    for values, expected in (
+        ({"starts": "09:00"}, [("Giao ban", True)]),
+        ({"starts": "08:00", "note": "Mang sổ"}, [("Giao ban", False)]),
+        ({"day": date(2090, 1, 4)}, [("Giao ban", True)]),
+        ({"day": date(2090, 1, 3), "place": "Phòng 2"}, [("Giao ban", True)]),
+        ({"title": "Họp kín"}, []),
+    ):
+        with write(backoffice.office) as connection:
+            connection.execute(lines.update().values(values))
+        assert marks(backoffice) == expected
 
 
 @pytest.mark.slow

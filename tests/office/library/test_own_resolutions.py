@@ -106,6 +106,33 @@ def test_a_relation_that_the_secretary_has_recorded_is_not_proposed(library):
     assert (status(library, old), pending(library)) == ("replaced", 0)
 
 
+def test_a_resolution_on_an_annulled_result_and_what_it_repeals_are_to_be_verified(library):
+    old = add(library, OLD)
+    issue(library, REPEAL)
+    confirm(library)
+    for basis, expected in (("v", ("in_force", "annulled")), ("", ("uncertain", "uncertain"))):
+        with library.change() as tx:
+            tx.update(resolutions, 1, submitted_on="v")
+            store_text(tx.connection, 1, basis=basis)
+        assert (status(library, "1"), status(library, old)) == expected
+    assert load(library, "1", "2027-02-01").force().limits == [("life.limit_groundless", "")]
+
+
+@pytest.mark.both_databases
+def test_a_closed_sittings_repeal_puts_the_act_in_doubt_and_names_nothing(library):
+    old = add(library, OLD)
+    with library.change() as tx:
+        tx.update(resolutions, get_or_create_resolution(tx, 1, "aid").id, withheld=True)
+    paper = issue(library, f"{REPEAL}\nĐiều 3. Điều 1 hết hiệu lực khi có quy định mới.")
+    assert (status(library, old), pending(library)) == ("uncertain", 0)
+    assert load(library, old, "2025-07-09").status == "in_force"
+    library.house.clerk.open(f"/office/library/{old}?grounds=0")
+    assert "phiên họp kín có thể đã" in library.house.clerk.page
+    assert "30/2025" not in library.house.clerk.page
+    annul(library, paper)
+    assert status(library, old) == "in_force"
+
+
 @pytest.mark.parametrize(
     ("words", "ended"),
     [(HEADED, "period_ended"), ("Điều 2. Nghị quyết này áp dụng đến ngày 31/12/2025.", "expired")],

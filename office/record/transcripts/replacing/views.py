@@ -8,13 +8,13 @@ from urllib.parse import urlencode
 
 from starlette.responses import Response
 
-from db.engine import write
 from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.kit.acts import submission_key
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_id
 from office.record.loader import account_for
+from office.record.transcripts import storage
 from office.record.transcripts.replacing.operations import Batch, replace_places, undo_replacement
 from office.record.transcripts.replacing.queries import SessionText, by_speech, recent_replacements
 from office.record.transcripts.replacing.rules import Correction, parse_correction
@@ -71,7 +71,7 @@ def submit(request: PageRequest) -> Response:
         if not _approves(request, correction):
             return _redirect(request, **correction._asdict())
         batch = _batch(request, submission_key(request))
-        with write(request.site.office) as connection:
+        with storage.rewording(request.site.office, request.acting_user, request.now) as connection:
             replace_places(connection, batch, correction, _chosen(request), request.now)
     except UserError as error:
         return preview(request, error)
@@ -82,7 +82,7 @@ def undo(request: PageRequest) -> Response:
     """Undo one of the user's batches, and report how many places were restored."""
     batch = _batch(request, "".join(filter(str.isalnum, request.form.get("batch", ""))))
     try:
-        with write(request.site.office) as connection:
+        with storage.rewording(request.site.office, request.acting_user, request.now) as connection:
             restored, kept = undo_replacement(connection, batch)
     except UserError as error:
         return preview(request, error)
