@@ -33,6 +33,7 @@ from sqlalchemy import (
 from office.centre.rules import Work
 from office.centre.sql_days import DayOf
 from office.centre.tables import days
+from office.documents.access import of_withdrawn_business
 from office.documents.rules import Kind
 from office.documents.rules import State as VersionState
 from office.documents.tables import documents, paper_items, renditions, versions
@@ -243,13 +244,14 @@ def _documents() -> Shape:
     Its title is its kind, since a sitting may be closed.
     """
     document, subquery = documents.c, _DOCUMENT_DATES
+    stands = (subquery.c.document == document.id) & ~of_withdrawn_business()
     subject = case((document.kind == Kind.VERIFICATION, VERIFICATIONS), else_=PAPERS)
     dated = (days.c.subject == subject) & (days.c.item == document.session)
     secret = exists().where(
         paper_items.c.session == document.session, paper_items.c.item == document.item
     )
     return Shape(
-        source=documents.join(subquery, subquery.c.document == document.id).join(days, dated),
+        source=documents.join(subquery, stands).join(days, dated),
         counted=~secret & document.kind.not_in(_MADE_IN_SESSION) & days.c.first_due.is_not(None),
         id=document.id,
         code=document.number,

@@ -183,6 +183,12 @@ def of_withdrawn_business() -> ColumnElement[bool]:
 
 
 @cached_sql
+def present_state() -> ColumnElement[str]:
+    """Return a column on `SHELF` with a version's state. It is withdrawn with its business."""
+    return case((of_withdrawn_business(), State.WITHDRAWN.value), else_=versions.c.state)
+
+
+@cached_sql
 def withdrawal_reason() -> ColumnElement[str]:
     """Return a column on `SHELF` that says why a version, or else its business, was withdrawn."""
     subqueries = (query.subquery() for query in implementations_of(WITHDRAWN_BUSINESS))

@@ -59,7 +59,8 @@ class QuietApplication(Application):
     """Leaves the periodic work to `Server.settle`, so that its order is always the same."""
 
     def _background_tasks(self):
-        return (self.bus.run, self.opened.run, self.visitors.watch, self.enrolling.run)
+        own = self.bus.run, self.opened.run, self.visitors.watch, self.enrolling.run
+        return (*own, self.portal_notes.run)
 
 
 class Server:

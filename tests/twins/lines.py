@@ -14,8 +14,8 @@ STATUS, HISTORY = "answers ", "history: "
 INLINE = {"a", "abbr", "b", "bdi", "br", "code", "del", "em", "i", "input", "ins", "mark", "small"}
 INLINE |= {"span", "strong", "sub", "sup", "svg", "time", "u", "wbr"}
 UNSEEN = {"script", "style", "svg", "template"}
-# Each council has its own ports, and numbers its notices as they come.
-ACCIDENTAL = re.compile(r"(?<=127\.0\.0\.1|localhost):\d+|(?<=/notices/)\d+")
+# Each council has its own ports, and numbers its notices as they come. A remade PDF's size varies.
+ACCIDENTAL = re.compile(r"(?<=127\.0\.0\.1|localhost):\d+|(?<=/notices/)\d+|(?<= size=)\d+")
 TEXT = re.compile("text/|xml|turtle")
 
 

@@ -25,7 +25,16 @@ from hub.meeting.votes.drafts import drafts
 from hub.meeting.votes.effective_results import draft_decided
 from hub.meeting.votes.votes import declared_votes
 from hub.web.requests import PageRequest
-from office.documents.access import KEEPERS, SHELF, Reader, findable, reader_of, select_versions
+from office.documents.access import (
+    KEEPERS,
+    SHELF,
+    Reader,
+    findable,
+    present_state,
+    reader_of,
+    select_versions,
+    withdrawal_reason,
+)
 from office.documents.dossiers.rules import (
     VersionStatus,
     compute_status,
@@ -117,7 +126,12 @@ def version_status(version: DossierVersion) -> VersionStatus:
 def _select_dossier_versions(condition: ColumnElement[bool]) -> Select[Any]:
     """Select the versions that meet a condition as `DossierVersion`, without their outlines."""
     query = select_versions(condition).order_by(versions.c.document, versions.c.number)
-    kept = (column for column in query.selected_columns if column is not renditions.c.outline)
+    present = {"state": present_state(), "withdrawn_because": withdrawal_reason()}
+    kept = (
+        present[name].label(name) if name in present else column
+        for name, column in query.selected_columns.items()
+        if column is not renditions.c.outline
+    )
     return query.with_only_columns(*kept, RETURNED)
 
 
@@ -131,7 +145,7 @@ def _newest_states(condition: ColumnElement[bool]) -> Select[*tuple[Any, ...]]:
     """Select item, states and reason for return of each document's newest matching version."""
     newest = select(func.max(versions.c.id)).select_from(SHELF).where(condition)
     ids = newest.group_by(versions.c.document).correlate(None)
-    facts = documents.c.item, versions.c.state, renditions.c.state
+    facts = documents.c.item, present_state(), renditions.c.state
     return select(*facts, RETURNED).select_from(SHELF).where(versions.c.id.in_(ids))
 
 

@@ -69,7 +69,10 @@ def everywhere(request: PageRequest, query: Query) -> tuple[list[Hit], bool]:
 def hit_of(language: str, raw_value: str, place: PageMatch) -> Hit:
     """Turn a matching page into a hit of the office's search."""
     path, page = path_of(raw_value, place), text(language, "fulltext.page", page=place.page)
-    return Hit(place.title, path, place.text, page, place.day, place.body, close=place.close)
+    status = text(language, "documents.state_withdrawn") if place.withdrawn else ""
+    return Hit(
+        place.title, path, place.text, page, place.day, place.body, status, close=place.close
+    )
 
 
 def path_of(raw_value: str, place: PageMatch) -> str:

@@ -14,6 +14,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 from sqlalchemy import ColumnElement, Connection, Select, and_, exists, func, select, true
 
+from office.documents.access import present_state
 from office.documents.fulltext.recent import recent_pages
 from office.documents.fulltext.rules import page_terms_of, page_tiers, passage
 from office.documents.fulltext.tables import PAGES_FULL_TEXT, page_terms
@@ -83,6 +84,7 @@ class PageMatch(Struct, frozen=True, kw_only=True):
     page: int
     text: str
     close: bool = True  # else it has only a little of a question
+    withdrawn: bool = False  # only organizers still find it
 
 
 class SearchResults(Struct, frozen=True):
@@ -129,7 +131,18 @@ def find(
     inside = _in_pages(connection, query, current, span)
     firsts = {place.version for place in named}
     others = (place for place in inside.places if place.page > 1 or place.version not in firsts)
-    return SearchResults([*named, *others], len(named) == MOST_TITLES or inside.capped)
+    places = _with_withdrawals(connection, [*named, *others])
+    return SearchResults(places, len(named) == MOST_TITLES or inside.capped)
+
+
+def _with_withdrawals(connection: Connection, places: list[PageMatch]) -> list[PageMatch]:
+    """Mark the matches whose versions are withdrawn."""
+    if not places:
+        return places
+    found = versions.c.id.in_({place.version for place in places})
+    query = select(versions.c.id).join(documents).where(found, present_state() == State.WITHDRAWN)
+    withdrawn = set(connection.scalars(query))
+    return [replace(place, withdrawn=place.version in withdrawn) for place in places]
 
 
 def find_in_pages(

@@ -16,6 +16,7 @@ from hub.meeting.state.host_state import Body
 from office.kit.changes import Change
 from office.kit.files.tables import attachments
 from office.kit.notices import notify
+from office.kit.notices.inbox import delete_notices
 from office.meetings.queries import member_titles
 from office.members.rules import Delegate
 from office.opinions.decisions import queries
@@ -119,7 +120,7 @@ def withdraw(tx: Change, decision: Decision, reason: str) -> None:
     After the deadline the ballots are known, so their result must be declared, and then annulled.
     """
     decision.require(tx.now, Stage.OPEN)
-    tx.update(decisions, decision.id, annulled_at=tx.now, reason=reason)
+    _void(tx, decision, reason)
 
 
 def annul(tx: Change, decision: Decision, reason: str) -> None:
@@ -129,7 +130,13 @@ def annul(tx: Change, decision: Decision, reason: str) -> None:
         withdraw_paper(tx, subject, reason)
         if edition := active_edition(tx.connection, subject):
             raise UserError("decisions.paper_stands", number=edition.notation)
+    _void(tx, decision, reason)
+
+
+def _void(tx: Change, decision: Decision, reason: str) -> None:
+    """End a decision. Nobody is asked to check a paper ballot any more."""
     tx.update(decisions, decision.id, annulled_at=tx.now, reason=reason)
+    delete_notices(tx.connection, decision.own_path)
 
 
 def repeat(tx: Change, decision: Decision) -> int:

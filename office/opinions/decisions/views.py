@@ -12,6 +12,7 @@ from typing import Any
 from starlette.responses import Response
 
 from hub.auth import accounts
+from hub.catalogue import text
 from hub.errors import UserError
 from hub.meeting.state.host_state import Body, BodyKind
 from hub.web.rendering import may_see
@@ -161,7 +162,11 @@ def search_hits(request: PageRequest) -> Iterator[Hit]:
     with request.site.office.connect() as connection:
         readable = Access(connection, request).readable()
     for decision in readable:
-        yield Hit(decision.question, f"{OFFICE_PATH}/{decision.id}", decision.body.name)
+        stage, path = decision.stage(request.now), f"{OFFICE_PATH}/{decision.id}"
+        void = (
+            text(request.user.language, f"decisions.stage_{stage}") if decision.annulled_at else ""
+        )
+        yield Hit(decision.question, path, decision.body.name, status=void)
 
 
 def _context(request: PageRequest) -> dict[str, Any]:

@@ -14,6 +14,7 @@ from sqlalchemy import Connection, exists, func, select
 from hub.catalogue import text
 from hub.clock import localtime
 from office.deadlines.calculator import Deadlines
+from office.documents.access import of_withdrawn_business
 from office.documents.dossiers.paths import item_path, list_path
 from office.documents.rules import Kind, State
 from office.documents.tables import documents, paper_items, versions
@@ -85,7 +86,7 @@ class Papers:
         sent = select(documents.c.session, func.count(documents.c.id.distinct())).join(versions)
         sent = sent.where(documents.c.session.in_(self.sessions), versions.c.state == State.ISSUED)
         for id, count in self.connection.execute(
-            sent.where(~_SECRET).group_by(documents.c.session)
+            sent.where(~_SECRET, ~of_withdrawn_business()).group_by(documents.c.session)
         ):
             yield PaperLine(
                 self.sessions[id].day, self.sessions[id].name, count, count, path=list_path(id)

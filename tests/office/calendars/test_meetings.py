@@ -15,6 +15,7 @@ from office.calendars.rules import week_of
 from office.kit.changes import change
 from office.kit.derived_columns import empty_text_values
 from office.petitions.meetings import store as voters
+from office.publishing.weeks.public import weeks
 from office.supervision.tables import supervisions
 from office.supervision.visits.tables import visits
 from tests.days import day_ahead
@@ -39,6 +40,27 @@ def council(office: Secretariat) -> Council:
 
 def sees(visitor: Visitor, path: str) -> bool:
     return NAME in visitor.open(path).raise_for_status().text
+
+
+def test_a_published_meeting_is_marked_when_moved_and_goes_when_cancelled(council: Council) -> None:
+    monday, clerk = week_of(council.now.date())[0], council.office.visitor(CLERK)
+    week, edition = f"{WEEK}?day={monday}", f"/office/publishing/editions/weeks/{monday}"
+    clerk.open(PATH)
+    clerk.fill_in(week, **{"meeting-2": "portal"})
+    clerk.open(edition)
+    clerk.fill_in(
+        edition, seen=re.findall(r'form="publish" name="seen" value="(\w+)"', clerk.page)[0]
+    )
+
+    def marks() -> list[bool]:
+        with council.office.tables() as engine, engine.connect() as connection:
+            return [bool(line.moved) for week in weeks(connection, 2**62) for line in week.lines]
+
+    assert marks() == [False]
+    for action, fields, expected in (("edit", {"venue": "Phòng 9"}, [True]), ("cancel", {}, [])):
+        clerk.open(path := f"/office/meetings/2/{action}")
+        assert clerk.fill_in(path, **fields).status_code == 303
+        assert marks() == expected
 
 
 def test_a_meeting_is_private_until_its_chair_shares_it(council: Council) -> None:

@@ -10,6 +10,7 @@ from sqlalchemy import select
 
 from hub.meeting.people import Role
 from office.documents.access import Reader, findable, select_versions, to_appraise
+from office.documents.dossiers.folders import count_by_status, papers_where
 from office.documents.dossiers.paths import issue_path, item_path, list_path, widen_path
 from office.documents.operations import address, issue, mark_paper_item, move
 from office.documents.rules import State
@@ -257,6 +258,12 @@ def test_a_withdrawn_draft_closes_for_its_readers_until_it_is_restored(filed):
     council.send("/office/drafts/1/withdraw", reason="Cần thêm thời gian")
     assert held() == (0, {2: "Cần thêm thời gian"}, [], [])
     assert appraised_by(council, "A10") == []
+    with council.house.office.connect() as connection:
+        [paper] = papers_where(connection, versions.c.id == 2)
+        assert count_by_status(connection, versions.c.id == 2) == {
+            (paper.latest.item, "withdrawn"): 1
+        }
+    assert (paper.is_living, paper.latest.withdrawn_because) == (False, "Cần thêm thời gian")
     assert count_published(council.house.site) != known_to_tablets
     assert council.clerk.open("/shelf/versions/2/pdf").status_code == 200  # the office keeps it
     council.send("/office/drafts/1/restore")

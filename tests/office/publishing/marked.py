@@ -54,6 +54,11 @@ COMPARED = {
     "ledger_promise": "text",
     "voter_meeting": "hour ends venue",
     "reception_day": "starts ends place",
+    "calendar_choice": "entry",
+    "calendar_line": "starts ends title attendees place",
+    "edition_sitting_plan": "starts ends place title",
+    "transcript": "speech",
+    "transcript_passage": "text",
 }
 # The search quotes the pages of the very files that are published.
 _PUBLIC_FILES = select(edition_files.c.file).join(editions).where(editions.c.state == "published")

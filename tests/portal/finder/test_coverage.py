@@ -5,7 +5,8 @@ from datetime import timedelta
 import pytest
 from msgspec.structs import replace
 
-from office.calendars.tables import choices
+from office.calendars.tables import choices, lines
+from office.kit.derived_columns import empty_text_values
 from office.publishing import editions
 from office.publishing.editions import EditionDraft
 from office.publishing.meetings.offers import draft_of
@@ -35,11 +36,13 @@ def test_past_meetings_and_reception_days_are_found(public, street) -> None:
 def test_a_line_of_a_schedule_is_found_unless_it_was_taken_back(public, street) -> None:
     day = street.today
     with street.change() as tx:
-        kept = tx.insert(choices, entry="line-1", audience=2, wording="")
+        written = empty_text_values(lines) | {"day": day, "title": "Giao ban quý", "people": []}
+        entry = f"line-{tx.insert(lines, **written)}"
+        kept = tx.insert(choices, entry=entry, audience=2, wording="")
         blank = {"day": day, "hours": "", "chair": "", "attendees": "", "place": ""}
         titles = {kept: "Giao ban quý", kept + 1: "Giao ban zzrut"}
-        lines = (Line(choice=n, title=it, tentative=False, **blank) for n, it in titles.items())
-        week = Week(first=day, last=day, lines=tuple(lines))
+        shown = (Line(choice=n, title=it, tentative=False, **blank) for n, it in titles.items())
+        week = Week(first=day, last=day, lines=tuple(shown))
         editions.publish(tx, WEEKS, week.key, EditionDraft(title="", day=day, content=week))
     citizen = public.guest()
     assert hits(citizen, q="giao ban", kind="schedule") == [week.path]
