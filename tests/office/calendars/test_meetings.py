@@ -48,9 +48,9 @@ def test_a_published_meeting_is_marked_when_moved_and_goes_when_cancelled(counci
     clerk.open(PATH)
     clerk.fill_in(week, **{"meeting-2": "portal"})
     clerk.open(edition)
-    clerk.fill_in(
-        edition, seen=re.findall(r'form="publish" name="seen" value="(\w+)"', clerk.page)[0]
-    )
+    seen = re.findall(r'form="publish" name="seen" value="(\w+)"', clerk.page)[0]
+    ticks = dict(re.findall(r'name="(confirmed)"[^>]*value="([^"]*)"', clerk.page))
+    assert clerk.fill_in(edition, seen=seen, **ticks).status_code == 303, clerk.refusal()
 
     def marks() -> list[bool]:
         with council.office.tables() as engine, engine.connect() as connection:

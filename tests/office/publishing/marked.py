@@ -57,6 +57,8 @@ COMPARED = {
     "calendar_choice": "entry",
     "calendar_line": "starts ends title attendees place",
     "edition_sitting_plan": "starts ends place title",
+    "resolution": "submitted_on",
+    "resolution_text": "basis",
     "transcript": "speech",
     "transcript_passage": "text",
 }
