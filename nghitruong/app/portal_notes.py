@@ -1,4 +1,4 @@
-"""Tells the office's database of what a sitting takes back, for the portal and the ledger."""
+"""Tells the office's database of what a session corrects, takes back or moves."""
 
 import asyncio
 import logging
@@ -11,6 +11,10 @@ from hub.meeting.base import Event
 from hub.meeting.personnel.sheet_results import SheetDeclared
 from hub.meeting.questioning.promises import PromiseReworded, PromiseWithdrawn
 from hub.meeting.questioning.questions import QuestionWithdrawn
+from hub.meeting.sitting.outline import outline_of
+from hub.meeting.sitting.session import SessionPlanned
+from hub.meeting.sitting.session_changes import SessionCorrected, SessionDeleted, SittingCorrected
+from hub.meeting.sitting.sittings import SittingAdded
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.votes.effective_results import results_of
 from hub.meeting.votes.vote_results import ResultDeclared, VoteAnnulled
@@ -19,7 +23,8 @@ log = logging.getLogger(__name__)
 
 WAIT_SECONDS = 1.0  # a busy office holds up the chair's command for no longer
 RETRY_SECONDS = 5.0
-CORRECTIONS = VoteAnnulled, PromiseReworded, PromiseWithdrawn, QuestionWithdrawn
+_CORRECTIONS = VoteAnnulled, PromiseReworded, PromiseWithdrawn, QuestionWithdrawn
+_REPLANNING = SessionPlanned, SessionCorrected, SessionDeleted, SittingAdded, SittingCorrected
 
 
 class PortalNotes:
@@ -74,21 +79,27 @@ class PortalNotes:
 
     def _note(self, number: int, meeting: Meeting) -> None:
         from office.ledger.sync import drop_withdrawn  # a hub starts without the office
-        from office.publishing.sessions.journal_notes import note
+        from office.publishing.sessions import journal_notes
+        from office.publishing.weeks import sittings
 
-        note(self._office, number, meeting)
+        journal_notes.note(self._office, number, meeting)
+        sittings.note(self._office, number, outline_of(meeting))
         drop_withdrawn(self._office, number, meeting)
 
     def _catch_up(self) -> bool:
-        from office.publishing.sessions.journal_notes import queue_catch_up
+        from office.publishing.sessions import journal_notes
+        from office.publishing.weeks import sittings
 
-        queue_catch_up(self._office)
+        journal_notes.queue_catch_up(self._office)
+        sittings.queue_catch_up(self._office)
         return True
 
 
 def _any_corrects(meeting: Meeting, events: Sequence[Event]) -> bool:
-    """Return whether an event takes back or replaces a result, a promise or a question."""
-    if any(isinstance(event, CORRECTIONS) for event in events):
+    """Return whether an event takes back or changes a result, a promise, a question or a plan."""
+    is_new = meeting.number == len(events)
+    kinds = _CORRECTIONS if is_new else (*_CORRECTIONS, *_REPLANNING)
+    if any(isinstance(event, kinds) for event in events):
         return True
     declared = {event.vote for event in events if isinstance(event, ResultDeclared | SheetDeclared)}
     return bool(declared) and any(

@@ -90,6 +90,17 @@ withdrawn_questions = Table(
     Column("question", Text, primary_key=True),
 )
 
+# And so is this: where the sittings stand that the weekly schedule has made public.
+sitting_plans = Table(
+    "edition_sitting_plan",
+    office,
+    Column("choice", Integer, primary_key=True, autoincrement=False),  # that made it public
+    Column("starts", Text, nullable=False),  # empty if the sitting is gone
+    Column("ends", Text, nullable=False),
+    Column("place", Text, nullable=False),  # these two: fingerprints
+    Column("title", Text, nullable=False),
+)
+
 # One row, which counts the changes that may affect what is public. The portal's caches ask it.
 change_count = Table(
     "edition_change_count",
