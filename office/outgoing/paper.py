@@ -72,7 +72,9 @@ def run_step(request: PageRequest) -> None:
         for paper_id in (paper.id, *others & waiting.keys()):
             operations.check_signing(request.site.office, request.site.auth.settings, paper_id)
     elif step is _issue_with_scan:
-        for each in [paper, *(waiting[id] for id in others & waiting.keys())]:
+        with request.site.office.connect() as connection:
+            chosen = list_papers(connection, outgoing.c.id.in_(others & waiting.keys()))
+        for each in (paper, *chosen):
             operations.check_issuing(request.site.office, request.site.auth.settings, each)
 
     def work(tx: Change) -> bool:

@@ -123,7 +123,7 @@ def version_status(version: DossierVersion) -> VersionStatus:
 
 
 @cached_sql
-def _select_dossier_versions(condition: ColumnElement[bool]) -> Select[Any]:
+def _select_dossier_versions(condition: ColumnElement[bool]) -> Select[*tuple[Any, ...]]:
     """Select the versions that meet a condition as `DossierVersion`, without their outlines."""
     query = select_versions(condition).order_by(versions.c.document, versions.c.number)
     present = {"state": present_state(), "withdrawn_because": withdrawal_reason()}
