@@ -86,6 +86,7 @@ class Review(Struct, frozen=True):
     """What the restores since the last confirmation have found."""
 
     restored_at: int
+    backup_at: int  # the last log entry of the backup itself; 0 if it has none
     newer_at: int  # the last log entry of the newer data; 0 if none was at hand
     findings: list[Finding]
 
@@ -142,9 +143,11 @@ def load_review(engine: Engine) -> Review:
     with engine.connect() as connection:
         since = audit.c.number > connection.scalar(confirmed)
         rows = connection.execute(select(audit).where(since, acts).order_by(audit.c.number)).all()
-    last = [row for row in rows if row.act == AuditAction.SIGN_INS_ENDED][-1]
+        last = [row for row in rows if row.act == AuditAction.SIGN_INS_ENDED][-1]
+        backup_at = connection.scalar(select(func.max(audit.c.at)).where(audit.c.at < last.at)) or 0
     findings = (_finding_of(row) for row in rows if row.act in _ACTIONS.values())
-    return Review(last.at, json.decode(last.detail).get("newer_at", 0), [*dict.fromkeys(findings)])
+    newer_at = json.decode(last.detail).get("newer_at", 0)
+    return Review(last.at, backup_at, newer_at, [*dict.fromkeys(findings)])
 
 
 def _finding_of(entry: Row[Any]) -> Finding:

@@ -12,6 +12,7 @@ from starlette.responses import Response
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.meeting.sitting import names
+from hub.meeting.sitting.terms import parse_term
 from hub.web.requests import PageRequest
 from office.accounts.lookup import find_by_seat
 from office.accounts.management import create_account, new_account_context
@@ -176,7 +177,9 @@ def edit_term(request: PageRequest) -> Response:
 def _refuse_duplicate(connection: Connection, label: str, stored: Term | None) -> None:
     """Raise UserError if a term other than `stored` has this number."""
     for other in queries.list_terms(connection):
-        if other.id != (stored and stored.id) and is_same_term(label, other.label):
+        is_comparable = any(map(all, zip(parse_term(label), parse_term(other.label), strict=True)))
+        is_other = other.id != (stored and stored.id)
+        if is_other and is_comparable and is_same_term(label, other.label):
             raise UserError("roster.term_exists", label=other.label)
 
 

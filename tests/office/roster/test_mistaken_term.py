@@ -88,3 +88,9 @@ def test_a_term_with_delegates_stays_and_none_is_added_twice(backoffice, clerk):
     clerk.fill_in(f"{TERM}/delete")
     assert "vì đã có đại biểu" in clerk.page
     assert len(backoffice.rows(terms, "id")) == 2
+
+
+def test_a_term_without_a_number_is_no_duplicate_of_the_next(backoffice, clerk):
+    with change(backoffice.office, THE_HUB, backoffice.now) as tx:
+        tx.update(terms, 1, name="", years="")
+    assert submit(clerk, NEW, **NEXT), clerk.refusal()

@@ -93,7 +93,7 @@ def restore(tab, code, other_code):
 
 def confirm_accounts(tab, hub):
     tab.goto(hub.url + BACKUPS_PATH)
-    press(tab, "Xác nhận tài khoản")
+    press(tab, "Khóa tài khoản đã đánh dấu và xác nhận")
     tab.wait_for_url(lambda url: not url.endswith(REVIEW_PATH))
     tab.goto(hub.url + BACKUPS_PATH)
     tab.get_by_text("khóa đã có trên ổ sao lưu").wait_for()
