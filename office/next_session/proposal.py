@@ -26,7 +26,7 @@ from office.roster.accounts import known_names
 from office.roster.queries import list_terms, nearest_term, roster_on
 from office.roster.rules import Roster, next_id
 from office.session.access import SessionContext, accessible_sessions, get_session_by_number
-from office.session.clerks import office_clerks, with_clerks, without_ended_staff, without_role
+from office.session.clerks import office_clerks, with_clerks, with_lasting_staff, without_role
 from office.session.importing.by_hand import for_later_session, with_people_of
 from office.session.importing.operations import council_session
 from office.session.importing.placement import lists_offered
@@ -140,7 +140,7 @@ def _plan(request: PageRequest, previous: SessionContext | None, roster: Roster 
     )
     plan = Plan(session=session, sittings=(), items=(), people=())
     if previous:
-        lender = without_ended_staff(request, previous.number, previous.meeting)
+        lender = with_lasting_staff(request, previous.number, previous.meeting)
         plan = with_people_of(plan, lender, by_roster=bool(roster))
         plan = for_later_session(plan, by_roster=bool(roster))
         # Somebody stands in for a delegate at one session only.

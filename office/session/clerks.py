@@ -3,14 +3,14 @@
 The desk, the console from which a sitting is run, is read-only for a clerk who is not listed.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from functools import reduce
 
 from msgspec.structs import replace
 
 from hub.auth import accounts
 from hub.meeting.people import Person, Role
-from hub.meeting.sitting.lapses import NO_ROLES
+from hub.meeting.sitting.lapses import JOBS, NO_ROLES
 from hub.meeting.sitting.membership import STAFF
 from hub.meeting.state.meeting import Meeting
 from hub.web.requests import PageRequest
@@ -26,17 +26,46 @@ def office_clerks(request: PageRequest) -> dict[str, Person]:
 
 
 def without_ended_staff(request: PageRequest, number: int, meeting: Meeting) -> Meeting:
-    """Return a session without the staff roles that have ended, and those who had no other.
-
-    A new list is copied from this, or it would give those roles anew.
-    """
+    """Return a session without the staff roles that have ended, and those who had no other."""
     schedule, duties = request.site.sessions.schedule(), accounts.list_duties(request.site.auth)
-    people = dict(meeting.people)
+    ended = {
+        key: staff & schedule.unfounded(key, number, duties.get(key, NO_ROLES))
+        for key, person in meeting.people.items()
+        if (staff := STAFF.intersection(person.roles))
+    }
+    return _without_roles(meeting, ended)
+
+
+def with_lasting_staff(request: PageRequest, number: int, meeting: Meeting) -> Meeting:
+    """Return a session without the staff roles that have ended or were given for it alone.
+
+    A new list is copied from this, or it would give those roles anew. The user keeps theirs, to
+    prepare the new session.
+    """
+    meeting = without_ended_staff(request, number, meeting)
+    outline = request.site.sessions.schedule().outlines.get(number)
+    given_at = outline.origins.given_at if outline else {}
+    duties = accounts.list_duties(request.site.auth)
+    # A session needs a secretary, so a stand-in is kept where there is no regular one.
+    has_regular = any(
+        person.mandate or Role.SECRETARY in duties.get(key, NO_ROLES)
+        for key, person in meeting.people.items()
+        if Role.SECRETARY in person.roles
+    )
+    given = {}
     for key, person in meeting.people.items():
-        staff = STAFF.intersection(person.roles)
-        ended = staff and staff & schedule.unfounded(key, number, duties.get(key, NO_ROLES))
-        people[key] = reduce(without_role, ended, person)
-        if ended and not (people[key].roles or person.suspended):
+        if key in given_at and key != request.session.person:
+            passing = STAFF if has_regular and not person.mandate else JOBS
+            given[key] = passing.intersection(given_at[key]) - duties.get(key, NO_ROLES)
+    return _without_roles(meeting, given)
+
+
+def _without_roles(meeting: Meeting, taken: Mapping[str, frozenset[Role]]) -> Meeting:
+    """Return a session without these roles, by person, and without those who had no other."""
+    people = dict(meeting.people)
+    for key, roles in taken.items():
+        people[key] = reduce(without_role, roles, people[key])
+        if roles and not (people[key].roles or people[key].suspended):
             del people[key]
     return replace(meeting, people=people)
 

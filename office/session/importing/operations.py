@@ -28,7 +28,7 @@ from office.session.access import (
     get_session_by_number,
     run_commands,
 )
-from office.session.clerks import office_clerks, with_clerks, without_ended_staff
+from office.session.clerks import office_clerks, with_clerks, with_lasting_staff
 from office.session.importing.differences import changes_nothing
 from office.session.importing.placement import NO_ROSTER, RosterDays
 from office.session.settings.following import apply_rules
@@ -91,12 +91,12 @@ def council_session(request: PageRequest) -> Meeting | None:
     number = request.site.sessions.schedule().council
     if number is None:
         return None
-    return without_ended_staff(request, number, request.site.sessions.meeting(number))
+    return with_lasting_staff(request, number, request.site.sessions.meeting(number))
 
 
 def lender_session(request: PageRequest, number: int) -> Meeting:
     """Return a session whose people a new list takes. The user must be able to open it."""
-    return without_ended_staff(request, number, get_session_by_number(request, number).meeting)
+    return with_lasting_staff(request, number, get_session_by_number(request, number).meeting)
 
 
 def roster_days(request: PageRequest) -> RosterDays:

@@ -138,7 +138,10 @@ def prepare_import(request: PageRequest, work: ImportState) -> PreparedImport:
     """Return what storing the work, as it was read last, would do."""
     placed = work.placed
     target = get_session_by_number(request, placed.target) if placed.target else None
-    lender = lender_session(request, placed.lender) if placed.lender else None
+    if target and placed.lender == placed.target:
+        lender: Meeting | None = target.meeting
+    else:
+        lender = lender_session(request, placed.lender) if placed.lender else None
     before = target.meeting if target else council_session(request)
     served = sorted(request.site.sessions.meetings().items())
     latest = [meeting for _, meeting in served if not (meeting.deleted or meeting.host)][-1:]

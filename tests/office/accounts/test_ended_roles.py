@@ -84,6 +84,16 @@ def test_a_role_given_for_one_session_outlasts_a_duty_and_is_shown(office):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(("creator", "listed"), [("admin", {"S1"}), ("C1", {"C1", "S1"})])
+def test_a_role_given_for_one_session_is_not_copied_by_somebody_else(office, creator, listed):
+    office.opens(council(day_ahead(3)))
+    visitor, days = office.visitor(creator), {"starts": day_ahead(30), "ends": day_ahead(30)}
+    visitor.open("/office/import")
+    visitor.follow(visitor.fill_in("/office/sessions", name="Kỳ họp thứ 32", people="1", **days))
+    assert {"C1", "S1"} & office.meeting(2).people.keys() == listed
+
+
+@pytest.mark.slow
 def test_an_older_releases_clerk_without_the_duty_only_finishes_the_sitting(office):
     office.hub.prepare(council(day_ahead(0)), OPENED)
     with write(office.hub.engine) as connection:
