@@ -281,6 +281,12 @@ def revisions(connection: Connection, change_id: int) -> list[Revision]:
     return _load_revisions(connection, changes.c.id == change_id)
 
 
+def deleted_rows(connection: Connection, table: Table) -> list[Values]:
+    """Return what a table's rows held when they were deleted, even if an undo has restored them."""
+    deletions = (changed_rows.c.table_name == table.name) & changed_rows.c.after.is_(None)
+    return [logged.before for logged in _load_revisions(connection, deletions) if logged.before]
+
+
 def _strip_nul(values: Values) -> Values:
     """Drop NUL, which comes with text pasted from a PDF and which PostgreSQL refuses."""
     return {

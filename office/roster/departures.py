@@ -12,6 +12,7 @@ from sqlalchemy.exc import SQLAlchemyError
 from hub.clock import localtime
 from hub.meeting.base import SECOND
 from hub.meeting.sitting.lapses import NO_DEPARTURES, Departures
+from office.kit.changes import deleted_rows
 from office.kit.database.tables import changed_rows, changes
 from office.kit.rights.actors import has_needed_mandate, lasts
 from office.kit.rights.tables import BODY_KINDS, INSIDE_KINDS, post, unit
@@ -70,8 +71,9 @@ def read_departures(connection: Connection, now: int) -> Departures:
         delegates={
             person: str(next((end for end in term_ends if end >= last), date.max))
             for person, last in delegates.items()
-        },
-        leaders=frozenset(leaders),
+        }
+        | _struck_delegates(connection, today),
+        leaders=frozenset(leaders) | _struck_leaders(connection),
         outgoing=frozenset(
             person for person, last in (delegates | leaders).items() if last in term_ends
         ),
@@ -80,6 +82,34 @@ def read_departures(connection: Connection, now: int) -> Departures:
         members=members,
         heads=heads,
     )
+
+
+def _struck_delegates(connection: Connection, today: date) -> dict[str, str]:
+    """Return those whose mandate was deleted, with the ISO day on which its term ends.
+
+    A mandate that ends on its first day leaves no row, so only the log knows of it. Return nobody
+    if they outnumber the delegates: an import was undone, and the list is being entered again.
+    """
+    ends = {row.id: str(row.last_day or date.max) for row in connection.execute(select(terms))}
+    serving = set(connection.scalars(select(mandates.c.person).where(lasts(mandates, today))))
+    struck = {
+        row["person"]: ends[row["term"]]
+        for row in deleted_rows(connection, mandates)
+        if row["term"] in ends and row["person"] not in serving
+    }
+    return struck if len(struck) < len(serving) else {}
+
+
+def _struck_leaders(connection: Connection) -> set[str]:
+    """Return those whose only post as chair or vice-chair was deleted, if others have one."""
+    standing = set(connection.scalars(select(unit.c.id).filter_by(kind="standing")))
+    heads = select(post.c.person).where(post.c.unit.in_(standing), post.c.rank == "head")
+    leaders = set(connection.scalars(heads))
+    return {
+        row["person"]
+        for row in (deleted_rows(connection, post) if leaders else ())
+        if row["unit"] in standing and row["rank"] == "head" and row["person"] not in leaders
+    }
 
 
 def _former_leaders(connection: Connection, today: date) -> dict[str, date]:

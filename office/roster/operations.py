@@ -8,6 +8,7 @@ group of delegates.
 from collections.abc import Iterable
 from datetime import date, timedelta
 
+from msgspec.structs import replace
 from sqlalchemy import Table, select
 
 from hub.errors import UserError
@@ -17,6 +18,7 @@ from office.kit.derived_columns import derived_values
 from office.kit.rights.actors import covers
 from office.kit.rights.tables import HeldPost, post, suspension, unit
 from office.roster import queries
+from office.roster.reverting import take_back_departure
 from office.roster.rules import DETAILS, Delegate, Position, Term, compare
 from office.roster.tables import Mandate, MandateDetail, details, mandates, terms
 from office.roster.titles import current_title
@@ -152,19 +154,23 @@ def end_mandate(tx: Change, mandate: Mandate, day: date, reason: str = "") -> No
 
 
 def resume_mandate(tx: Change, mandate: Mandate, term: Term) -> None:
-    """Take back a departure, and continue the posts that ended with it."""
+    """Take back a departure, with all that ended with it."""
     later = select(mandates.c.id).filter_by(term=term.id, person=mandate.person)
     rejoined = tx.connection.scalar(later.where(mandates.c.first_day > mandate.first_day))
     if rejoined or mandate.last_day == term.last_day:
         raise UserError("roster.serves_already", name=mandate.name)
     assert mandate.last_day is not None  # it has ended before its term
-    day = mandate.last_day + ONE_DAY
-    as_left = queries.delegates_on(tx.connection, mandate.last_day)[mandate.person]
+    take_back_departure(tx, mandate, term.last_day)
+    # What was entered meanwhile could last only as long as the mandate.
+    for held in queries.posts_during(tx.connection, mandate):
+        if held.last_day == mandate.last_day:
+            tx.update(post, held.id, last_day=term.last_day)
     for period in queries.suspensions_during(tx.connection, mandate):
-        if not period.end_paper:
+        if period.last_day == mandate.last_day and not period.end_paper:
             tx.update(suspension, period.id, last_day=term.last_day)
-    tx.update(mandates, mandate.id, last_day=term.last_day, reason="")
-    update_delegate(tx, day, queries.delegates_on(tx.connection, day)[mandate.person], as_left)
+    tx.update(mandates, mandate.id, last_day=None, reason="")
+    if term.last_day:
+        end_mandate(tx, replace(mandate, last_day=term.last_day), term.last_day + ONE_DAY)
 
 
 def save_suspension(tx: Change, mandate: Mandate, new: queries.Suspension) -> None:

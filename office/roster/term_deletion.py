@@ -7,14 +7,11 @@ from sqlalchemy import Connection, Table, select
 from hub.errors import UserError
 from hub.meeting.sitting.schedule import Schedule
 from office.kit.changes import Change, Revision, history, revisions, version
-from office.kit.database.rows import Values
-from office.kit.rights.tables import deputy, post, suspension
 from office.roster import queries
 from office.roster.operations import ONE_DAY, dated_rows
+from office.roster.reverting import take_back
 from office.roster.rules import Term
-from office.roster.tables import details, mandates, terms
-
-_TABLES = {table.name: table for table in (terms, mandates, details, post, deputy, suspension)}
+from office.roster.tables import mandates, terms
 
 
 def find_obstacle(connection: Connection, schedule: Schedule, term: Term) -> UserError | None:
@@ -52,8 +49,8 @@ def delete_term(tx: Change, term: Term) -> None:
     ended = _ended_by(tx.connection, added, previous)
     moved = [revision for id in own_changes[1:] for revision in revisions(tx.connection, id)]
     for revision in reversed([*ended, *moved]):
-        if revision.table in _TABLES and (revision.table, revision.id) != (terms.name, term.id):
-            _take_back(tx, _TABLES[revision.table], revision)
+        if (revision.table, revision.id) != (terms.name, term.id):
+            take_back(tx, revision)
     for table, id in entered:
         _continue(tx, table, id, eve)
     tx.update(terms, previous.id, last_day=None)
@@ -74,29 +71,6 @@ def _ended_by(connection: Connection, added: Revision, previous: Term) -> list[R
     end = keys.index((terms.name, added.id))
     starts = (at for at in range(end) if keys[at] == (terms.name, previous.id))
     return logged[max(starts, default=end) : end]
-
-
-def _take_back(tx: Change, table: Table, revision: Revision) -> None:
-    """Restore what a revision changed or deleted, unless somebody has changed the same since."""
-    before, after = revision.before, revision.after
-    if before is None:
-        return
-    if after is None:
-        if _has_parents(tx.connection, table, before):
-            tx.insert(table, **before)
-        return
-    changed = [column for column in before if before[column] != after[column]]
-    as_left = {column: after[column] for column in changed}
-    if tx.connection.scalar(select(table.c.id).filter_by(id=revision.id, **as_left)):
-        tx.update(table, revision.id, **{column: before[column] for column in changed})
-
-
-def _has_parents(connection: Connection, table: Table, row: Values) -> bool:
-    """Say whether the rows that a deleted one referred to still exist."""
-    return all(
-        connection.scalar(select(key.column).where(key.column == row[key.parent.name]))
-        for key in table.foreign_keys
-    )
 
 
 def _continue(tx: Change, table: Table, id: int, eve: date) -> None:

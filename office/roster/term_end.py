@@ -6,7 +6,6 @@ A leaver is a delegate of the old term who is not in the new one. A departure de
 person loses from a day on, and the listings are the work that they hold.
 """
 
-import json
 from collections.abc import Iterator
 from datetime import date, timedelta
 from typing import NamedTuple
@@ -21,7 +20,7 @@ from hub.meeting.people import Role
 from hub.meeting.sitting.lapses import JOBS
 from hub.meeting.sitting.names import sort_key
 from hub.web.requests import PageRequest
-from office.kit.database.tables import changed_rows
+from office.kit.changes import deleted_rows
 from office.kit.holdings import Departure, handover
 from office.kit.holdings.departure import departure_of
 from office.kit.holdings.handover import HoldingLines
@@ -180,8 +179,7 @@ def _still_leads(request: PageRequest, change: TermChange, person: str) -> bool:
 
 def _struck_off(connection: Connection) -> set[str]:
     """Return those whose mandate was deleted as a mistake. Only the log still names them."""
-    query = select(changed_rows.c.before).filter_by(table_name=mandates.name, after=None)
-    return {json.loads(row).get("person", "") for row in connection.scalars(query) if row}
+    return {row["person"] for row in deleted_rows(connection, mandates)}
 
 
 def today(request: PageRequest) -> Iterator[Todo]:

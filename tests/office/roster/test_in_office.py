@@ -3,18 +3,30 @@
 from datetime import date, timedelta
 
 import pytest
+from msgspec.structs import replace
 from sqlalchemy import select
 
 from hub.auth import accounts
 from hub.auth.service import Door
+from hub.meeting.base import SECOND
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
 from office.kit.changes import change
+from office.kit.database.records import fetch_one
 from office.kit.rights.tables import post
+from office.roster.departures import read_departures
 from office.roster.in_office import Mandates
-from office.roster.operations import add_delegate, begin_term, end_mandate
+from office.roster.operations import (
+    add_delegate,
+    begin_term,
+    end_mandate,
+    get_or_create_unit,
+    resume_mandate,
+    update_delegate,
+)
+from office.roster.queries import delegates_on, term_on
 from office.roster.rules import Delegate, Position
-from office.roster.tables import mandates
+from office.roster.tables import Mandate, details, mandates
 from office.supervision.teams import list_teams
 from tests.days import day_ahead
 from tests.hub.web.guests import where
@@ -68,6 +80,44 @@ def test_a_list_loses_its_leavers_but_not_those_whom_the_clerk_has_yet_to_type(o
     assert former("A", "B", "C", day=date(2023, 12, 31)) == set()
     assert former("A", "B", "D") == {"D"}
     assert former("A", "C", "D", "E") == {"C"}
+
+
+def test_a_mandate_or_a_leading_post_that_was_deleted_is_a_departure(office_db):
+    def departures():
+        with office_db.connect() as connection:
+            found = read_departures(connection, 1_700_000_000 * SECOND)
+        return found.delegates, found.leaders
+
+    enter(office_db, "A", "B", "C")
+    with change(office_db, BY, 1) as tx:
+        unit = get_or_create_unit(tx, "standing", "Thường trực", FIRST_DAY)
+        leading = {"unit": unit, "rank": "head", "title": "Phó Chủ tịch", "first_day": FIRST_DAY}
+        for person in "AC":
+            tx.insert(post, person=person, **leading)
+    assert departures() == ({}, set())
+    end(office_db, "C", FIRST_DAY)
+    assert departures() == ({"C": "9999-12-31"}, {"C"})
+    end(office_db, "B", FIRST_DAY)  # most of the list is gone, so it is being entered again
+    assert departures()[0] == {}
+
+
+def test_a_departure_that_is_taken_back_leaves_posts_and_details_as_they_were(office_db):
+    def stored():
+        with office_db.connect() as connection:
+            return [set(connection.execute(select(it))) for it in (mandates, post, details)]
+
+    enter(office_db, "A", "B")
+    with change(office_db, BY, 1) as tx:
+        before = delegates_on(tx.connection, FIRST_DAY)["A"]
+        moved = (Position("group", "Tổ 2", "Tổ viên", "member"),)
+        update_delegate(tx, date(2024, 5, 1), before, replace(before, positions=moved, title="X"))
+    whole = stored()
+    end(office_db, "A", date(2024, 6, 1))
+    end(office_db, "A", date(2024, 3, 1))
+    with change(office_db, BY, 1) as tx:
+        mandate = fetch_one(tx.connection, Mandate, select(mandates).filter_by(person="A"))
+        resume_mandate(tx, mandate, term_on(tx.connection, FIRST_DAY))
+    assert stored() == whole
 
 
 def test_the_roster_gives_and_ends_a_delegates_pages(office, engine):
