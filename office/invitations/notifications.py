@@ -24,7 +24,7 @@ from office.invitations.rules import OUTSIDE_PREFIX, Reply
 from office.invitations.tables import Announcement, Invitation, announcements, invitations, keys
 from office.kit.changes import Change, change
 from office.kit.notices import notify
-from office.kit.notices.inbox import delete_notices
+from office.kit.notices.inbox import delete_notices, delete_unread
 from office.kit.notices.mail import receiving_mailbox
 from office.kit.zalo.consent import person_recipient
 from office.kit.zalo.outbox import queue_message
@@ -119,6 +119,7 @@ def _update_announcement(
     for row in switched:
         tx.update(invitations, row.id, withdrawn=not row.withdrawn, reply="", note="")
         tx.connection.execute(keys.delete().filter_by(link=row.id))
+        _drop_unread(tx, row)
         yield mail.NEW if row.withdrawn else mail.WITHDRAWN, row.id
     represented = {person.represents for person in meeting.people.values()}
     for row in (row for row in known.values() if row.person in invited and not row.withdrawn):
@@ -126,7 +127,14 @@ def _update_announcement(
         if lacks_substitute or before.starts != facts["starts"]:
             tx.update(invitations, row.id, reply="", note="")
         if changed:
+            _drop_unread(tx, row)
             yield mail.CHANGED, row.id
+
+
+def _drop_unread(tx: Change, row: Invitation) -> None:
+    """Delete an invitee's unread invitations to a meeting, which a newer message replaces."""
+    earlier = {(key, f"{OWN}/{row.session}") for key in (mail.NEW, mail.CHANGED)}
+    delete_unread(tx.connection, row.person, lambda notice: (notice.key, notice.link) in earlier)
 
 
 def announce_cancellation(

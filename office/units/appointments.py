@@ -11,9 +11,12 @@ from sqlalchemy import Connection, Table, select
 
 from hub.clock import localtime
 from hub.errors import UserError
-from office.kit.changes import Change
+from office.kit.changes import Change, history
 from office.kit.database.rows import Values
 from office.kit.notices import notify
+from office.kit.notices.inbox import delete_unread
+from office.kit.notices.mail import is_outdated
+from office.kit.notices.tables import Notice
 from office.kit.rights import Policy
 from office.kit.rights.ability import Action, require_able
 from office.kit.rights.actors import deputy_in_force, has_needed_mandate, post_in_force
@@ -73,7 +76,7 @@ def appoint(tx: Change, kind: AppointmentKind, values: Values) -> int:
         due=first,
         title=title,
         unit=get_by_id(tx.connection, Unit, unit_id).name,
-        days=" – ".join(f"{day:%d/%m/%Y}" for day in (first, last) if day),
+        days=_format_days(first, last),
     )
     return id
 
@@ -89,12 +92,48 @@ def remove(tx: Change, kind: AppointmentKind, id: int) -> None:
     """Delete an appointment; a post takes its deputies along."""
     if kind is POST:
         for entry in tx.connection.scalars(select(deputy.c.id).where(deputy.c.post == id)).all():
-            tx.delete(deputy, entry)
+            remove(tx, DEPUTY, entry)
+    people = tx.connection.scalars(select(kind.table.c.person).filter_by(id=id)).all()
+    given_at = min((logged.at for logged in history(tx.connection, kind.table, id)), default=tx.now)
     tx.delete(kind.table, id)
+    for person in people:
+        drop_void_notices(tx, person, given_at)
+
+
+def drop_void_notices(tx: Change, person: str, since: int) -> None:
+    """Delete somebody's unread notices of appointments that they no longer have.
+
+    Those of work that is no longer theirs go too, if they came at the time `since` or later.
+    """
+    kinds = {f"units.{kind.table.name}_given": kind for kind in (POST, DEPUTY)}
+
+    def is_void(notice: Notice) -> bool:
+        if kind := kinds.get(notice.key):
+            told = notice.facts["title"], notice.facts["unit"], notice.facts["days"]
+            return told not in _appointments_of(tx.connection, kind, person)
+        is_work = notice.at >= since and notice.link.startswith("/office/")
+        return is_work and is_outdated(tx.connection, notice, tx.now)
+
+    delete_unread(tx.connection, person, is_void)
+
+
+def _appointments_of(
+    connection: Connection, kind: AppointmentKind, person: str
+) -> set[tuple[str, str, str]]:
+    """Return the title, unit and days of somebody's appointments, as their notices have them."""
+    query = select(post.c.title, unit.c.name, *kind.table.c["first_day", "last_day"])
+    query = query.select_from(post.join(unit) if kind is POST else deputy.join(post).join(unit))
+    rows = connection.execute(query.where(kind.table.c.person == person))
+    return {(title, name, _format_days(first, last)) for title, name, first, last in rows}
+
+
+def _format_days(first: date, last: date | None) -> str:
+    return " – ".join(f"{day:%d/%m/%Y}" for day in (first, last) if day)
 
 
 def notify_of_change(tx: Change, person: str, its_unit: Unit) -> None:
     """Notify somebody that their appointment in a unit was changed or removed."""
+    drop_void_notices(tx, person, tx.now)
     link = notices_of(tx, person)
     notify(tx.connection, person, "units.changed", tx.now, link=link, unit=its_unit.name)
 

@@ -13,7 +13,7 @@ from hub.catalogue import text
 from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
-from office.kit.changes import Change, history, version
+from office.kit.changes import Change, history
 from office.kit.rendering import render
 from office.kit.rights.tables import Unit
 from office.units import mergers as unit_mergers
@@ -45,8 +45,7 @@ def save(request: PageRequest) -> Response:
         if "undo" in request.form:
             if merger is None or str(merger.id) != request.form["undo"]:
                 raise UserError("data.undone")
-            tx.undo(version(tx.connection, mergers, merger.id))
-            unit_mergers.notify_successor(tx, "units.notice_unmerged", old.name, merger.heir)
+            unit_mergers.undo(tx, merger)
             return old.id
         if merger:
             raise UserError("units.merged_already", heir=merger.heir_name)

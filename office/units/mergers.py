@@ -10,14 +10,17 @@ from datetime import date, timedelta
 from sqlalchemy import Connection, func, select
 
 from hub.clock import localtime
-from office.kit.changes import Change
+from office.kit.changes import Change, history
 from office.kit.database.records import fetch_all, get_or_404
 from office.kit.notices import notify
+from office.kit.notices.inbox import delete_unread
 from office.kit.registry import slices
 from office.kit.rights.actors import people_in_units, post_is_held
 from office.kit.rights.tables import OUTSIDE_KINDS, HeldPost, Unit, post, unit
-from office.units.appointments import POST, appoint
+from office.units.appointments import POST, appoint, drop_void_notices
 from office.units.tables import Merger, mergers
+
+MERGED = "units.notice_merged"
 
 
 class NamedMerger(Merger, frozen=True):
@@ -67,10 +70,22 @@ def merge(tx: Change, id: int, into: int, day: date, *, with_people: bool) -> No
     for entry in slices():
         moved.update(entry.merged(tx, old, heir) if entry.merged else {})
     tx.insert(mergers, unit=id, heir=into, day=day, moved=json.dumps(+moved))
-    notify_successor(tx, "units.notice_merged", old.name, into)
+    _notify_successor(tx, MERGED, old.name, into)
 
 
-def notify_successor(tx: Change, key: str, old: str, heir: int) -> None:
+def undo(tx: Change, merger: NamedMerger) -> None:
+    """Undo a merger. The heir's people lose their unread notices of it and of its work."""
+    told = MERGED, {"old": merger.old_name}
+    people = people_in_units(tx.connection, unit.c.id == merger.heir, tx.now)
+    merged = history(tx.connection, mergers, merger.id)[-1]
+    tx.undo(merged.change)
+    for person in people:
+        delete_unread(tx.connection, person, lambda notice: (notice.key, notice.facts) == told)
+        drop_void_notices(tx, person, merged.at)
+    _notify_successor(tx, "units.notice_unmerged", merger.old_name, merger.heir)
+
+
+def _notify_successor(tx: Change, key: str, old: str, heir: int) -> None:
     """Send the notice `key` about the unit named `old` to everybody in the heir."""
     for person in people_in_units(tx.connection, unit.c.id == heir, tx.now):
         notify(tx.connection, person, key, tx.now, link="/office", old=old)
