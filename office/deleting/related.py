@@ -3,6 +3,7 @@
 from msgspec import Struct
 from sqlalchemy import Connection, Table, func, select
 
+from hub.catalogue import text
 from office.consultations.operations import withdraw_session
 from office.convening import mail as convening
 from office.convening.comments.tables import comments
@@ -11,9 +12,10 @@ from office.convening.tables import issues, replies
 from office.delegate_messages import operations as delegate_messages
 from office.documents.tables import documents
 from office.kit.changes import Change
+from office.outgoing.operations import State, give_back
 from office.outgoing.store import list_papers
 from office.outgoing.tables import outgoing
-from office.paperwork.store import withdraw_session_papers
+from office.paperwork.store import UNNUMBERED, withdraw_session_papers
 from office.petitions.tables import petitions
 from office.publishing import editions
 from office.publishing.sessions.public import SESSIONS
@@ -60,4 +62,7 @@ def withdraw(tx: Change, session: int) -> None:
     voter_questions.cancel(tx, session)
     delegate_messages.plan_again(tx, session)
     convening.cancel(tx, session)
+    waiting = outgoing.c.state.in_((State.ENTERED, *UNNUMBERED))
+    for paper in list_papers(tx.connection, outgoing.c.subject == f"{SUBJECT}{session}", waiting):
+        give_back(tx, paper.id, text("vi", "paperwork.why_cancelled"))
     withdraw_session_papers(tx, session)

@@ -214,11 +214,11 @@ def voting_rule(host: Host) -> Rule:
 
 
 def is_outdated(outline: Outline, bodies: Mapping[str, Body], clerks: Iterable[str]) -> bool:
-    """Say whether a meeting differs from the bodies of its day, or lacks one of the clerks."""
+    """Say whether a meeting differs from the bodies of its day, or from the Office's clerks."""
     host = outline.host or Host()
-    unlisted = any(Role.CLERK not in outline.roles.get(clerk, ()) for clerk in clerks)
+    listed = {person for person, roles in outline.roles.items() if Role.CLERK in roles}
     changed = any(bodies.get(body.key, body) != body for body in host.bodies)
-    return changed or (host.office_serves and unlisted)
+    return changed or (host.office_serves and listed != set(clerks))
 
 
 def without_leavers(draft: MeetingDraft, was: Host, now: Host) -> tuple[str, MeetingDraft]:

@@ -45,11 +45,12 @@ def refuse_wrong_list(plan: Plan, meeting: Meeting) -> None:
     """Raise UserError when a plan's people do not fit its rooms, groups and seats.
 
     While the people stay the same, the rooms may stay as they are, with a prepared vote or a scene.
+    A room that was given up may always stay.
     """
     same_people = plan.people == tuple(meeting.people.values())
-    _check_rooms(
-        plan, unchanged=same_people and plan.rooms == tuple(without_undo(meeting).values())
-    )
+    stored = tuple(without_undo(meeting).values())
+    unchanged = same_people and plan.rooms == stored
+    _check_rooms(plan, kept=[room for room in stored if unchanged or room.aside])
     _check_people(plan)
 
 
@@ -58,7 +59,7 @@ def without_undo(meeting: Meeting) -> dict[str, Room]:
     return {key: replace(room, undoable=None) for key, room in meeting.rooms.items()}
 
 
-def _check_rooms(plan: Plan, *, unchanged: bool) -> None:
+def _check_rooms(plan: Plan, *, kept: Container[Room]) -> None:
     rooms = {room.id: room for room in plan.rooms}
     if HALL not in rooms:
         raise UserError("plan_without_hall")
@@ -69,7 +70,7 @@ def _check_rooms(plan: Plan, *, unchanged: bool) -> None:
         raise UserError("unknown_person")
     _check_members(plan)
     for room in plan.rooms:
-        if not unchanged:
+        if room not in kept:
             refuse_wrong_room(room, rooms)
         refuse_wrong_groups(room, plan.rooms, {group.id for group in plan.groups})
 

@@ -260,7 +260,7 @@ def _choices(
         "staff": STAFF,
         "administrator": Role.ADMINISTRATOR in context.roles,
         "groups": [(group.id, group.name) for group in meeting.groups.values()],
-        "rooms": [(room.id, room.name) for room in meeting.rooms.values()],
+        "rooms": [(room.id, room.name) for room in meeting.rooms.values() if not room.aside],
         "seats": [(seat, seat) for seat in rules.free_seats(meeting, person)],
         "delegates": [
             (delegate.id, f"{delegate.name} ({delegate.id})")

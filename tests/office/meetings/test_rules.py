@@ -66,6 +66,7 @@ def test_a_meeting_is_outdated_by_members_and_clerks() -> None:
     assert not rules.is_outdated(outline, {body().key: body()}, [CLERK])
     assert rules.is_outdated(outline, {body().key: body(1, 6)}, [CLERK])
     assert rules.is_outdated(outline, {body().key: body()}, ["C2"])
+    assert rules.is_outdated(outline, {body().key: body()}, [])
 
 
 def test_a_new_plan_keeps_rooms_and_observers_but_no_leaver() -> None:

@@ -21,6 +21,7 @@ from hub.meeting.sitting.group_rooms import (
     shares_of,
 )
 from hub.meeting.sitting.membership import ChangePerson
+from hub.meeting.sitting.plan_checks import refuse_wrong_list
 from hub.meeting.sitting.rooms import AddRoom, AppointPresiding, HandOverPresiding
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from hub.meeting.sitting.summaries import AppointGroupSecretary
@@ -161,6 +162,13 @@ def test_a_room_given_up_is_of_no_group_and_can_be_made_anew() -> None:
     world.refused(CLERK, replace(ASIDE, id="to1"), "room_exists")
     world.when(CLERK, AddRoom(id="to2", name="Tổ 2", kind="group"))
     assert group_rooms(world.meeting) == ("to1", "to2")
+
+
+def test_a_room_given_up_does_not_stop_a_new_list() -> None:
+    meeting = Groups().when(CLERK, GiveUpGroupRoom(room="to2")).meeting
+    rooms = Room(id=HALL, name="Hội trường"), meeting.rooms["to2"]
+    people = tuple(replace(person, room=HALL) for person in plan().people)
+    refuse_wrong_list(replace(plan(), people=people, rooms=rooms), meeting)
 
 
 def test_a_room_in_which_something_happened_stays() -> None:
