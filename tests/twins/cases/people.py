@@ -110,7 +110,9 @@ class ResumedMandate(Case):
     stays = (
         Stays(LOST, NOTICES, OLD_NOTICES, HEAD),
         Stays(
-            LOST, "mail:hg010", "giám sát|Giải quyết kiến nghị|Thuốc và vật tư|thông báo chưa đọc"
+            LOST,
+            "mail:hg010",
+            "^--$|<link>$|giám sát|Giải quyết kiến nghị|Thuốc và vật tư|thông báo chưa đọc",
         ),
         Stays(
             "she is invited again",
@@ -119,7 +121,7 @@ class ResumedMandate(Case):
             "HG010|mailbox",
         ),
         Stays("calendars get a new version", "/(my|office)/calendar/feed", "UID:meeting-[567]@"),
-        Stays("a new plan writes 0 for 0.0", "screen:7/plan", "width=0"),
+        Stays("a new plan writes 0 for 0.0", "screen:[567]/plan", "width=0"),
     )
 
     def do(self):

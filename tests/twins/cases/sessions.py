@@ -10,6 +10,7 @@ from tests.twins.case import (
     DELEGATE,
     GUEST,
     Case,
+    Stays,
 )
 from tests.twins.chores import sample_file
 
