@@ -146,7 +146,7 @@ class MeetingMovedBack(Case):
         Stays(ASKED, "/office/meetings/7", "Chưa trả lời|[Ss]ẽ dự|Vắng"),
         Stays(ASKED, "/office$", "người chưa trả lời: Cuộc họp Thường trực"),
         Stays(ASKED, "screen:7/attendance", "how=reply"),
-        Stays("a new plan writes 0 for 0.0", "screen:7/plan", "width=0"),
+        Stays("a new plan writes 0 for 0.0", "screen:[57]/plan", "width=0"),
     )
 
     def do(self):
