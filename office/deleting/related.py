@@ -10,7 +10,9 @@ from office.convening.comments.tables import comments
 from office.convening.queries import SUBJECT
 from office.convening.tables import issues, replies
 from office.delegate_messages import operations as delegate_messages
-from office.documents.tables import documents
+from office.documents.operations import move
+from office.documents.rules import State as VersionState
+from office.documents.tables import documents, versions
 from office.kit.changes import Change
 from office.outgoing.operations import State, give_back
 from office.outgoing.store import list_papers
@@ -62,7 +64,11 @@ def withdraw(tx: Change, session: int) -> None:
     voter_questions.cancel(tx, session)
     delegate_messages.plan_again(tx, session)
     convening.cancel(tx, session)
+    reason = text("vi", "paperwork.why_cancelled")
+    issued = select(versions.c.id).filter_by(state=VersionState.ISSUED).join(documents)
+    for version in tx.connection.scalars(issued.where(documents.c.session == session)).all():
+        move(tx, version, VersionState.WITHDRAWN, reason)
     waiting = outgoing.c.state.in_((State.ENTERED, *UNNUMBERED))
     for paper in list_papers(tx.connection, outgoing.c.subject == f"{SUBJECT}{session}", waiting):
-        give_back(tx, paper.id, text("vi", "paperwork.why_cancelled"))
+        give_back(tx, paper.id, reason)
     withdraw_session_papers(tx, session)

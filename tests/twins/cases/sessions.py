@@ -81,17 +81,7 @@ class DeletedSession(InNextSession):
         ),
         Stays("the register keeps the notice as withdrawn", r"/office/outgoing/\d{5}", "STATUS"),
         Stays("a tablet is led away from it", r"/tablet\?session=9", "STATUS200 at /tablet,"),
-        Stays(
-            "NOT FIXED: the Office finds its papers, which are not marked",
-            "/office/search",
-            "MARK",
-            CLERK,
-        ),
-        Stays(
-            "NOT FIXED: the centre counts its documents",
-            "/office/centre/ratings",
-            "^Tài liệu kỳ họp",
-        ),
+        Stays("the Office keeps its papers, marked", "/office/search", "MARK.*Đã thu hồi|“MARK"),
     )
 
     def do(self):
