@@ -23,6 +23,7 @@ CUES = (
     *((value, meaning) for meaning, words in _WORDS.items() for value in parse_phrases(words)),
 )
 EMERGENCY_NUMBERS = ("113", "114", "115")
+_DANGERS = tuple((value, value) for value, meaning in CUES if meaning in EMERGENCY_NUMBERS)
 FOR_BROWSER = {  # see static/counter-cues.js
     "cues": [
         (canonical_words(value).split(), normalize_text(value).split(), meaning)
@@ -46,3 +47,8 @@ def warnings_in(words: str) -> set[str]:
 def is_emergency(words: str) -> bool:
     """Return whether a text suggests calling an emergency number."""
     return bool(words) and not warnings_in(words).isdisjoint(EMERGENCY_NUMBERS)
+
+
+def dangers_in(words: str) -> list[str]:
+    """Return the signs of an emergency in a text, each once, as the list above spells them."""
+    return list(dict.fromkeys(cue.meaning for cue in TokenizedText(words).find(_DANGERS)))

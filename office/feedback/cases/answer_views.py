@@ -18,7 +18,7 @@ from office.feedback import dispatch, reopening, store
 from office.feedback.cases import proof
 from office.feedback.cases.drafts import VisibleAnswers
 from office.feedback.cases.forms import DECLINED, AnswerForm
-from office.feedback.cases.merged_words import merged_words
+from office.feedback.cases.merged_words import merged_emergencies, merged_words
 from office.feedback.cases.roles import CaseAccess, get_access
 from office.feedback.photos.storage import photos_of
 from office.feedback.positions import public_position
@@ -40,6 +40,7 @@ def page(
         history = () if access.lost else store.list_steps(connection, case.id)
         pictures = () if access.lost else photos_of(connection, case.id)
         merged = () if access.lost else merged_words(connection, case.id)
+        emergencies = () if access.lost else merged_emergencies(connection, case.id)
         own_photos = proof.photos_of_answer(connection, written.start)
         barred = reopening.why_cannot_answer(connection, case, access.author.actor, request.now)
     form = form or written.form()
@@ -50,6 +51,7 @@ def page(
     values |= {"steps": history, "pictures": pictures, "own": own_photos, "today": request.today}
     values |= {"merged": merged, "lacks_proof": not access.lost and proof.is_missing(case)}
     values |= {
+        "emergencies": emergencies,
         "query": request.query,
         "sent": request.form,
         "barred": "" if access.on_paper else barred,

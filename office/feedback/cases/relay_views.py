@@ -14,7 +14,7 @@ from office.feedback.cases.forms import RelayForm
 from office.feedback.cues import is_emergency, warnings_in
 from office.feedback.permissions import SCREEN
 from office.feedback.rules import Step
-from office.feedback.screening.action_views import last_step_id
+from office.feedback.screening.action_views import describe_done_action, last_step_id
 from office.feedback.screening.queries import ReporterTexts, get_permitted_case
 from office.feedback.tables import FeedbackCase
 from office.kit.acts import run_idempotent
@@ -30,6 +30,7 @@ def page(request: PageRequest) -> Response:
         source = additions.next_to_relay(connection, case)
         reporter_texts = ReporterTexts(connection, request, source.id)
         seen = last_step_id(connection, source)
+        done = describe_done_action(connection, request)
         proposed = {"text": _proposal(connection, source, reporter_texts)}
     form, error = RelayForm(request.user.language, request.form or proposed), None
     if request.form and ("withhold" in request.form or form.accepted()):
@@ -41,7 +42,7 @@ def page(request: PageRequest) -> Response:
             return request.redirect(f"{store.PATH}/{case.id}")
     values = {"case": case, "source": source, "form": form, "voices": reporter_texts, "seen": seen}
     is_open = case.state in additions.WITH_LEAD
-    return render(request, "cases/relay.html", refusal=error, is_open=is_open, **values)
+    return render(request, "cases/relay.html", refusal=error, is_open=is_open, done=done, **values)
 
 
 def _decide(tx: Change, request: PageRequest, form: RelayForm) -> int:

@@ -7,12 +7,12 @@ and after a logged change.
 
 from typing import Any
 
-from sqlalchemy import Connection
+from sqlalchemy import Connection, select
 from starlette.responses import Response
 
 from hub.errors import UserError
 from hub.web.requests import PageRequest
-from office.feedback import notifications, store
+from office.feedback import additions, notifications, store
 from office.feedback.permissions import SCREEN
 from office.feedback.rules import Reason, State
 from office.feedback.screening.actions import ACTS
@@ -24,6 +24,7 @@ from office.kit.changes import Change, Revision, revisions
 from office.kit.formats import parse_id
 from office.kit.forms.views import render_form
 from office.kit.lists.page import parse_ids
+from office.kit.rights import actor_of, may
 
 QUEUE_PATH = f"{PATH}/screen"
 MOST_SKIPPED = 100
@@ -90,10 +91,19 @@ def _perform(name: str, request: PageRequest) -> str | None:
         action.perform(tx, case, form)
         if action.final:
             return f"{PATH}/{case.id}"
+        if name == "merge" and (relay_page := _relay_page(tx.connection, request, case.id)):
+            return next_url(request, relay_page)
         case_page = f"{PATH}/{case.id}?done={submission_key(request)}"
         return next_url(request) if case.state == State.RECEIVED else case_page
 
     return run_idempotent(request, work)
+
+
+def _relay_page(connection: Connection, request: PageRequest, merged_id: int) -> str | None:
+    """Return the page that passes words on to the main case's lead, if any wait for that."""
+    main = store.main_case(connection, store.get_case(connection, merged_id))
+    waits = connection.scalar(select(cases.c.id).where(cases.c.id == main.id, additions.TO_RELAY))
+    return f"{PATH}/{main.id}/relay" if waits and may(actor_of(request), SCREEN, main) else None
 
 
 def describe_done_action(connection: Connection, request: PageRequest) -> dict[str, Any] | None:

@@ -54,6 +54,26 @@ def test_a_merged_emergency_reaches_the_centre_and_the_lead_and_leaves_again(str
     assert street.notices(SON)[-1] == "calmed"
 
 
+@pytest.mark.slow
+def test_the_lead_learns_of_a_merged_emergency_at_once_and_the_clerk_goes_on_to_relay(street):
+    clerk, main = street.house.clerk, street.routed()
+    fire = street.reported(said=SPARKS, village="Thôn Đông")
+    lead, work = street.house.signed_in(SON, Door.DESK), f"/office/cases/{main}"
+    assert act(street, fire, "merge", code=street.case(main).code) == 303
+    assert all(it in clerk.page for it in (f"{PATH}/{main}/relay", "Chuyển cho nơi xử lý"))
+    page = lead.open(work).text
+    assert all(it in page for it in ("Thôn Đông", "dây điện đứt, tóe lửa"))
+    assert "rơi xuống đường" not in page
+    assert press(clerk, "/undo") == 303
+    assert "Thôn Đông" not in lead.open(work).text
+
+    accusing = street.reported(said="Cán bộ vòi tiền rồi hành hung tôi", village="Thôn Tây")
+    assert act(street, accusing, "merge", code=street.case(main).code) == 303
+    assert press(clerk, "/relay", text="Có xô xát.") == 303
+    page = lead.open(work).text
+    assert [it in page for it in ("Thôn Tây", "Có xô xát.", "hành hung")] == [True, True, False]
+
+
 def test_routing_and_an_extension_keep_own_and_merged_deadlines_apart(street):
     main, fire = street.reported(), street.reported(said=SPARKS)
     usual, urgent = (of(street, case, *TERMS) for case in (main, fire))
