@@ -84,6 +84,7 @@ SUSPENDING = (
 )
 UNDECIDED = (ExtensionState.ASKED, ExtensionState.REFERRED)
 HANDED_IN = "handed_in"  # shown in place of an open status
+HANDED_IN_LATE = "handed_in_late"  # shown in place of "overdue"
 
 
 class TimedTask(Protocol):
@@ -116,8 +117,10 @@ def status_on(task: TimedTask, today: date) -> Status:
 
 
 def shown_status(task: TimedTask, today: date) -> str:
-    """Return `status_on`, or `HANDED_IN` for a task whose timely final report awaits review."""
+    """Return `status_on`, or that a final report awaits review and whether it came late."""
     status = status_on(task, today)
+    if task.handed_in_on and status is Status.OVERDUE:
+        return HANDED_IN_LATE
     return HANDED_IN if task.handed_in_on and status in OPEN else status
 
 

@@ -45,8 +45,12 @@ _STATUS = ListColumn(
 # A cell also tells of a final report that awaits its verdict, for which `waiting` is the filter.
 _STATUS_CELL = replace(
     _STATUS,
-    choices={**_STATUS.choices, rules.HANDED_IN: "tasks.status_handed_in"},
-    states={**_STATUS.states, rules.HANDED_IN: "wait"},
+    choices={
+        **_STATUS.choices,
+        rules.HANDED_IN: "tasks.status_handed_in",
+        rules.HANDED_IN_LATE: "tasks.status_handed_in_late",
+    },
+    states={**_STATUS.states, rules.HANDED_IN: "wait", rules.HANDED_IN_LATE: "late"},
 )
 _SOURCE = ListColumn(
     "source", "views.source", {source.value: f"tasks.source_{source}" for source in Source}

@@ -21,7 +21,7 @@ def test_only_an_open_task_is_overdue_and_not_on_its_last_day():
 
 @pytest.mark.parametrize(
     ("handed_in_on", "days", "shown"),
-    [(None, 25, "overdue"), (DUE, 0, "handed_in"), (AFTER, 1, "overdue")],
+    [(None, 25, "overdue"), (DUE, 0, "handed_in"), (AFTER, 1, "handed_in_late")],
 )
 def test_a_final_report_stops_the_clock_on_its_own_day(handed_in_on, days, shown):
     task = task_with(status="not_done", due=DUE, handed_in_on=handed_in_on)
