@@ -18,6 +18,7 @@ from office.feedback.rules import AnswerState
 from office.feedback.screening import action_views, actions, queue_views
 from office.feedback.screening.conditions import NEEDS
 from office.feedback.screening.duplicates import find_duplicates
+from office.feedback.screening.merge_steps import merge_steps
 from office.feedback.screening.queries import ReporterTexts, get_permitted_case, preview_of
 from office.feedback.screening.to_petition import petition_of
 from office.feedback.tables import CaseAnswer, FeedbackCase, answers, cases
@@ -35,8 +36,9 @@ def detail_page(request: PageRequest) -> Response:
         case = get_permitted_case(connection, request, READ)
         sent_answers = select(answers).filter_by(feedback=case.id).order_by(answers.c.id)
         sent_answers = sent_answers.where(answers.c.state != AnswerState.DRAFT)
+        story = store.list_steps(connection, case.id) + merge_steps(connection, case.id)
         values = {
-            "steps": store.list_steps(connection, case.id),
+            "steps": sorted(story, key=lambda step: step.id),
             "photos": photos_of(connection, case.id),
             "answers": fetch_all(connection, CaseAnswer, sent_answers),
             "main": store.main_case(connection, case),

@@ -8,7 +8,7 @@ from hub.auth.service import Door
 from office.feedback import additions, answers, dispatch, store
 from office.feedback.answer_links import LINKS
 from office.feedback.mail import STOP
-from office.feedback.rules import Reason, State, Step
+from office.feedback.rules import Reason, State, Step, format_code
 from office.feedback.screening.jobs import mend_merges
 from office.feedback.tables import link_mails, photos
 from office.kit.rights.tables import unit
@@ -185,3 +185,16 @@ def test_a_restored_case_whose_lead_was_dissolved_is_screened_again(street):
         tx.update(unit, street.health.unit, last_day=street.today - timedelta(days=1))
     street.do(dispatch.restore, case)
     assert of(street, case, "state", "body", "public") == ("received", "", False)
+
+
+@pytest.mark.slow
+def test_the_main_cases_history_tells_of_a_merge_and_its_end(street):
+    first, second, report = street.routed(), street.routed(), street.reported()
+    street.do(dispatch.merge, report, first)
+    street.do(dispatch.restore, report)
+    street.do(dispatch.merge, report, second)
+    pages = [street.house.clerk.open(f"{PATH}/{case}").text for case in (first, second)]
+    lines = "được ghép vào đây", "khôi phục thành việc riêng", format_code(street.case(report).code)
+    assert [pages[0].count(line) for line in lines] == [1, 1, 2]
+    assert [pages[1].count(line) for line in lines[:2]] == [1, 0]
+    assert story(street, first) == ["received", "routed"]
