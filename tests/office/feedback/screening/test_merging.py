@@ -8,7 +8,7 @@ from hub.auth.service import Door
 from office.feedback import additions, answers, dispatch, store
 from office.feedback.answer_links import LINKS
 from office.feedback.mail import STOP
-from office.feedback.rules import Reason, State, Step
+from office.feedback.rules import Reason, State, Step, format_code
 from office.feedback.screening.jobs import mend_merges
 from office.feedback.tables import link_mails, photos
 from office.kit.rights.tables import unit
@@ -52,6 +52,26 @@ def test_a_merged_emergency_reaches_the_centre_and_the_lead_and_leaves_again(str
     assert [of(street, case, *TERMS) for case in (main, middle, fire)] == [usual, usual, urgent]
     assert "rơi xuống đường" not in lead.open(work).text
     assert street.notices(SON)[-1] == "calmed"
+
+
+@pytest.mark.slow
+def test_the_lead_learns_of_a_merged_emergency_at_once_and_the_clerk_goes_on_to_relay(street):
+    clerk, main = street.house.clerk, street.routed()
+    fire = street.reported(said=SPARKS, village="Thôn Đông")
+    lead, work = street.house.signed_in(SON, Door.DESK), f"/office/cases/{main}"
+    assert act(street, fire, "merge", code=street.case(main).code) == 303
+    assert all(it in clerk.page for it in (f"{PATH}/{main}/relay", "Chuyển cho nơi xử lý"))
+    page = lead.open(work).text
+    assert all(it in page for it in ("Thôn Đông", "dây điện đứt, tóe lửa"))
+    assert "rơi xuống đường" not in page
+    assert press(clerk, "/undo") == 303
+    assert "Thôn Đông" not in lead.open(work).text
+
+    accusing = street.reported(said="Cán bộ vòi tiền rồi hành hung tôi", village="Thôn Tây")
+    assert act(street, accusing, "merge", code=street.case(main).code) == 303
+    assert press(clerk, "/relay", text="Có xô xát.") == 303
+    page = lead.open(work).text
+    assert [it in page for it in ("Thôn Tây", "Có xô xát.", "hành hung")] == [True, True, False]
 
 
 def test_routing_and_an_extension_keep_own_and_merged_deadlines_apart(street):
@@ -165,3 +185,16 @@ def test_a_restored_case_whose_lead_was_dissolved_is_screened_again(street):
         tx.update(unit, street.health.unit, last_day=street.today - timedelta(days=1))
     street.do(dispatch.restore, case)
     assert of(street, case, "state", "body", "public") == ("received", "", False)
+
+
+@pytest.mark.slow
+def test_the_main_cases_history_tells_of_a_merge_and_its_end(street):
+    first, second, report = street.routed(), street.routed(), street.reported()
+    street.do(dispatch.merge, report, first)
+    street.do(dispatch.restore, report)
+    street.do(dispatch.merge, report, second)
+    pages = [street.house.clerk.open(f"{PATH}/{case}").text for case in (first, second)]
+    lines = "được ghép vào đây", "khôi phục thành việc riêng", format_code(street.case(report).code)
+    assert [pages[0].count(line) for line in lines] == [1, 1, 2]
+    assert [pages[1].count(line) for line in lines[:2]] == [1, 0]
+    assert story(street, first) == ["received", "routed"]
