@@ -1665,8 +1665,8 @@ export interface GroupsPart {
  *
  * `next_person` is the next speaker and `next_item` the next agenda item. `resumes_at` is the
  * planned end of a break. `annulled` is true if the room's vote or any earlier result has just
- * been annulled. `annulled_title` is then its question, and `standing` has the results that count
- * instead, by vote.
+ * been annulled. `annulled_title` is then its question, `annulled_item` the agenda item that it
+ * was on, and `standing` has the results that count instead, by vote.
  * `since` is when the desk last changed the scene of a verifiable vote: its trackers start anew.
  */
 export interface ScenePart {
@@ -1680,6 +1680,7 @@ export interface ScenePart {
   readonly next_item?: string;
   readonly annulled?: boolean;
   readonly annulled_title?: string;
+  readonly annulled_item?: string;
   readonly standing?: Readonly<Record<string, StandingShape>>;
   readonly resumes_at?: number;
   readonly since?: number;

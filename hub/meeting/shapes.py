@@ -180,8 +180,8 @@ class ScenePart(Shape, frozen=True):
 
     `next_person` is the next speaker and `next_item` the next agenda item. `resumes_at` is the
     planned end of a break. `annulled` is true if the room's vote or any earlier result has just
-    been annulled. `annulled_title` is then its question, and `standing` has the results that count
-    instead, by vote.
+    been annulled. `annulled_title` is then its question, `annulled_item` the agenda item that it
+    was on, and `standing` has the results that count instead, by vote.
     `since` is when the desk last changed the scene of a verifiable vote: its trackers start anew.
     """
 
@@ -195,6 +195,7 @@ class ScenePart(Shape, frozen=True):
     next_item: str | None = None
     annulled: bool | None = None
     annulled_title: str | None = None
+    annulled_item: str | None = None
     standing: dict[str, StandingShape] | None = None
     resumes_at: int | None = None
     since: int | None = None

@@ -3,7 +3,7 @@
 import type { JSX } from "preact";
 import { numberOf } from "../figures.ts";
 import { standingNotes } from "../results.ts";
-import { entryOf } from "./facts.ts";
+import { annulledName, entryOf } from "./facts.ts";
 import { Next } from "./Still.tsx";
 import { unbroken } from "./unbroken.ts";
 import { type SceneProps, Wall } from "./Wall.tsx";
@@ -21,7 +21,7 @@ export function Item({ picture, now }: SceneProps): JSX.Element {
         <div class="w-about">
           <div class="w-kind"><span class="w-number-small">{number}</span>{say(`hall.kind.${item?.kind ?? "other"}`)}</div>
           <h1 class="w-title">{unbroken(item?.title ?? "")}</h1>
-          {scene?.annulled && <Annulled question={scene.annulled_title} under={item?.title} />}
+          {scene?.annulled && <Annulled name={scene.annulled_title === item?.title ? undefined : annulledName(picture)} />}
           {standingNotes(agenda, scene?.standing).map((note) => <p key={note} class="w-by">{unbroken(note)}</p>)}
           {!scene?.annulled && item !== undefined && item.presenter !== "" && (
             <p class="w-by">{say("hall.presenter")} <b>{unbroken(item.presenter)}</b></p>
@@ -33,16 +33,14 @@ export function Item({ picture, now }: SceneProps): JSX.Element {
   );
 }
 
-interface AnnulledProps { question: string | undefined; under: string | undefined }
-
 /** Unless it names another question, the notice is read as being about the title above it. */
-function Annulled({ question, under }: AnnulledProps): JSX.Element {
-  if (question === undefined || question === under) {
+function Annulled({ name }: { name: string | undefined }): JSX.Element {
+  if (name === undefined) {
     return <p class="w-by w-annulled"><b>{say("hall.annulled")}</b></p>;
   }
   return (
     <p class="w-by w-annulled">
-      <b>{say("hall.annulled_question")}</b> <span class="w-short-line">“{unbroken(question)}”</span>
+      <b>{say("hall.annulled_question")}</b> <span class="w-short-line">{unbroken(name)}</span>
     </p>
   );
 }

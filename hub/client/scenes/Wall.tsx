@@ -8,7 +8,7 @@ import { CombLine, Logo } from "../parts/Icon.tsx";
 import { LinkState } from "../parts/LinkState.tsx";
 import type { VotePart } from "../protocol.ts";
 import { BoxStrip } from "./BoxStrip.tsx";
-import { sessionWords, shortCouncil } from "./facts.ts";
+import { annulledName, sessionWords, shortCouncil } from "./facts.ts";
 import { useFit } from "./fit.ts";
 import type { Picture } from "./picture.ts";
 import { unbroken } from "./unbroken.ts";
@@ -61,11 +61,11 @@ function Head({ picture, now, nameless, title }: SceneProps & { nameless: boolea
 
 /** The item's scene has its own band. On any other, an annulment covers the head. */
 function AnnulledStrip({ picture }: Pick<SceneProps, "picture">): JSX.Element | null {
-  const question = picture.scene?.annulled_title;
-  if (question === undefined || picture.stopped) return null;
+  const name = annulledName(picture);
+  if (name === undefined || picture.stopped) return null;
   return (
     <p class="w-halted w-annulled" role="status">
-      <b>{say("hall.annulled_question")}</b> <span class="w-short-line">“{unbroken(question)}”</span>
+      <b>{say("hall.annulled_question")}</b> <span class="w-short-line">{unbroken(name)}</span>
     </p>
   );
 }

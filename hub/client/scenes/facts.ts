@@ -1,5 +1,6 @@
 /** What the scenes tell, taken from the hub's parts: which item, who is next, where somebody belongs. */
 
+import { text } from "../catalogue.ts";
 import { numberOf } from "../figures.ts";
 import { HOME } from "../media/party.ts";
 import { itemSubject } from "../item-subject.ts";
@@ -16,6 +17,13 @@ export interface Entry {
 export function entryOf(agenda: AgendaPart | undefined, id: string | undefined): Entry | undefined {
   const item = id === undefined ? undefined : agenda?.items[id];
   return item && { number: numberOf(agenda, id), title: itemSubject(item.title, agenda) };
+}
+
+/** Name the vote that was just annulled, the telling words first: Mục 39 “Dự toán thu ngân sách”. */
+export function annulledName({ agenda, scene }: Pick<Picture, "agenda" | "scene">): string | undefined {
+  if (scene?.annulled_title === undefined) return undefined;
+  const [number, subject] = [numberOf(agenda, scene.annulled_item), `“${itemSubject(scene.annulled_title, agenda)}”`];
+  return number === undefined ? subject : `${text("words.item", { number })} ${subject}`;
 }
 
 /** What a break leads to: the item it interrupted, or the one that follows. */
@@ -62,8 +70,8 @@ export function sessionWords(number: string): string {
 }
 
 /** Keeps on one line what is read in one breath: "khóa XVIII", "số 8", "tỉnh Nghệ An", "7 phút". */
-export function together(text: string): string {
-  return text
+export function together(words: string): string {
+  return words
     .replace(/(^|\s)(hội)\s+(đồng)\s+(nhân)\s+(dân)(?=[\s,.;]|$)/giu, "$1$2\u00a0$3\u00a0$4\u00a0$5")
     .replace(/(^|\s)(khóa|thứ|số|năm|nhóm|quý|điều|khoản|mục)\s+(?=[\dIVXLC]+\b)/giu, "$1$2\u00a0")
     .replace(/\b(\d{4}) ([-–]) (?=\d{4}\b)/gu, "$1\u00a0$2\u00a0")

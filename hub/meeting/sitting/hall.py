@@ -12,7 +12,7 @@ from hub.meeting.conditions import (
     refuse_joined_room,
     require_text,
 )
-from hub.meeting.kinds import Form, SceneKind, Stage, VoteStage
+from hub.meeting.kinds import Form, SceneKind, Stage, VoteKind, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.questioning.question_stages import TURNS, latest_round
 from hub.meeting.shapes import ScenePart
@@ -22,6 +22,7 @@ from hub.meeting.state.meeting import Meeting, Room, Scene
 from hub.meeting.state.undoable import undoable
 from hub.meeting.state.vote_state import Vote
 from hub.meeting.viewers import ViewerKind
+from hub.meeting.votes.descriptions import vote_kind
 from hub.meeting.votes.effective_results import results_of
 from hub.meeting.votes.left_behind import annulled_results, is_left_behind
 from hub.meeting.votes.standing_views import standing_on_wall
@@ -219,6 +220,12 @@ def _may_name(meeting: Meeting, vote: Vote) -> bool:
     return sits_in_private(meeting) or not any(veil.held(vote.id) for veil in meeting.privacy.veils)
 
 
+def _item_of(meeting: Meeting, vote: Vote) -> str | None:
+    """Return the item that a vote is on. Some votes are only taken while an item is under way."""
+    aside = (VoteKind.PROCEDURE, VoteKind.AGENDA_CHANGE, VoteKind.DRAFTS)
+    return None if vote_kind(meeting, vote) in aside else vote.item
+
+
 def scene_part(meeting: Meeting, room: str, scene: Scene | None = None) -> ScenePart:
     """Return what a room's displays show, or would with `scene`; the vote is left to the views."""
     here = meeting.rooms[business_room(meeting, room)]
@@ -226,7 +233,7 @@ def scene_part(meeting: Meeting, room: str, scene: Scene | None = None) -> Scene
     sitting = meeting.sittings.get(meeting.sitting or "")
     waiting = next_to_speak(meeting, here.id)
     vote, annulled = meeting.votes.get(here.vote or ""), _annulled(meeting, here)
-    is_named = annulled is not None and _may_name(meeting, annulled)
+    named = annulled if annulled and _may_name(meeting, annulled) else None
     return ScenePart(
         kind=scene.kind,
         follow=scene.follow,
@@ -235,7 +242,8 @@ def scene_part(meeting: Meeting, room: str, scene: Scene | None = None) -> Scene
         summary=scene.summary,
         next_person=waiting.person if waiting else None,
         annulled=bool(annulled or (vote and _replaces_box(meeting, vote))) or None,
-        annulled_title=annulled.title if annulled and is_named else None,
+        annulled_title=named.title if named else None,
+        annulled_item=_item_of(meeting, named) if named else None,
         standing=standing_on_wall(meeting, annulled) if annulled else None,
         next_item=next_item(meeting, room),
         resumes_at=sitting.resumes_at if sitting else None,

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { countsSeen, presenceAt, share, speechLeft, voteClock } from "../../../../hub/client/figures.ts";
 import type { PersonShape, VotePart } from "../../../../hub/client/protocol.ts";
-import { afterBreak, attendingRemotely, belonging, dayOf, entryOf, sessionWords, shortCouncil, together } from "../../../../hub/client/scenes/facts.ts";
+import { afterBreak, annulledName, attendingRemotely, belonging, dayOf, entryOf, sessionWords, shortCouncil, together } from "../../../../hub/client/scenes/facts.ts";
 import { PICTURE, VOTE } from "./hall.ts";
 
 const SECOND = 1_000_000;
@@ -99,4 +99,11 @@ test("delegates at home are not counted at remote sites, and guests and those sh
   const roll = { total: 4, present: 3, online: 3, absent: 1, needed: 3, quorate: true, people };
   assert.deepEqual(attendingRemotely(roll, PICTURE.people), { atSites: 2, atHome: 1 });
   assert.deepEqual(attendingRemotely({ ...roll, online: 0, shut_out: ["A1", "A3", "A4"] }, PICTURE.people), { atSites: 0, atHome: 0 });
+});
+
+test("an annulled vote is named by its item and its subject", () => {
+  const scene = { ...PICTURE.scene!, annulled_title: "Thông qua dự thảo Nghị quyết về dự toán thu ngân sách" };
+  assert.equal(annulledName({ ...PICTURE, scene: { ...scene, annulled_item: "b" } }), "Mục 2 “Dự toán thu ngân sách”");
+  assert.equal(annulledName({ ...PICTURE, scene }), "“Dự toán thu ngân sách”");
+  assert.equal(annulledName(PICTURE), undefined);
 });

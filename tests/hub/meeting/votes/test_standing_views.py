@@ -4,11 +4,12 @@ import pytest
 
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.base import HALL
-from hub.meeting.kinds import AttendanceKind, Form
+from hub.meeting.kinds import AttendanceKind, Form, SubjectKind
 from hub.meeting.rules.setting_table import ChangeSettings
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.hall import scene_part
+from hub.meeting.state.vote_state import Subject
 from hub.meeting.viewers import ViewerKind
 from hub.meeting.views import ViewContext, part_json
 from hub.meeting.votes.standing_views import standing_shapes
@@ -77,10 +78,20 @@ def test_the_wall_names_an_earlier_result_that_is_annulled_until_something_new_b
     hall.do(AnnulVote(vote=first, reason=WHY))
     scene, told = scene_part(hall.meeting, HALL), hall.meeting
     assert (scene.kind, scene.annulled, scene.annulled_title) == ("item", True, ON_FEES.title)
+    assert scene.annulled_item == "fees"
     for command in (StartItem(item="several"), PrepareVote(title="Giải lao")):
         hall.meeting = told
         hall.do(command)
         assert not scene_part(hall.meeting, HALL).annulled
+
+
+def test_the_wall_gives_no_item_for_an_annulled_vote_on_procedure():
+    hall = Council()
+    hall.do(StartItem(item="fees"))
+    aside = PrepareVote(title="Giải lao", item="fees", about=Subject(kind=SubjectKind.PROCEDURE))
+    hall.do(AnnulVote(vote=hall.decide(aside), reason=WHY))
+    scene = scene_part(hall.meeting, HALL)
+    assert (scene.annulled_title, scene.annulled_item) == ("Giải lao", None)
 
 
 @pytest.mark.parametrize("shut_out", [True, False])
