@@ -139,7 +139,7 @@ def votes(request: PortalRequest) -> Response:
     with request.office.connect() as connection:
         overturned = overturned_votes(connection, session, request.now)
     rows = sorted((*session.votes, *overturned), key=lambda vote: vote.at)
-    return _listed(request, session, "votes", rows)
+    return _listed(request, session, "votes", rows, overturned)
 
 
 def _listed(
@@ -147,13 +147,24 @@ def _listed(
     session: Session,
     what: str,
     rows: Sequence[PublishedDocument | Speech | Vote],
+    overturned: Sequence[Vote] = (),
 ) -> Response:
-    """Render a page of a session's documents, speeches or votes, of one item if it is named."""
+    """Render a page of a session's documents, speeches or votes, of one item if it is named.
+
+    The `overturned` among the rows are counted apart, as the session's page leaves them out.
+    """
     wanted = request.query.get("item")
     item = truthy_or_404(session.item_by_id.get(wanted)) if wanted else None
     paged = Paged(request, [row for row in rows if not item or row.item == item.id])
     return show_session(
-        request, "sessions/rows.html", session, what=what, item=item, paged=paged, total=len(rows)
+        request,
+        "sessions/rows.html",
+        session,
+        what=what,
+        item=item,
+        paged=paged,
+        total=len(rows) - len(overturned),
+        overturned=sum(not item or vote.item == item.id for vote in overturned),
     )
 
 

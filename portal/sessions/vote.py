@@ -8,11 +8,12 @@ from office.kit.rendering import format_percent as as_percent
 from office.kit.shortcuts import truthy_or_404
 from office.official.citations import format_citation
 from office.publishing.resolutions.public import PublishedResolution, resolutions
-from office.publishing.sessions.public import Session, Vote, was_annulled
+from office.publishing.sessions.public import Session, Vote, overturned_votes, was_annulled
 from portal.council.layout import render_page
 from portal.kit.requests import PortalRequest
 from portal.sessions.context import get_session, show_session
 from portal.sessions.delegate_search import search_delegates
+from portal.sessions.texts import FOR_TEMPLATES
 
 SILENT = {Form.NAMED: "words.silent", Form.HANDS: "words.silent_hands"}
 
@@ -55,10 +56,18 @@ def page(request: PortalRequest) -> Response:
 
 
 def _annulled(request: PortalRequest, session: Session) -> Response:
-    """Answer 410 for a published vote that counts no longer, and 404 for any other."""
+    """Answer 410 for a published vote that counts no longer, and 404 for any other.
+
+    The page names the vote only if the list of votes does.
+    """
+    id = request.path["vote"]
     with request.office.connect() as connection:
-        truthy_or_404(was_annulled(connection, session.id, request.path["vote"], request.now))
-    return render_page(request, "sessions/annulled.html", 410, session=session)
+        truthy_or_404(was_annulled(connection, session.id, id, request.now))
+        listed = overturned_votes(connection, session, request.now)
+    vote = next((vote for vote in listed if vote.id == id), None)
+    return render_page(
+        request, "sessions/annulled.html", 410, **FOR_TEMPLATES, session=session, vote=vote
+    )
 
 
 def _issued(request: PortalRequest, vote: Vote) -> list[PublishedResolution]:

@@ -110,6 +110,12 @@ def test_an_annulled_result_goes_by_itself_and_the_office_is_told(office) -> Non
         assert "has been corrected: review" not in council.clerk.open("/office").text
         for cited in (council.reads(path), council.reads(f"{path}?version=1")):
             assert (cited.status_code, "đã bị hủy" in cited.text) == (410, True)
+            assert RESOLUTION in cited.text
+            assert "Kết quả đã bị hủy" in cited.text
+            assert "tán thành" not in cited.text.lower()
+        assert (
+            "0 lần biểu quyết có giá trị, 1 lần bị hủy" in council.reads("/sessions/1/votes").text
+        )
         with write(papers.office) as connection:  # as if the hub had stopped before its note
             connection.execute(annulled_votes.delete())
         queue_catch_up(papers.office)

@@ -115,7 +115,9 @@ class AnnulledPublishedResult(SessionCase):
             "the portal lists it, marked and without figures", "portal:/", "MARK.*Kết quả đã bị hủy"
         ),
         Stays("and says so", "portal:/sessions/1", r"^Có 1 lần biểu quyết bị hủy"),
-        Stays("in a list that counts its rows", "portal:/sessions/1/votes", r"^(Xem )?1[67] lần"),
+        Stays(
+            "in a list that counts it apart", "portal:/sessions/1/votes", r"^1[67] lần biểu quyết"
+        ),
         Stays("its own page is gone", "portal:/sessions/1/votes/", "STATUS410"),
         Stays("the hall is told", "screen:1/scene", "kind=speaker"),
         Stays(
