@@ -65,6 +65,18 @@ test("a closed sitting takes the document and its pages out of memory without th
   assert.deepEqual([reader.place.value, reader.loss.value, reader.source.holdsWords(1, 2)], [undefined, { is: "on_paper" }, false]);
 });
 
+test("a withdrawn paper is known by its kind and number, whether the shelf or the version tells first", async () => {
+  const withdrawal = { title: DRAFT.title, reason: "Sai số liệu", current: null };
+  const expected = { is: "withdrawn", document: { id: 1, kind: "report" }, ...withdrawal };
+  let shelf = SHELF;
+  const open = await reading(shelved({ shelf: async () => shelf }));
+  shelf = { ...SHELF, documents: [], withdrawn: { 1: withdrawal.reason } };
+  await open.refresh();
+  assert.partialDeepStrictEqual(open.loss.value, expected);
+  const opening = await reading(shelved({ version: () => Promise.reject(new Gone("", withdrawal)) }));
+  assert.partialDeepStrictEqual(opening.loss.value, expected);
+});
+
 test("a slow answer does not bring back what was withdrawn", async () => {
   const answers: ((shelf: Shelf) => void)[] = [];
   const reader = createReader(shelved({ shelf: () => new Promise((answer) => answers.push(answer)) }));

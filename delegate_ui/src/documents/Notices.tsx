@@ -1,6 +1,7 @@
 /** Lines that the reader adds by itself: a newer version, the voice's questions, and why a document is gone. */
 
 import type { JSX } from "preact";
+import { citedNameOf } from "../../../hub/client/documents/names.ts";
 import { say } from "../../../hub/client/documents/words.ts";
 import { Icon } from "../../../hub/client/parts/Icon.tsx";
 import { Key } from "../../../hub/client/parts/Key.tsx";
@@ -39,11 +40,12 @@ export function AloudNotice({ aloud }: { aloud: Aloud }): JSX.Element | null {
 export function GoneNotice({ reader }: { reader: Reader }): JSX.Element | null {
   const loss = reader.loss.value;
   if (loss === undefined) return null;
-  const { title = "", reason = "", current = null } = loss.is === "withdrawn" ? loss : {};
+  const { title = "", reason = "", current = null, document } = loss.is === "withdrawn" ? loss : {};
+  const paper = document ? citedNameOf(document) : `“${title}”`;
   return (
     <div class="strip" role="alert">
       <Icon name={loss.is === "on_paper" ? "lock" : "page"} />
-      <div><b>{say(current ? "reader.withdrawn_version" : `reader.${loss.is}`, { title })}.</b> <span>{reason}</span></div>
+      <div><b>{say(current ? "reader.withdrawn_version" : `reader.${loss.is}`, { paper })}.</b> <span>{reason}</span></div>
       {current && <Key onPress={() => reader.open(current.id)}>{say("reader.open_version", { number: current.number })}</Key>}
       <Key onPress={() => { reader.loss.value = undefined; }}>{say("reader.dismiss")}</Key>
     </div>

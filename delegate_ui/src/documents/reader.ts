@@ -7,7 +7,7 @@
  */
 
 import { type ReadonlySignal, type Signal, batch, computed, effect, signal, untracked } from "@preact/signals";
-import { Gone, type Shelf, type ShelvedDocument, type Source, type Version, type Withdrawal } from "../../../hub/client/documents/shelf.ts";
+import { type DocumentFacts, Gone, type Shelf, type ShelvedDocument, type Source, type Version, type Withdrawal } from "../../../hub/client/documents/shelf.ts";
 import { type Briefs, createBriefs } from "./brief/briefs.ts";
 import type { Plugin, Spot } from "./plugin.ts";
 import { type RecentSource, keepingRecent } from "./recent.ts";
@@ -36,7 +36,7 @@ export interface Item {
 }
 
 /** Why the reader closed by itself. */
-export type Loss = { readonly is: "on_paper" | "missing" } | ({ readonly is: "withdrawn" } & Withdrawal);
+export type Loss = { readonly is: "on_paper" | "missing" } | ({ readonly is: "withdrawn"; readonly document: DocumentFacts | undefined } & Withdrawal);
 
 interface Position {
   /** Undefined while the reader is closed. It follows the scrolling. */
@@ -183,7 +183,8 @@ function load(reader: Reader, id: number | undefined, loaded: Signal<Version | u
   reader.source.version(id).then(
     (version) => { if (wanted) loaded.value = version; },
     (error) => {
-      if (wanted && error instanceof Gone) lose(reader, error.withdrawal ? { is: "withdrawn", ...error.withdrawal } : { is: "missing" });
+      const document = documentOf(reader.shelf.peek(), id);
+      if (wanted && error instanceof Gone) lose(reader, error.withdrawal ? { is: "withdrawn", document, ...error.withdrawal } : { is: "missing" });
       else if (wanted) reader.failed.value = true;
     },
   );
@@ -205,6 +206,6 @@ function dropWhatIsGone(reader: Reader, id: ReadonlySignal<number | undefined>):
     const reason = shelf.withdrawn?.[open];
     const current = shelf.documents.find((one) => one.id === was.id)?.versions.at(-1) ?? null;
     if (shelf.onPaper.includes(was.item)) lose(reader, { is: "on_paper" });
-    else lose(reader, reason === undefined ? { is: "missing" } : { is: "withdrawn", title: was.title, reason, current });
+    else lose(reader, reason === undefined ? { is: "missing" } : { is: "withdrawn", document: was, title: was.title, reason, current });
   });
 }

@@ -20,3 +20,10 @@ export function subjectOf(document: DocumentFacts, heading = ""): string | undef
 export function fullNameOf(document: DocumentFacts, version: number): string {
   return [nameOf(document, version), subjectOf(document)].filter(Boolean).join(" · ");
 }
+
+/** For a sentence: Tờ trình 412/TTr-UBND “Về học phí”. Papers of one item often share their title. */
+export function citedNameOf(document: DocumentFacts): string {
+  const name = nameOf(document, 1);
+  if (name === document.title) return `“${name}”`;
+  return subjectOf(document) === undefined ? name : `${name} “${document.title}”`;
+}
