@@ -7,7 +7,7 @@ council's session. A version is withheld if its agenda item is a state secret or
 behind closed doors.
 """
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from datetime import date
 from typing import Any
 
@@ -17,6 +17,7 @@ from sqlalchemy import (
     ColumnElement,
     Connection,
     Select,
+    Subquery,
     and_,
     case,
     exists,
@@ -62,6 +63,9 @@ READERS = InAnySession(KEEPERS | MEMBERS | GUESTS)
 # Selects `document` and `reason` of the papers whose business was withdrawn, such as a draft's.
 # Their readers lose them for as long as it stays so. The office keeps them.
 WITHDRAWN_BUSINESS: Hook[Select[*tuple[Any, ...]]] = Hook()
+# Returns a query for `file` (a digest) and `reason` of files that were handed in and then rejected.
+# An unissued version of such a file counts as withdrawn for as long as it stays so.
+REJECTED_FILES: Hook[Callable[[], Select[str, str]]] = Hook()
 
 SHELF = versions.join(documents).join(renditions)  # every condition here applies to this join
 _SIBLING = versions.alias("own_version")
@@ -172,14 +176,37 @@ def may_appraise(host: Host | None, roles: frozenset[Role]) -> bool:
     return body_appraises and bool(roles & (MEMBERS | KEEPERS))
 
 
+def _rejected_renditions() -> list[Subquery]:
+    """Return subqueries with the `id` and `reason` of the renditions of rejected files."""
+    made = renditions.alias("rendition_of_rejected")
+    rejected = (build().subquery() for build in implementations_of(REJECTED_FILES))
+    return [
+        select(made.c.id, files.c.reason).join(files, files.c.file == made.c.source).subquery()
+        for files in rejected
+    ]
+
+
 @cached_sql
-def of_withdrawn_business() -> ColumnElement[bool]:
-    """Return the condition on `SHELF` that a document's business, such as a draft, is withdrawn."""
+def of_rejected_file() -> ColumnElement[bool]:
+    """Return the condition that a version is unissued, and its file has been rejected."""
+    listed = (versions.c.rendition.in_(select(rows.c.id)) for rows in _rejected_renditions())
+    return versions.c.state.not_in((State.ISSUED, State.WITHDRAWN)) & or_(false(), *listed)
+
+
+@cached_sql
+def is_withdrawn_document() -> ColumnElement[bool]:
+    """Return the condition that a document's business, such as a draft, is withdrawn."""
     listed = (
         documents.c.id.in_(query.with_only_columns(query.selected_columns.document))
         for query in implementations_of(WITHDRAWN_BUSINESS)
     )
     return or_(false(), *listed)
+
+
+@cached_sql
+def of_withdrawn_business() -> ColumnElement[bool]:
+    """Return the condition on `SHELF` that a version went with its business or its file."""
+    return is_withdrawn_document() | of_rejected_file()
 
 
 @cached_sql
@@ -191,12 +218,17 @@ def withdrawal_reason() -> ColumnElement[str]:
         for rows in subqueries
     )
     own = case((versions.c.state == State.WITHDRAWN, versions.c.withdrawn_because))
-    return func.coalesce(own, *reasons, "")
+    rejections = (
+        select(func.max(rows.c.reason)).where(rows.c.id == versions.c.rendition).scalar_subquery()
+        for rows in _rejected_renditions()
+    )
+    rejection = case((of_rejected_file(), func.coalesce(*rejections, "")))
+    return func.coalesce(own, *reasons, rejection, "")
 
 
 def readable(reader: Reader) -> ColumnElement[bool]:
     """Return the condition on `SHELF` that a version is issued to the reader."""
-    stands = (versions.c.state == State.ISSUED) & ~of_withdrawn_business()
+    stands = (versions.c.state == State.ISSUED) & ~is_withdrawn_document()
     return and_(stands, _addressed(reader), not_withheld(reader))
 
 
@@ -244,7 +276,7 @@ def readable_in_meeting(reader: Reader) -> ColumnElement[bool]:
 
 def withdrawn_from(reader: Reader) -> ColumnElement[bool]:
     """Return the condition on `SHELF` that the reader may know why a version was withdrawn."""
-    with_its_business = (versions.c.state == State.ISSUED) & of_withdrawn_business()
+    with_its_business = (versions.c.state == State.ISSUED) & is_withdrawn_document()
     withdrawn = (versions.c.state == State.WITHDRAWN) | with_its_business
     return and_(withdrawn, _addressed(reader), not_withheld(reader))
 

@@ -14,6 +14,7 @@ from sqlalchemy import func, select
 from hub.errors import UserError
 from hub.meeting.agenda.agenda_tree import with_parts
 from hub.meeting.state.meeting import Meeting
+from office.documents.access import of_rejected_file
 from office.documents.compare.summary import COUNT_CHANGES, CountArgs
 from office.documents.rules import Kind, State, check_step
 from office.documents.tables import documents, paper_items, recipients, renditions, versions
@@ -61,6 +62,9 @@ def move(tx: Change, version: int, state: State, reason: str = "") -> None:
         query.where(versions.c.id == version)
     ).one()
     check_step(State(old), state, reason)
+    rejected = select(versions.c.id).filter_by(id=version).where(of_rejected_file())
+    if state is not State.DRAFT and tx.connection.scalar(rejected):
+        raise UserError("documents.file_rejected")
     if state is State.ISSUED and rendition_state != "ready":
         raise UserError("documents.not_ready")
     tx.update(versions, version, state=state, **_values_for_state(state, tx.now, reason))

@@ -17,7 +17,7 @@ from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.schedule import Schedule, Timing, first_day
 from office.deadlines.calculator import Deadlines
 from office.deadlines.rules import Due
-from office.documents.access import select_versions
+from office.documents.access import of_rejected_file, select_versions
 from office.documents.rules import State
 from office.documents.tables import VersionDetails, documents, renditions, versions
 from office.draft_board.rules import LIMITS, Duty, Kind, Step, main_kind
@@ -200,7 +200,7 @@ def load_drafts(connection: Connection, condition: ColumnElement[bool]) -> list[
         return []
     requests = load_requests(connection, [f"{KEY}{row.id}:{duty}" for row in rows for duty in Duty])
     in_sessions = documents.c.session.in_({row.session for row in rows if row.item})
-    filed = select_versions(in_sessions & IS_FILED & (documents.c.item != ""))
+    filed = select_versions(in_sessions & IS_FILED & ~of_rejected_file() & (documents.c.item != ""))
     newest: dict[tuple[int | None, str, str], VersionDetails] = {
         (version.session, version.item, version.kind): version
         for version in fetch_all(connection, VersionDetails, filed.order_by(versions.c.id))

@@ -1,7 +1,9 @@
 """Registers the board of drafts."""
 
+from functools import partial
+
 from hub.web.access import ANYBODY
-from office.documents.access import WITHDRAWN_BUSINESS
+from office.documents.access import REJECTED_FILES, WITHDRAWN_BUSINESS
 from office.draft_board import appraisal, edit_views, hooks, notice, views
 from office.draft_board.filing import UNPACK
 from office.draft_board.follow import FOLLOW, WATCH
@@ -9,10 +11,11 @@ from office.draft_board.queries import ASSIGNED, CORRECTABLE
 from office.kit.hooks import Section, Slot
 from office.kit.roles import ORGANIZERS, ORGANIZERS_AND_CHAIR
 from office.kit.slice import Area, Entry, Page, Period, Slice
-from office.record.life.draft_items import WITHDRAWN_DRAFTS_PAPERS
+from office.record.life.draft_items import KEY, WITHDRAWN_DRAFTS_PAPERS
 from office.record.life.rules import DRAFTS
 from office.tasks.doing.links import LINKS
 from office.tasks.doing.pages import work_pages
+from office.tasks.rejected_files import rejected_files
 
 DRAFT_PAGE = f"{DRAFTS}/{{id}}"
 REPORT, LINKED = "appraisals/{document}", f"{LINKS.keys.path}/{{key}}"
@@ -53,7 +56,10 @@ SLICE = Slice(
         ),
     ],
     jobs=[FOLLOW, WATCH, UNPACK],
-    hooks=[WITHDRAWN_BUSINESS.implement(WITHDRAWN_DRAFTS_PAPERS)],
+    hooks=[
+        WITHDRAWN_BUSINESS.implement(WITHDRAWN_DRAFTS_PAPERS),
+        REJECTED_FILES.implement(partial(rejected_files, KEY)),
+    ],
     papers={notice.PAPER: notice.load_notice},
     manual="documents",
     checklist=hooks.checklist,

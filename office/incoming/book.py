@@ -24,6 +24,9 @@ from office.kit.formats import parse_id
 from office.kit.imports.importer import Importer
 from office.kit.lists import derived_values
 from office.kit.notices import notify
+from office.kit.notices.tables import notice
+from office.kit.notices.withdrawal import retire_notices
+from office.kit.numbering import mark_used, next_number
 from office.kit.rights import Actor, actor_of, permitted
 from office.kit.shortcuts import or_404
 from office.registers.books import IN
@@ -48,7 +51,7 @@ def read_paper(connection: Connection, id: int) -> IncomingPaper:
 
 
 def next_serial(connection: Connection, year: int) -> int:
-    return (connection.scalar(select(func.max(incoming.c.number)).filter_by(year=year)) or 0) + 1
+    return next_number(connection, incoming.c.number, year=year)
 
 
 def clock_doubt(connection: Connection, today: date) -> UserError | None:
@@ -68,8 +71,15 @@ def enter(tx: Change, values: Mapping[str, Any], owner: str) -> int:
 
 def amend(tx: Change, paper: IncomingPaper, /, **values: Any) -> int:
     """Update columns of a paper, together with those derived from them, and return its id."""
+    if values.get("state") == State.RETURNED:
+        _retire_notices(tx, paper)
     tx.update(incoming, paper.id, **values, **derived_values(incoming, paper.as_dict() | values))
     return paper.id
+
+
+def _retire_notices(tx: Change, paper: IncomingPaper) -> None:
+    """Stop asking a paper's assignee to deal with it."""
+    retire_notices(tx.connection, tx.now, notice.c.link == f"{IN}/{paper.id}")
 
 
 def double_of(connection: Connection, values: Mapping[str, Any]) -> IncomingPaper | None:
@@ -84,6 +94,7 @@ def double_of(connection: Connection, values: Mapping[str, Any]) -> IncomingPape
 def _insert(tx: Change, values: Mapping[str, Any], owner: str) -> int:
     number = int(values["serial"].rstrip(ascii_lowercase))
     row = {**BLANK, **values, "owner": owner, "year": values["arrived"].year, "number": number}
+    mark_used(tx.connection, incoming.c.number, number, year=row["year"])
     return int(tx.insert(incoming, **row, **derived_values(incoming, row)))
 
 
@@ -108,7 +119,8 @@ def _import_line(tx: Change, actor: Actor, values: dict[str, Any]) -> int:
 def _undo_import(tx: Change, _: Actor, changes: list[int]) -> None:
     """Undo a change, if all that it did was to import lines of an older book.
 
-    Only those can be removed, because their serials were not given here.
+    Only those can be removed, because their serials were not given here. They stay used, and
+    the same lines can be imported again.
     """
     for done in tx.undo(changes[0]):
         if done.table != incoming.name or done.before or not (done.after or {})["imported"]:
@@ -151,6 +163,7 @@ def assign(tx: Change, paper: IncomingPaper, order: Mapping[str, Any]) -> int:
     """
     same = paper.assignee == order["assignee"] and paper.handler == order["handler"]
     passed = {} if same else {"passed_on": localtime(tx.now).date(), "receipt": ""}
+    _retire_notices(tx, paper)
     if order["assignee"] and order["assignee"] != tx.by.actor:
         facts = {"link": f"{IN}/{paper.id}", "due": order["due"], "serial": paper.serial}
         notify(tx.connection, order["assignee"], "incoming.given", tx.now, **facts)

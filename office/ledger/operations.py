@@ -115,7 +115,7 @@ def _undo(tx: Change, request: PageRequest) -> None:
             raise NotFound
     tx.undo(result[0])
     for task in {entry.id for entry in done if entry.table == tasks.name}:
-        voter_feedback.notify_undone(tx, task)
+        voter_feedback.notify_undone(tx, task, done[0].at)
 
 
 def follow_rejoined(tx: Change, part: int, original: Petition) -> None:

@@ -67,7 +67,8 @@ def reopen(tx: Change, request: PageRequest) -> None:
     operations.set_status(tx, work.id, Status.UNSATISFACTORY, " ".join((reason, *quoted)))
 
 
-def notify_undone(tx: Change, task: int) -> None:
-    """Tell a task's body that its return was undone, so that it does not start again."""
+def notify_undone(tx: Change, task: int, at: int) -> None:
+    """Tell a task's body that its return at `at` was undone, so that it does not start again."""
+    notifications.undo(tx, task, at)
     row, reason = store.get_task(tx.connection, task), text("vi", "ledger.return_undone")
     notifications.notify_lead(tx.connection, row, "tasks.notice_changed", tx.now, reason=reason)

@@ -66,6 +66,7 @@ def next_events(request: PageRequest) -> list[CalendarEntry]:
             sessions.setdefault(entry.path, entry)
         else:
             others.append(entry)
+    others.sort(key=lambda entry: entry.cancelled)  # a cancelled one only fills a free place
     return sorted([*sessions.values(), *others[:EVENTS_SHOWN]], key=lambda entry: entry.starts)
 
 

@@ -53,6 +53,8 @@ from office.tasks.tables import tasks
 
 ASKING = (Step.CONSULT, Step.REPORTS)
 
+REPORTS = f"topics:{Step.REPORTS}:"  # begins the key of each respondent's report
+
 
 class RequestKey(NamedTuple):
     """Names the task by which one step of a session asks one body: `topics:reports:4:p12`."""
@@ -207,7 +209,7 @@ def withdraw_forms(tx: Change, ids: Iterable[int | None]) -> None:
 
 def file_reports(tx: Change) -> None:
     """File the attachments of each report that `tx` has accepted, as drafts in the dossier."""
-    for key, report in accepted_reports(tx, f"topics:{Step.REPORTS}:"):
+    for key, report in accepted_reports(tx, REPORTS):
         session, _, person = RequestKey.parse(key)
         item = get_plan(tx.connection, session).dossiers.get(person)
         secret = select(paper_items.c.id).filter_by(session=session, item=item)

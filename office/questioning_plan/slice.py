@@ -1,9 +1,13 @@
 """Registers the timetable of a session's questioning, its papers and its resolution."""
 
+from functools import partial
+
+from office.documents.access import REJECTED_FILES
 from office.kit.hooks import Section, Slot
 from office.kit.roles import QUESTION_TIME_ROLES, RECORD_KEEPERS
 from office.kit.slice import SESSION, Page, Slice
 from office.questioning_plan import papers, requests, secrecy, views
+from office.tasks.rejected_files import rejected_files
 
 PATH = f"{SESSION}/questioning"
 
@@ -15,6 +19,7 @@ SLICE = Slice(
         Page(f"{PATH}/resolution/file", RECORD_KEEPERS, post=views.file_draft),
     ],
     sections=[Section(Slot.QUESTIONING, "questioning_plan/parts.html", "part", views.section)],
+    hooks=[REJECTED_FILES.implement(partial(rejected_files, requests.REPORTS))],
     papers=papers.LOADERS,
     jobs=[requests.FOLLOW, secrecy.ERASE],
     today=views.today,

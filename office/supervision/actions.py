@@ -14,6 +14,8 @@ from office.kit.acts import ActionSummary, run_idempotent, submission_key, undoa
 from office.kit.changes import Change, Revision
 from office.kit.confirm import confirm_action
 from office.kit.notices import notify
+from office.kit.notices.tables import notice
+from office.kit.notices.withdrawal import undo_notices
 from office.kit.rights import actor_of
 from office.kit.rights.ability import Action, find_unable
 from office.kit.rights.departures import owner_or_clerks
@@ -43,9 +45,7 @@ def close(request: PageRequest) -> Response:
         ended = store.load_status(connection, request.today, supervision.id).all_ended
 
     def do(tx: Change, why: str) -> None:
-        if not store.load_supervision(tx.connection, supervision.id).closed_on:
-            tx.update(supervisions, supervision.id, closed_on=request.today, remark=why)
-            hooks.release(tx, supervision.id, why)
+        hooks.close(tx, supervision.id, why)
 
     subjects = [f"supervision:{supervision.id}:closing"]
     return confirm_action(
@@ -126,8 +126,10 @@ def undo(request: PageRequest) -> Response:
         for result in undoable_changes(
             tx.connection, request.form.get("undo", ""), request.session.person
         ):
-            for revision in tx.undo(result):
+            undone = tx.undo(result)
+            for revision in undone:
                 _check_undone(revision, id, notice_is_locked=notice_is_locked)
+            undo_notices(tx.connection, undone[0].at, notice.c.link == f"{PATH}/{id}")
         return f"{PATH}/{id}" if matches(tx.connection, id, supervisions.c.id == id) else PATH
 
     return request.redirect(str(run_idempotent(request, take_back)))

@@ -21,6 +21,8 @@ from office.kit.doubles import check_new_name, wording
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_lines
 from office.kit.notices import notify
+from office.kit.notices.tables import notice
+from office.kit.notices.withdrawal import retire_notices
 from office.kit.rendering import render
 from office.kit.rights import actor_of
 from office.kit.rights.ability import Action, find_unable
@@ -150,6 +152,10 @@ def _save(tx: Change, request: PageRequest, supervision: Supervision, wanted: li
     for member in (entry for entry in wanted if entry not in before):
         tx.insert(members, supervision=supervision.id, **member._asdict())
     payload: dict[str, Any] = {"link": f"{PATH}/{supervision.id}", "title": supervision.title}
+    left = {entry.person for entry in before} - {entry.person for entry in wanted}
+    retire_notices(
+        tx.connection, tx.now, notice.c.link == payload["link"], notice.c.person.in_(left)
+    )
     joined = {entry.person for entry in wanted} - {entry.person for entry in before}
     for person in joined - {"", tx.by.actor}:
         notify(tx.connection, person, "supervision.notice_joined", tx.now, **payload)

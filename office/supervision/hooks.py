@@ -18,6 +18,8 @@ from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.hooks import Origin
 from office.kit.notices import notify
+from office.kit.notices.tables import notice
+from office.kit.notices.withdrawal import retire_notices
 from office.kit.rights.ability import Action, find_unable, list_obstacles
 from office.kit.rights.bodies import Body
 from office.kit.rights.departures import owner_or_clerks
@@ -36,6 +38,7 @@ from office.tasks.store import COUNTED, IS_OPEN, TASKS, amend
 from office.tasks.tables import Task, tasks
 
 type Names = Collection[str] | None  # none: all bodies
+ISSUED = "supervision.notice_issued"
 
 
 def store_words(tx: Change, dossier: Dossier, kind: Kind, outgoing: int | None) -> None:
@@ -78,7 +81,7 @@ def note_issue(tx: Change, id: int, kind: Kind, notation: str, day: date, owner:
         "title": supervision.title,
     }
     for person in sorted(people - {"", tx.by.actor}):
-        notify(tx.connection, person, "supervision.notice_issued", tx.now, **payload)
+        notify(tx.connection, person, ISSUED, tx.now, **payload)
 
 
 def _able_members(tx: Change, id: int) -> set[str]:
@@ -150,6 +153,16 @@ def ask_latecomers(tx: Change, id: int, names: Names) -> None:
     ask_bodies(tx, id, (today, due), tx.by.actor, names)
 
 
+def close(tx: Change, id: int, reason: str) -> None:
+    """Close a supervision that is open, cancel the reports that it is owed, and stop reminding."""
+    if store.load_supervision(tx.connection, id).closed_on:
+        return
+    tx.update(supervisions, id, closed_on=localtime(tx.now).date(), remark=reason)
+    release(tx, id, reason)
+    asks_for_work = notice.c.key != ISSUED
+    retire_notices(tx.connection, tx.now, notice.c.link == f"{PATH}/{id}", asks_for_work)
+
+
 def release(tx: Change, id: int, reason: str, only: Names = None) -> None:
     """Cancel the reports that are still owed. What was handed in stays."""
     owed = select(*tasks.c["id", "body"]).filter_by(subject=outline_subject(id))
@@ -160,8 +173,8 @@ def release(tx: Change, id: int, reason: str, only: Names = None) -> None:
 
 def ask_again(tx: Change, id: int, reason: str) -> bool:
     """Restore the reports that were cancelled for this reason. Return whether there were any."""
-    notice = store.papers_of(tx.connection, id).get(Kind.NOTICE)
-    if not (notice and notice.day):
+    paper = store.papers_of(tx.connection, id).get(Kind.NOTICE)
+    if not (paper and paper.day):
         return False
     names = {body.body for body in store.bodies_of(tx.connection, id)}
     cancelled = [
@@ -185,6 +198,8 @@ def annulled(tx: Change, paper: OutgoingPaper) -> None:
 def note_annulment(tx: Change, id: int, kind: Kind, notation: str) -> None:
     """Clear a paper's number, and cancel the reports or replies that it asked for."""
     store.set_paper(tx, id, kind, notation="", day=None)
+    of_paper = notice.c.facts["number"].as_string() == notation
+    retire_notices(tx.connection, tx.now, notice.c.link == f"{PATH}/{id}", of_paper)
     if kind is Kind.NOTICE:
         release(tx, id, say("supervision.why_annulled", number=notation))
     elif kind is Kind.CONCLUSION:

@@ -30,7 +30,7 @@ def _members_on(day: date) -> Select[int, str, str, str]:
         select(supervisions.c.id, supervisions.c.title, members.c.person, members.c.rank)
         .join_from(supervisions, members)
         .where(members.c.person != "", ~has_left_council(members.c.person, day))
-        .where(supervisions.c.closed_on.is_(None) | (supervisions.c.closed_on >= day))
+        .where(supervisions.c.closed_on.is_(None) | (supervisions.c.closed_on > day))
         .order_by(supervisions.c.id, members.c.rank != "head", members.c.rank, members.c.id)
     )
 

@@ -54,7 +54,8 @@ def today(request: PageRequest) -> Iterator[Todo]:
 
 def _hit(row: Row[Any]) -> Hit:
     supervision = Supervision.from_row(row)
-    about = joined(overseer_of("vi", supervision), supervision.basis, supervision.scope)
+    closed = say("supervision.step_closed") if supervision.closed_on else ""
+    about = joined(closed, overseer_of("vi", supervision), supervision.basis, supervision.scope)
     return Hit(supervision.title, f"{PATH}/{supervision.id}", about, day=supervision.first_day)
 
 

@@ -8,7 +8,7 @@ secret web addresses, mailed to a body, that open the task without signing in.
 from collections.abc import Iterable
 from typing import Any
 
-from sqlalchemy import Connection, select
+from sqlalchemy import ColumnElement, Connection, select
 
 from hub.clock import localtime
 from hub.web.users import Site
@@ -17,6 +17,8 @@ from office.assignments.rules import is_pressing
 from office.kit.changes import Change
 from office.kit.database.records import Record, fetch_one
 from office.kit.notices import notify
+from office.kit.notices.tables import notice
+from office.kit.notices.withdrawal import retire_notices, undo_notices
 from office.kit.rights.actors import people_in_units
 from office.kit.rights.bodies import Body
 from office.kit.rights.departures import office_staff, unit_heads
@@ -61,6 +63,16 @@ def notify_owner(tx: Change, task: Task, key: str, **more: Any) -> None:
     site = tx.request.site if tx.request else None
     people = set(followers(tx.connection, task.id, tx.now, site)) - {tx.by.actor}
     _notify_people(tx.connection, sorted(people), PATH, task, key, tx.now, more)
+
+
+def retire_requests(tx: Change, task: int, *which: ColumnElement[bool]) -> None:
+    """Retire the unread notices of a task's bodies, or only those that match."""
+    retire_notices(tx.connection, tx.now, notice.c.link == f"{WORK}/{task}", *which)
+
+
+def undo(tx: Change, task: int, at: int) -> None:
+    """Take back what the change at `at` did to the notices about a task."""
+    undo_notices(tx.connection, at, notice.c.link.in_((f"{PATH}/{task}", f"{WORK}/{task}")))
 
 
 def followers(

@@ -13,14 +13,19 @@ from sqlalchemy import select
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
+from office.assignments.contacts import people_of_lead
 from office.kit.changes import Change, history
 from office.kit.database.records import fetch_first
 from office.kit.derived_columns import derived_values, empty_text_values
 from office.kit.hooks import Origin
+from office.kit.notices.tables import notice
+from office.kit.notices.withdrawal import retire_notices
 from office.kit.numbering import take_number
 from office.kit.rights import INSIDE, actor
+from office.kit.rights.actors import people_in_units
 from office.kit.rights.bodies import Body
 from office.kit.rights.groups import GROUPS
+from office.kit.rights.tables import unit
 from office.tasks import notifications, store
 from office.tasks.detail.rules import status_after_reopening
 from office.tasks.rules import OPEN, UNDECIDED, ExtensionState, Source, Status, check_open, code_of
@@ -75,6 +80,9 @@ def set_helpers(tx: Change, task_id: int, bodies: Iterable[Body]) -> None:
     for helper in store.helpers_of(tx.connection, task_id):
         if wanted.pop(helper.body, None) is None:
             tx.delete(helpers, helper.id)
+            people = people_in_units(tx.connection, unit.c.id == helper.unit, tx.now)
+            asked = notice.c.key == "tasks.notice_helping"
+            notifications.retire_requests(tx, task_id, asked, notice.c.person.in_(people))
     for body in wanted.values():
         tx.insert(helpers, task=task_id, **body._asdict())
         notifications.notify_body(tx.connection, body, task, "tasks.notice_helping", tx.now)
@@ -92,6 +100,8 @@ def reassign(
     check_open(task.status)
     if (task.body, task.unit, task.person) == (*lead, person):
         return
+    former = people_of_lead(tx.connection, task, tx.now)
+    notifications.retire_requests(tx, task_id, notice.c.person.in_(former))
     if task.body != lead.body:
         _record_missed_deadline(tx, task, lead, in_error=in_error)
         lapse_extensions(tx, task_id)
@@ -183,6 +193,7 @@ def set_status(tx: Change, task: int, status: Status, remark: str) -> None:
     store.amend(tx, task, status=status, remark=remark, done_on=None)
     if status in (Status.WITHDRAWN, Status.NOT_IMPLEMENTED):
         lapse_extensions(tx, task)
+    notifications.retire_requests(tx, task)
     key = "tasks.notice_withdrawn" if status is Status.WITHDRAWN else "tasks.notice_changed"
     notifications.notify_lead(
         tx.connection, store.get_task(tx.connection, task), key, tx.now, reason=remark
@@ -194,6 +205,8 @@ def lapse_extensions(tx: Change, task: int) -> None:
     query = select(extensions.c.id).filter_by(task=task).where(extensions.c.state.in_(UNDECIDED))
     for entry in tx.connection.scalars(query).all():
         tx.update(extensions, entry, state=ExtensionState.LAPSED)
+        asked = notice.c.key == "tasks.notice_extension_asked"
+        retire_notices(tx.connection, tx.now, asked, notice.c.link == f"{store.PATH}/{task}")
 
 
 def giver(tx: Change, person: str, preferred: int | None = None) -> dict[str, str | int | None]:

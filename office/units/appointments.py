@@ -73,9 +73,14 @@ def appoint(tx: Change, kind: AppointmentKind, values: Values) -> int:
         due=first,
         title=title,
         unit=get_by_id(tx.connection, Unit, unit_id).name,
-        days=" – ".join(f"{day:%d/%m/%Y}" for day in (first, last) if day),
+        days=format_days(first, last),
     )
     return id
+
+
+def format_days(first: date, last: date | None) -> str:
+    """Return an appointment's days as its notice gives them."""
+    return " – ".join(f"{day:%d/%m/%Y}" for day in (first, last) if day)
 
 
 def _require_mandate(connection: Connection, id: int, day: date) -> None:

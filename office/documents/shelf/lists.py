@@ -14,7 +14,7 @@ from hub.web.users import Site
 from office.documents.access import (
     SHELF,
     Reader,
-    of_withdrawn_business,
+    is_withdrawn_document,
     readable,
     readable_in_meeting,
     select_versions,
@@ -124,7 +124,7 @@ def count_published(site: Site) -> tuple[int, ...]:
         select(func.coalesce(func.sum(column), 0)).where(condition).scalar_subquery()
         for column, condition in (
             (documents.c.id, ~documents.c.to_all),
-            (documents.c.id, of_withdrawn_business()),
+            (documents.c.id, is_withdrawn_document()),
             (recipients.c.id, true()),
         )
     )

@@ -4,6 +4,7 @@ An action is all that one submission of a form did, and `key` identifies that su
 consists of one or more changes, which are transactions recorded in the change log.
 """
 
+from collections.abc import Callable
 from typing import NamedTuple
 
 from sqlalchemy import Connection, Table, func, select
@@ -12,7 +13,7 @@ from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.kit.acts.idempotency import run_idempotent
 from office.kit.acts.tables import action_batches
-from office.kit.changes import Change
+from office.kit.changes import Change, Revision
 from office.kit.database.tables import changed_rows, changes
 
 
@@ -34,15 +35,24 @@ def undoable_changes(connection: Connection, key: str, person: str) -> list[int]
     return list(connection.scalars(query.order_by(changes.c.id.desc()))) if key.isalnum() else []
 
 
-def undo_action(request: PageRequest, *tables: Table) -> None:
-    """Undo the action named in the form. Raise UserError if it touched any other table."""
+def undo_action(
+    request: PageRequest,
+    *tables: Table,
+    then: Callable[[Change, list[Revision]], None] | None = None,
+) -> None:
+    """Undo the action named in the form. Raise UserError if it touched any other table.
+
+    `then` is called with the revisions of each change that was undone.
+    """
 
     def undo(tx: Change) -> bool:
         key, allowed = request.form.get("undo", ""), {table.name for table in tables}
         for change_id in undoable_changes(tx.connection, key, request.session.person):
-            touched = {revision.table for revision in tx.undo(change_id)}
-            if touched - allowed:
+            undone = tx.undo(change_id)
+            if {revision.table for revision in undone} - allowed:
                 raise UserError("data.not_yours")
+            if then:
+                then(tx, undone)
         return True
 
     run_idempotent(request, undo)

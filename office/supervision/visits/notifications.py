@@ -5,20 +5,28 @@ officials of the place visited. `visit.told` stores for each who was last notifi
 fingerprint of what they were told.
 """
 
+from collections.abc import Mapping
+from typing import Any
+
 from sqlalchemy import Connection
 
+from db.engine import chunked
 from hub.clock import localtime
 from hub.errors import UserError
-from office.kit.changes import Change
+from office.kit.changes import Change, Revision
+from office.kit.database.records import fetch_all
 from office.kit.fingerprints import fingerprint_of
 from office.kit.notices import notify
+from office.kit.notices.tables import notice
+from office.kit.notices.withdrawal import retire_notices, undo_notices
 from office.kit.rights.actors import people_in_units
 from office.kit.rights.tables import unit
 from office.kit.tables.cells import format_value
 from office.petitions.directory import Directory
+from office.supervision.tables import supervisions
 from office.supervision.visits.rules import State, sites_in
-from office.supervision.visits.store import OWN, Visit, people_on
-from office.supervision.visits.tables import visits
+from office.supervision.visits.store import OWN, Visit, load_visit, people_on, with_subject
+from office.supervision.visits.tables import PRESENT_STATE, visits
 
 GOING, HOST = "going", "host"
 
@@ -57,6 +65,8 @@ def notify_audience(tx: Change, visit: Visit, audience: str) -> None:
     facts |= {"subject": visit.title, "sites": ", ".join(sites_in(visit.sites))}
     link = f"{OWN}/{visit.id}" if audience == GOING else "/office/notices"
     due = today if (visit.day - today).days < 2 else None  # the morning's mail would come too late
+    if before:
+        _retire_earlier(tx, audience, before)
     for person in people:
         notify(
             tx.connection, person, f"visits.notice_{audience}", tx.now, link=link, due=due, **facts
@@ -67,6 +77,41 @@ def notify_audience(tx: Change, visit: Visit, audience: str) -> None:
     payload = {"on": today.isoformat(), "people": people, "facts": _facts(visit, audience)}
     payload |= {"place": facts["place"], "day": facts["day"]}
     tx.update(visits, visit.id, told=visit.told | {audience: payload})
+
+
+def _retire_earlier(tx: Change, audience: str, told: Mapping[str, Any]) -> None:
+    """Retire the notices by which an audience was last told of a visit."""
+    retire_notices(
+        tx.connection,
+        tx.now,
+        notice.c.key == f"visits.notice_{audience}",
+        notice.c.person.in_(told["people"]),
+        *(notice.c.facts[name].as_string() == told[name] for name in ("place", "day")),
+    )
+
+
+def call_off(tx: Change) -> None:
+    """Tell those who were notified of a visit that this change has cancelled it.
+
+    A host that was told on paper must be told in the same way.
+    """
+    today = localtime(tx.now).date()
+    off = with_subject().where(PRESENT_STATE == State.CANCELLED, visits.c.day >= today)
+    found = {
+        visit.id: visit
+        for table in (visits, supervisions)
+        for ids in chunked(list(tx.touched.get(table.name, {})))
+        for visit in fetch_all(tx.connection, Visit, off.where(table.c.id.in_(ids)))
+    }
+    for visit in found.values():
+        for audience in (name for name, told in visit.told.items() if told["people"]):
+            notify_audience(tx, load_visit(tx.connection, visit.id), audience)
+
+
+def follow_undo(tx: Change, undone: list[Revision]) -> None:
+    """Take back what an undone cancellation did to the notices."""
+    if any((entry.before or {}).get("told") != (entry.after or {}).get("told") for entry in undone):
+        undo_notices(tx.connection, undone[0].at, notice.c.key.startswith("visits."))
 
 
 def _facts(visit: Visit, audience: str) -> str:

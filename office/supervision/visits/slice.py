@@ -13,10 +13,11 @@ from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.slice import Page, Slice
 from office.kit.text import gist
 from office.supervision import permissions
-from office.supervision.visits import phone, store, views
+from office.supervision.visits import notifications, phone, store, views
 from office.supervision.visits.calendar_entries import calendar_entries
+from office.supervision.visits.rules import State
 from office.supervision.visits.store import OWN, PATH, WRITERS
-from office.supervision.visits.tables import FieldVisit, VisitEntry, entries, visits
+from office.supervision.visits.tables import PRESENT_STATE, FieldVisit, VisitEntry, entries, visits
 from office.supervision.visits.today import today
 
 ONE, MINE, READERS = f"{PATH}/{{id}}", f"{OWN}/{{id}}", permissions.READ.allowed
@@ -38,6 +39,10 @@ def _entry_hit(row: Row[Any]) -> Hit:
 
 def _readable(request: PageRequest) -> ColumnElement[bool]:
     return visits.c.supervision.in_(permissions.readable(request))
+
+
+def _findable(request: PageRequest) -> ColumnElement[bool]:
+    return _readable(request) & (PRESENT_STATE != State.CANCELLED)
 
 
 _MEMBER_PAGES = (
@@ -62,7 +67,7 @@ SLICE = Slice(
         *(replace(page, doors=OWN_DOOR) for page in _MEMBER_PAGES),
     ],
     search=[
-        TableSearch("visits.title", visits, _visit_hit, _readable),
+        TableSearch("visits.title", visits, _visit_hit, _findable),
         TableSearch(
             "visits.entry",
             entries,
@@ -75,5 +80,6 @@ SLICE = Slice(
     ],
     today=today,
     calendar=calendar_entries,
+    changed=notifications.call_off,
     manual="supervision",
 )

@@ -21,9 +21,10 @@ from office.kit.formats import parse_id
 from office.kit.rights import actor_of
 from office.kit.shortcuts import or_404
 from office.supervision import permissions
+from office.supervision.store import check_open, load_supervision
 from office.supervision.tables import supervisions
 from office.supervision.visits.rules import State, require_step
-from office.supervision.visits.tables import FieldVisit, devices, entries, visits
+from office.supervision.visits.tables import PRESENT_STATE, FieldVisit, devices, entries, visits
 
 PATH, OWN = f"{permissions.PATH}/visits", "/my/visits"
 # Most of a delegation are delegates without a post, who have no page in the office.
@@ -40,7 +41,9 @@ class Visit(FieldVisit, frozen=True):
 
 def with_subject() -> Select[Any]:
     """Select the columns of `Visit`."""
-    return select(visits, supervisions.c.title, supervisions.c.basis).join(supervisions)
+    stored = (column for column in visits.c if column is not visits.c.state)
+    columns = *stored, PRESENT_STATE.label("state"), supervisions.c.title, supervisions.c.basis
+    return select(*columns).join_from(visits, supervisions)
 
 
 def load_visit(connection: Connection, id: int) -> Visit:
@@ -109,6 +112,8 @@ def move(tx: Change, visit: Visit, to: State) -> None:
     """Move a visit to another state. Closing it fixes which entries its record holds."""
     today = localtime(tx.now).date()
     require_step(visit.state, to, visit.day, today)
+    if visit.state == State.CANCELLED:
+        check_open(load_supervision(tx.connection, visit.supervision))
     closed_at = visit.closed_at
     if closed_at is None:
         closed_at = tx.connection.scalar(select(func.max(entries.c.id))) or 0

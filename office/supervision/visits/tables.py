@@ -17,6 +17,8 @@ from sqlalchemy import (
     Table,
     Text,
     UniqueConstraint,
+    case,
+    exists,
 )
 
 from db.tables import office
@@ -24,6 +26,7 @@ from office.kit.database.records import Record
 from office.kit.derived_columns import text_columns
 from office.kit.files.tables import files
 from office.supervision.tables import supervisions
+from office.supervision.visits.rules import State
 
 visits = Table(
     "field_visit",
@@ -128,3 +131,14 @@ class VisitDevice(Record, frozen=True):
     waiting: int
     finished: bool
     seen_at: int
+
+
+_SUPERVISION = supervisions.alias("supervision_of_visit").c
+_AFTER_CLOSING = exists().where(
+    _SUPERVISION.id == visits.c.supervision, _SUPERVISION.closed_on < visits.c.day
+)
+# A visit that was still to come when its supervision was closed is cancelled until it is reopened.
+PRESENT_STATE = case(
+    ((visits.c.state == State.OPEN) & _AFTER_CLOSING.correlate(visits), State.CANCELLED.value),
+    else_=visits.c.state,
+)

@@ -7,14 +7,14 @@ from sqlalchemy import Connection, Select, func, select
 from office.kit.council.cached_sql import cached_sql
 from office.supervision.rules import Tally
 from office.supervision.visits.rules import State
-from office.supervision.visits.tables import visits
+from office.supervision.visits.tables import PRESENT_STATE, visits
 
 
 @cached_sql
 def _counts(ids: tuple[int, ...], today: date) -> Select[int, int, int]:
     """Select each supervision with its counts of visits made and of all that are not cancelled."""
     result = func.count().filter((visits.c.day < today) | (visits.c.state != State.OPEN))
-    own = visits.c.supervision.in_(ids), visits.c.state != State.CANCELLED
+    own = visits.c.supervision.in_(ids), PRESENT_STATE != State.CANCELLED
     counted = select(visits.c.supervision, result, func.count()).where(*own)
     return counted.group_by(visits.c.supervision)
 

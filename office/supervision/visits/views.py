@@ -164,7 +164,7 @@ def _omit(tx: Change, request: PageRequest) -> int:
 
 def _undo(request: PageRequest, visit: Visit) -> Response:
     """Undo the last action, and redirect to the visit, or to its supervision if it is gone."""
-    undo_action(request, visits, entries)
+    undo_action(request, visits, entries, then=notifications.follow_undo)
     try:
         with request.site.office.connect() as connection:
             store.load_visit(connection, visit.id)

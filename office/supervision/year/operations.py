@@ -32,6 +32,7 @@ from office.supervision import store as supervision_store
 from office.supervision.amending import set_bodies
 from office.supervision.forms import names_in
 from office.supervision.overseers import put_in_charge
+from office.supervision.permissions import delegation_of
 from office.supervision.rules import COUNCIL, DELEGATE
 from office.supervision.tables import Supervision, supervisions
 from office.supervision.year import store
@@ -145,19 +146,19 @@ def adopt(
 
 
 def take_back(tx: Change, decision: ProgrammeDecision) -> None:
-    """Clear a round's adoption. If the round was a change, undo it in its supervisions too.
+    """Clear a round's adoption, and undo it in its supervisions.
 
-    The supervisions of round 0 stay, since its paper is usually annulled to be issued again.
+    Those of round 0 that have begun go on, since its paper is usually annulled to be issued again.
     """
     tx.update(decisions, decision.id, notation="", day=None, outgoing=None)
-    if not decision.round:
-        return
     programme = store.load_programmes(tx.connection, decision.year)[decision.programme]
-    forget_links(tx.connection, programme.agenda_subject(decision.round))  # it is reported anew
+    if decision.round:  # it is reported anew
+        forget_links(tx.connection, programme.agenda_subject(decision.round))
     for proposal in programme.in_round(decision.round):
-        if proposal.supervision:
-            _close(tx, proposal.supervision, say("year.why_annulled", number=decision.notation))
-        elif line := programme.line_changed_by(proposal):
+        id = proposal.supervision
+        if id and (decision.round or not _has_begun(tx.connection, id)):
+            _close(tx, id, say("year.why_annulled", number=decision.notation))
+        elif not id and (line := programme.line_changed_by(proposal)):
             _sync_supervision(tx, line, tx.by.actor)
 
 
@@ -223,6 +224,11 @@ def correct_supervision(tx: Change, proposal: ProgrammeProposal, values: Mapping
         set_bodies(tx, id, names_in(values["bodies"]))
 
 
+def _has_begun(connection: Connection, id: int) -> bool:
+    """Return whether a supervision has a delegation or a paper."""
+    return bool(delegation_of(connection, id)) or _has_papers(connection, id)
+
+
 def _has_papers(connection: Connection, id: int) -> bool:
     """Return whether any paper of a supervision is submitted, numbered or being written."""
     papers = supervision_store.papers_of(connection, id)
@@ -231,10 +237,7 @@ def _has_papers(connection: Connection, id: int) -> bool:
 
 def _close(tx: Change, id: int, reason: str) -> None:
     """Close the supervision of a dropped line, and cancel the reports that it is owed."""
-    if not supervision_store.load_supervision(tx.connection, id).closed_on:
-        remark = say("year.why_dropped", reason=reason)
-        tx.update(supervisions, id, closed_on=localtime(tx.now).date(), remark=remark)
-        hooks.release(tx, id, remark)
+    hooks.close(tx, id, say("year.why_dropped", reason=reason))
 
 
 def names_programme(title: str, year: int) -> bool:

@@ -28,7 +28,7 @@ from office.supervision.store import bodies_of, papers_of
 from office.supervision.tables import Supervision, papers, supervisions
 from office.supervision.visits.rules import State as VisitState
 from office.supervision.visits.store import Visit, with_subject
-from office.supervision.visits.tables import visits
+from office.supervision.visits.tables import PRESENT_STATE, visits
 from office.supervision.year import activity, store
 from office.supervision.year.papers import describe_change, parent_of, span, table
 from office.supervision.year.rules import Line, Period, month_of, year_of
@@ -178,7 +178,7 @@ class ReportWriter:
         query = (
             with_subject()
             .where(in_workspace(supervisions), activity.carried_out_by(self._body, period))
-            .where(visits.c.day.between(*period), visits.c.state != VisitState.CANCELLED)
+            .where(visits.c.day.between(*period), PRESENT_STATE != VisitState.CANCELLED)
         )
         for visit in fetch_all(self._connection, Visit, query.order_by(visits.c.day, visits.c.id)):
             going = self._people([person["name"] for person in visit.going])

@@ -12,7 +12,6 @@ from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent, submission_key, undoable_changes
 from office.kit.acts.tables import action_batches
 from office.kit.changes import Change
-from office.kit.notices.tables import notice
 from office.kit.rendering import render
 from office.kit.rights import actor_of
 from office.tasks import notifications, store
@@ -21,7 +20,7 @@ from office.tasks.detail.steps import STEPS, Decision, get_requested_task, load_
 from office.tasks.permissions import decides
 from office.tasks.review.queries import review_of
 from office.tasks.rules import Status
-from office.tasks.store import PATH, WORK
+from office.tasks.store import PATH
 
 
 def form_page(request: PageRequest, error: UserError | None = None) -> Response:
@@ -98,19 +97,13 @@ def undo(request: PageRequest) -> Response:
         # A later request or report may rest on the decision without touching its rows.
         if any(revision.change > change for revision in revisions_of(tx.connection, task.id)):
             raise UserError("data.changed_since")
-        _delete_unread_notices(tx, task.id, tx.undo(change)[0].at)
+        notifications.undo(tx, task.id, tx.undo(change)[0].at)
         if step not in ("refer", "correct", "keep", "hand_over"):
             restored = store.get_task(tx.connection, task.id)
             notifications.notify_lead(tx.connection, restored, "tasks.notice_undone", tx.now)
         return task.id
 
     return request.redirect(f"{PATH}/{run_idempotent(request, work)}?undone")
-
-
-def _delete_unread_notices(tx: Change, task: int, at: int) -> None:
-    """Delete the unread notices about a task that were sent by the change made at `at`."""
-    of_change = notice.c.at == at, notice.c.link.in_((f"{PATH}/{task}", f"{WORK}/{task}"))
-    tx.connection.execute(notice.delete().where(*of_change, notice.c.read_at.is_(None)))
 
 
 def _get_step(request: PageRequest) -> Decision:

@@ -28,6 +28,7 @@ from office.tasks.doing.link_views import describe_reach
 from office.tasks.erased import erased_titles
 from office.tasks.escalation.steps import load_escalation
 from office.tasks.links import body_link, list_link
+from office.tasks.merged_words import merged_words_of
 from office.tasks.permissions import DECIDE_REFERRED, assigned_to, giver_has_left, may_decide
 from office.tasks.reminders.absence import absence_warning
 from office.tasks.reminders.record import reminders_of
@@ -49,6 +50,7 @@ def one(request: PageRequest) -> Response:
         query = select(tasks.c.id).where(tasks.c.id == task.id, assigned_to(actor_of(request)))
         values = _decisions(connection, request, task) | {
             "helping": [helper.body for helper in store.helpers_of(connection, task.id)],
+            "merged_words": merged_words_of(connection, task),
             "story": list(task_history(connection, task.id, names, language)),
             "taken": find_undoable_step(connection, done, person, task.id),
             "escalation": (escalation := load_escalation(connection, task, request.today)),

@@ -23,8 +23,8 @@ from office.outgoing.operations import State
 from office.outgoing.queries import not_withheld
 from office.outgoing.tables import outgoing
 from office.paperwork.store import load_editions
+from office.tasks import notifications, store
 from office.tasks import reports as task_reports
-from office.tasks import store
 from office.tasks.doing import drafts
 from office.tasks.doing.access import TaskVisitor, get_visitor
 from office.tasks.doing.drafts import TaskReports, get_reports
@@ -32,6 +32,7 @@ from office.tasks.doing.evidence import EVIDENCE, LETTERS
 from office.tasks.doing.forms import ReportForm
 from office.tasks.doing.roles import just_ended
 from office.tasks.escalation.steps import load_for_lead
+from office.tasks.merged_words import merged_words_of
 from office.tasks.permissions import get_readable
 from office.tasks.rules import ReportState, Status
 from office.tasks.tables import extensions, reports
@@ -64,6 +65,7 @@ def page(
         values = {
             "in_grace": role.lost and just_ended(connection, role, request.now),
             "helping": () if role.lost else store.helpers_of(connection, task.id),
+            "merged_words": [] if role.lost else merged_words_of(connection, task),
             "escalation": load_for_lead(connection, task, request.today)
             if sees_escalation
             else None,
@@ -176,7 +178,7 @@ def undo(request: PageRequest) -> Response:
             raise UserError("data.not_yours")
         if written.draft and sent[0].table == reports.name:
             raise UserError("data.changed_since")
-        tx.undo(asked)
+        notifications.undo(tx, who.role.task.id, tx.undo(asked)[0].at)
     return request.redirect(who.address(who.report))
 
 

@@ -9,10 +9,11 @@ from datetime import date
 
 from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
-from office.kit.changes import Change
+from office.kit.changes import Change, Revision
 from office.kit.derived_columns import empty_text_values
+from office.kit.notices.tables import notice
 from office.kit.tables.cells import format_value
-from office.tasks import notifications
+from office.tasks import notifications, store
 from office.tasks.escalation.rules import ExplanationStatus
 from office.tasks.escalation.steps import Escalation
 from office.tasks.escalation.tables import DelayExplanation, explanations
@@ -55,6 +56,7 @@ def withdraw(tx: Change, escalation: Escalation) -> int:
     """Withdraw the open request, notify the lead, and return the request's id."""
     explanation = _require_owed(escalation)
     tx.update(explanations, explanation.id, state=ExplanationStatus.WITHDRAWN)
+    notifications.retire_requests(tx, escalation.task.id, notice.c.key == "escalation.notice_asked")
     notifications.notify_lead(tx.connection, escalation.task, "escalation.notice_withdrawn", tx.now)
     return explanation.id
 
@@ -77,6 +79,18 @@ def judge(tx: Change, escalation: Escalation, seen: int, *, accepted: bool, verd
         key = f"escalation.notice_{state}"
         notifications.notify_lead(tx.connection, escalation.task, key, tx.now, reason=verdict)
     return seen
+
+
+def follow_undo(tx: Change, undone: list[Revision]) -> None:
+    """Take back the notices of an undone request or verdict, and tell the lead."""
+    for revision in (entry for entry in undone if entry.table == explanations.name):
+        row = revision.after or revision.before or {}
+        task = store.get_task(tx.connection, row["task"])
+        notifications.undo(tx, task.id, revision.at)
+        if row["state"] != ExplanationStatus.GIVEN and row["body"] == task.body:
+            is_new = revision.before is None
+            key = "escalation.notice_withdrawn" if is_new else "tasks.notice_undone"
+            notifications.notify_lead(tx.connection, task, key, tx.now)
 
 
 def _require_owed(escalation: Escalation) -> DelayExplanation:

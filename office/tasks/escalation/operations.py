@@ -15,6 +15,7 @@ from hub.errors import UserError
 from office.deadlines.calculator import Deadlines
 from office.kit.changes import Change
 from office.kit.database.records import fetch_first
+from office.kit.notices.tables import notice
 from office.outgoing.series import check_typed_number, own_series
 from office.outgoing.tables import OutgoingPaper
 from office.tasks import notifications, store
@@ -95,6 +96,8 @@ def annulled(tx: Change, paper: OutgoingPaper) -> None:
     """Notify the lead that a step's paper is annulled, if it was told of that paper."""
     step = _find_step(tx, paper)
     if step and step.day and (task := store.get_task(tx.connection, step.task)).body == step.body:
+        of_paper = notice.c.facts["paper"].as_integer() == paper.id
+        notifications.retire_requests(tx, task.id, of_paper)
         key = "escalation.notice_annulled"
         notifications.notify_lead(tx.connection, task, key, tx.now, number=paper.notation)
 

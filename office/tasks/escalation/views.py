@@ -68,7 +68,7 @@ def act(request: PageRequest) -> Response:
     """Handle a button of the escalation page: undo, or one of the actions of `_act`."""
     try:
         if "undo" in request.form:
-            undo_action(request, steps, explanations)
+            undo_action(request, steps, explanations, then=escalation_explanations.follow_undo)
         else:
             run_idempotent(
                 request, lambda tx: _act(tx, request, get_escalation(tx.connection, request))

@@ -160,5 +160,6 @@ def _undo(tx: Change, action: str) -> None:
         for revision in done
         if revision.table == deputy.name
     ):
+        leave.retire_appointment_notice(tx, row["person"], row["first_day"], row["last_day"])
         held = get_or_404(tx.connection, HeldPost, row["post"])
         appointments.notify_of_change(tx, row["person"], get_or_404(tx.connection, Unit, held.unit))

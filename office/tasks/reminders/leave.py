@@ -7,6 +7,8 @@ from sqlalchemy import Connection, func, select
 
 from office.kit.changes import Change
 from office.kit.database.records import fetch_first, get_or_404
+from office.kit.notices.tables import notice
+from office.kit.notices.withdrawal import retire_notices
 from office.kit.rights.tables import Unit, absences, deputy, post
 from office.tasks.reminders.absence import Absence
 from office.units import appointments
@@ -44,4 +46,12 @@ def remove(tx: Change, absence: Absence) -> None:
     for row in tx.connection.execute(query).all():
         tx.delete(deputy, row.id)
         appointments.notify_of_change(tx, absence.deputy, get_or_404(tx.connection, Unit, row.unit))
+    retire_appointment_notice(tx, absence.deputy, absence.first_day, absence.last_day)
     tx.delete(absences, absence.id)
+
+
+def retire_appointment_notice(tx: Change, person: str, first: date, last: date) -> None:
+    """Retire the notice that made somebody a deputy for these days."""
+    days = notice.c.facts["days"].as_string() == appointments.format_days(first, last)
+    appointed = notice.c.person == person, notice.c.key == f"units.{deputy.name}_given"
+    retire_notices(tx.connection, tx.now, *appointed, days)

@@ -130,6 +130,19 @@ def test_an_older_book_is_imported_continued_and_printed(backoffice):
     assert backoffice.rows(incoming, "serial") == [("1",), ("128",)]
 
 
+@pytest.mark.both_databases
+def test_an_undone_import_keeps_its_serials_used(backoffice):
+    clerk = backoffice.clerk
+    clerk.open(f"{IN}/import")
+    clerk.follow(
+        clerk.fill_in(clerk.follow(clerk.hand_in(f"{IN}/import", "so.csv", OLD_BOOK.encode())))
+    )
+    clerk.send(f"{IN}/undo?undo")
+    assert "Số đến tiếp theo: 128" in read(clerk, IN)
+    arrive(clerk)
+    assert backoffice.rows(incoming, "serial") == [("128",)]
+
+
 def printed(backoffice, **how) -> bytes:
     clerk = backoffice.clerk
     clerk.open(IN)

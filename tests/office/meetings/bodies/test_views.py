@@ -55,9 +55,9 @@ def test_a_supervision_team_is_a_body_until_it_closes(backoffice: BackOffice) ->
         key = tx.insert(supervisions, first_day=day, last_day=day, closed_on=day, **texts)
         for person, rank in {"M": "member", "D": "deputy", "": "member", "H": "head"}.items():
             tx.insert(members, supervision=key, person=person, rank=rank, name="", title="")
-        team = list_bodies(tx.connection, day)[f"team:{key}"]
+        team = list_bodies(tx.connection, day - timedelta(days=1))[f"team:{key}"]
         assert (team.members, team.heads) == (("H", "D", "M"), ("H", "D"))
-        assert not list_bodies(tx.connection, day + timedelta(days=1))
+        assert not list_bodies(tx.connection, day)
 
 
 def test_the_standing_committee_invites_the_executive_and_the_front(office: Secretariat) -> None:

@@ -87,6 +87,35 @@ def test_a_refused_plan_keeps_its_ticks_and_a_saved_one_is_undone(house):
     assert house.rows(visits, "id") == []
 
 
+def unread(house):
+    return [key.split("_")[-1] for key, read in house.rows(notice, "key", "read_at") if not read]
+
+
+@pytest.mark.both_databases
+def test_a_cancelled_visit_is_called_off_at_once_until_that_is_undone(house):
+    clerk = house.clerk
+    plan(clerk, [SON], day="ngày mai")
+    press(clerk, act="going")
+    house.later(1)
+    press(clerk, act="cancelled")
+    assert unread(house) == ["off"]
+    clerk.fill_in(f"{ACT}?undo")
+    assert unread(house) == ["going"]
+
+
+def test_a_closed_supervision_has_no_coming_visit_until_it_is_reopened(house):
+    clerk = house.clerk
+    plan(clerk, [SON], day="ngày mai")
+    press(clerk, act="going")
+    clerk.open("/office/supervision/1/close")
+    clerk.fill_in("/office/supervision/1/close", reason="Thanh tra đang làm.")
+    assert ("Đã hủy" in page_of(clerk), unread(house)) == (True, ["off"])
+    assert press(clerk, act="open") == 400
+    clerk.open("/office/supervision/1")
+    clerk.fill_in("/office/supervision/1/reopen")
+    assert "Báo thay đổi cho người đi" in page_of(clerk)
+
+
 @pytest.mark.slow
 def test_those_who_go_and_the_host_hear_of_each_change_once(house):
     clerk = house.clerk

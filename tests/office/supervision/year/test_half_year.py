@@ -181,7 +181,9 @@ def test_the_standing_committee_follows_the_council_and_changes_its_programme(ho
     send(clerk, f"{COUNCIL}/issued", notation="54/NQ-HĐND", day="9/12/2026")
     clerk.open(COUNCIL)
     clerk.fill_in(f"{COUNCIL}/unrecord")
+    assert house.rows(supervisions, "closed_on") == [(date(2026, 12, 10),)]
     send(clerk, f"{COUNCIL}/issued", notation="45/NQ-HĐND", day="9/12/2026")
+    assert house.rows(supervisions, "closed_on") == [(None,)]
     assert "Thường trực thông qua chương trình 16/12/2026" in said(clerk, STANDING)
     assert issue_paper(house, "programme:2027-standing-0").notation == "01/NQ-TTHĐND"
     assert house.rows(supervisions, "title") == [(WATER,)]
