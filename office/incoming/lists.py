@@ -75,7 +75,8 @@ def readable(request: PageRequest) -> ColumnElement[bool]:
 def hit_of(row: Row[Any]) -> Hit:
     """Describe a paper as a search result."""
     paper = IncomingPaper.from_row(row)
-    title = joined(paper.notation and f"Số {paper.notation}", paper.title)
+    returned = STATE.show(paper.state, "vi") if paper.state == State.RETURNED else ""
+    title = joined(returned, paper.notation and f"Số {paper.notation}", paper.title)
     facts = joined(f"Số đến {paper.serial}/{paper.year}", paper.sender, paper.handler, paper.note)
     return Hit(title, f"{IN}/{paper.id}", facts, day=paper.arrived)
 

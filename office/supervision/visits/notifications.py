@@ -6,9 +6,10 @@ fingerprint of what they were told.
 """
 
 from collections.abc import Mapping
+from functools import partial
 from typing import Any
 
-from sqlalchemy import Connection
+from sqlalchemy import ColumnElement, Connection
 
 from db.engine import chunked
 from hub.clock import localtime
@@ -26,7 +27,7 @@ from office.petitions.directory import Directory
 from office.supervision.tables import supervisions
 from office.supervision.visits.rules import State, sites_in
 from office.supervision.visits.store import OWN, Visit, load_visit, people_on, with_subject
-from office.supervision.visits.tables import PRESENT_STATE, visits
+from office.supervision.visits.tables import visits
 
 GOING, HOST = "going", "host"
 
@@ -76,6 +77,8 @@ def notify_audience(tx: Change, visit: Visit, audience: str) -> None:
         notify(tx.connection, person, "visits.notice_off", tx.now, link="/", due=due, **was)
     payload = {"on": today.isoformat(), "people": people, "facts": _facts(visit, audience)}
     payload |= {"place": facts["place"], "day": facts["day"]}
+    if visit.state == State.CANCELLED:
+        payload["off"] = before.get("people", [])
     tx.update(visits, visit.id, told=visit.told | {audience: payload})
 
 
@@ -84,32 +87,35 @@ def _retire_earlier(tx: Change, audience: str, told: Mapping[str, Any]) -> None:
     retire_notices(
         tx.connection,
         tx.now,
-        notice.c.key == f"visits.notice_{audience}",
-        notice.c.person.in_(told["people"]),
+        notice.c.key.in_((f"visits.notice_{audience}", "visits.notice_off")),
+        notice.c.person.in_([*told["people"], *told.get("off", ())]),
         *(notice.c.facts[name].as_string() == told[name] for name in ("place", "day")),
     )
 
 
-def call_off(tx: Change) -> None:
-    """Tell those who were notified of a visit that this change has cancelled it.
+def on_change(tx: Change) -> None:
+    """Tell of the visits that a change to them or their supervision has cancelled or restored."""
+    for ids in chunked(list(tx.touched.get(visits.name, {}))):
+        _tell_if_off_or_on(visits.c.id.in_(ids), tx)
+    # Afterwards, so that the change of the supervision can still be undone.
+    for ids in chunked(list(tx.touched.get(supervisions.name, {}))):
+        tx.follow_ups.append(partial(_tell_if_off_or_on, visits.c.supervision.in_(ids)))
+
+
+def _tell_if_off_or_on(which: ColumnElement[bool], tx: Change) -> None:
+    """Tell those who expect a visit that it is off, and those who heard so that it is on again.
 
     A host that was told on paper must be told in the same way.
     """
-    today = localtime(tx.now).date()
-    off = with_subject().where(PRESENT_STATE == State.CANCELLED, visits.c.day >= today)
-    found = {
-        visit.id: visit
-        for table in (visits, supervisions)
-        for ids in chunked(list(tx.touched.get(table.name, {})))
-        for visit in fetch_all(tx.connection, Visit, off.where(table.c.id.in_(ids)))
-    }
-    for visit in found.values():
-        for audience in (name for name, told in visit.told.items() if told["people"]):
+    ahead = visits.c.day >= localtime(tx.now).date(), visits.c.closed_at.is_(None)
+    for visit in fetch_all(tx.connection, Visit, with_subject().where(which, *ahead)):
+        misled = "people" if visit.state == State.CANCELLED else "off"
+        for audience in (name for name, told in visit.told.items() if told.get(misled)):
             notify_audience(tx, load_visit(tx.connection, visit.id), audience)
 
 
 def follow_undo(tx: Change, undone: list[Revision]) -> None:
-    """Take back what an undone cancellation did to the notices."""
+    """Take back what an undone cancellation or restoration did to the notices."""
     if any((entry.before or {}).get("told") != (entry.after or {}).get("told") for entry in undone):
         undo_notices(tx.connection, undone[0].at, notice.c.key.startswith("visits."))
 

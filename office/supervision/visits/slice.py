@@ -80,6 +80,6 @@ SLICE = Slice(
     ],
     today=today,
     calendar=calendar_entries,
-    changed=notifications.call_off,
+    changed=notifications.on_change,
     manual="supervision",
 )

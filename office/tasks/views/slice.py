@@ -5,12 +5,13 @@ from typing import Any
 from msgspec.structs import replace
 from sqlalchemy import Row
 
+from hub.catalogue import text
 from office.kit.live.sockets import changes_page
 from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.slice import Area, Entry, Page, Slice
 from office.tasks.importing.importer import IMPORTER
 from office.tasks.permissions import READ
-from office.tasks.rules import days_overdue
+from office.tasks.rules import Status, days_overdue
 from office.tasks.store import PATH
 from office.tasks.tables import StoredTask, tasks
 from office.tasks.views import board, bodies, calendar, table, todos, unreported
@@ -23,8 +24,11 @@ BY_BODY = f"{BOARD}?show=bodies"
 
 def _hit(row: Row[Any]) -> Hit:
     task = StoredTask.from_row(row)
-    text = joined(task.body, task.source_title, task.product, task.quote)
-    return Hit(joined(task.code, task.title), f"{PATH}/{task.id}", text, day=task.given_on)
+    withdrawn = text("vi", "tasks.status_withdrawn") if task.status == Status.WITHDRAWN else ""
+    about = joined(task.body, task.source_title, task.product, task.quote)
+    return Hit(
+        joined(withdrawn, task.code, task.title), f"{PATH}/{task.id}", about, day=task.given_on
+    )
 
 
 SLICE = Slice(

@@ -113,7 +113,7 @@ def test_a_closed_supervision_has_no_coming_visit_until_it_is_reopened(house):
     assert press(clerk, act="open") == 400
     clerk.open("/office/supervision/1")
     clerk.fill_in("/office/supervision/1/reopen")
-    assert "Báo thay đổi cho người đi" in page_of(clerk)
+    assert ("Đã hủy" in page_of(clerk), unread(house)) == (False, ["going"])
 
 
 @pytest.mark.slow
