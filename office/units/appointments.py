@@ -76,9 +76,14 @@ def appoint(tx: Change, kind: AppointmentKind, values: Values) -> int:
         due=first,
         title=title,
         unit=get_by_id(tx.connection, Unit, unit_id).name,
-        days=_format_days(first, last),
+        days=format_days(first, last),
     )
     return id
+
+
+def format_days(first: date, last: date | None) -> str:
+    """Return an appointment's days as its notice gives them."""
+    return " – ".join(f"{day:%d/%m/%Y}" for day in (first, last) if day)
 
 
 def _require_mandate(connection: Connection, id: int, day: date) -> None:
@@ -124,11 +129,7 @@ def _appointments_of(
     query = select(post.c.title, unit.c.name, *kind.table.c["first_day", "last_day"])
     query = query.select_from(post.join(unit) if kind is POST else deputy.join(post).join(unit))
     rows = connection.execute(query.where(kind.table.c.person == person))
-    return {(title, name, _format_days(first, last)) for title, name, first, last in rows}
-
-
-def _format_days(first: date, last: date | None) -> str:
-    return " – ".join(f"{day:%d/%m/%Y}" for day in (first, last) if day)
+    return {(title, name, format_days(first, last)) for title, name, first, last in rows}
 
 
 def notify_of_change(tx: Change, person: str, its_unit: Unit) -> None:
