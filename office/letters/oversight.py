@@ -21,7 +21,9 @@ from office.kit.changes import change
 from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
 from office.kit.log_export import export_log
-from office.kit.notices import notify, retract_notices
+from office.kit.notices import notify
+from office.kit.notices.tables import notice
+from office.kit.notices.withdrawal import undo_notices
 from office.kit.paging import paginate
 from office.kit.periods import Period
 from office.kit.rendering import render
@@ -114,7 +116,7 @@ def grant(request: PageRequest) -> Response:
         is_valid, wanted = has_permit(tx.connection, person), "revoke" not in request.form
         if is_granted(tx.connection, person) and not (is_valid and wanted):
             granted_at = tx.connection.scalars(select(permits.c.at).filter_by(id=person)).one()
-            retract_notices(tx.connection, granted_at, ["letters.granted"])
+            undo_notices(tx.connection, granted_at, notice.c.key.in_(["letters.granted"]))
             tx.delete(permits, person)
         if wanted and not is_valid:
             if person in find_unable(tx.connection, request.site, Action.WORK, request.today):

@@ -89,12 +89,6 @@ def newest_notice(connection: Connection, person: str, path: str) -> int | None:
     )
 
 
-def retract_notices(connection: Connection, at: int, keys: Collection[str]) -> None:
-    """Delete the unread notices with these keys that an undone change sent at its time `at`."""
-    sent = notice.c.at == at, notice.c.key.in_(keys)
-    connection.execute(delete(notice).where(*sent, notice.c.read_at.is_(None)))
-
-
 def delete_notices(connection: Connection, path: str, keys: Collection[str] = ()) -> None:
     """Delete everybody's notices that lead to a page, or to a page below it.
 

@@ -11,7 +11,9 @@ from hub.errors import UserError
 from office.kit.changes import Change, revisions
 from office.kit.database.records import fetch_all, fetch_one
 from office.kit.files.attachments import attach
-from office.kit.notices import notify, retract_notices
+from office.kit.notices import notify
+from office.kit.notices.tables import notice
+from office.kit.notices.withdrawal import undo_notices
 from office.kit.rights.departures import owner_or_clerks
 from office.kit.text import gist
 from office.outgoing import operations as papers
@@ -112,7 +114,7 @@ def take_back(tx: Change, change: int) -> int:
         raise UserError("data.not_yours")
     tx.undo(change)
     told = "answering.notice_answered", "answering.notice_declined"
-    retract_notices(tx.connection, done[0].at, told)
+    undo_notices(tx.connection, done[0].at, notice.c.key.in_(told))
     row = store.load_petition(tx.connection, moved[0].id)
     letter = tx.connection.scalar(select(outgoing.c.state).filter_by(id=row.transfer))
     if letter == papers.State.ANNULLED:

@@ -12,7 +12,8 @@ from hub.web.requests import PageRequest
 from office.kit.acts import undoable_changes
 from office.kit.changes import Change, Revision, change, revisions
 from office.kit.database.rows import Values
-from office.kit.notices import retract_notices
+from office.kit.notices.tables import notice
+from office.kit.notices.withdrawal import undo_notices
 from office.petitions.answering.operations import notify_body
 from office.petitions.evaluation.operations import RETURNING
 from office.petitions.evaluation.tables import voices
@@ -50,7 +51,9 @@ def undo_verdict(tx: Change, change_id: int) -> None:
     if not any(step.table == voices.name or _is_verdict(step) for step in steps):
         raise UserError("data.not_yours")  # other acts have their own conditions for it
     tx.undo(change_id)
-    retract_notices(tx.connection, steps[0].at, (ASKING, TELLING, DENYING, RETURNING))
+    undo_notices(
+        tx.connection, steps[0].at, notice.c.key.in_((ASKING, TELLING, DENYING, RETURNING))
+    )
     for revision in filter(_is_return, steps):
         # The mail about the return has gone out already.
         notify_body(tx, int(revision.id), "evaluation.notice_not_returned")

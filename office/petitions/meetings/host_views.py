@@ -14,8 +14,9 @@ from hub.web.typed_text import within
 from office.kit.acts import get_action_summary, run_idempotent, submission_key
 from office.kit.changes import Change, revisions
 from office.kit.formats import parse_id
-from office.kit.notices import notify, retract_notices
+from office.kit.notices import notify
 from office.kit.notices.tables import notice
+from office.kit.notices.withdrawal import undo_notices
 from office.kit.rendering import render
 from office.kit.rights.actors import post_is_staffed
 from office.kit.rights.departures import owner_or_clerks
@@ -59,7 +60,9 @@ def undo_and_tell(tx: Change, change: int) -> None:
     was = {row.id: store.read(tx.connection, row.id) for row in done if row.table == meetings.name}
     was_told = tx.connection.scalar(select(notice.c.id).filter_by(at=done[0].at, link=HOSTING))
     tx.undo(change)
-    retract_notices(tx.connection, done[0].at, ("meetings.notice_off", "meetings.notice_host"))
+    undo_notices(
+        tx.connection, done[0].at, notice.c.key.in_(("meetings.notice_off", "meetings.notice_host"))
+    )
     for id, meeting in was.items() if was_told else ():
         present = store.list_in_any_workspace(tx.connection, meetings.c.id == id)
         ask_commune(tx, present[0] if present else replace(meeting, state=Stage.CANCELLED))
@@ -102,7 +105,7 @@ def confirm(request: PageRequest) -> Response:
 
 
 def _undo_reply(tx: Change, change: int) -> None:
-    retract_notices(tx.connection, tx.undo(change)[0].at, REPLIES)
+    undo_notices(tx.connection, tx.undo(change)[0].at, notice.c.key.in_(REPLIES))
 
 
 def _confirm(tx: Change, request: PageRequest) -> bool:
