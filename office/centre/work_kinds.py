@@ -32,7 +32,7 @@ from sqlalchemy import (
 from office.centre.rules import Work
 from office.centre.sql_days import DayOf
 from office.centre.tables import days
-from office.documents.access import of_withdrawn_business
+from office.documents.access import is_withdrawn_document
 from office.documents.rules import Kind
 from office.documents.rules import State as VersionState
 from office.documents.tables import documents, paper_items, renditions, versions
@@ -257,7 +257,7 @@ def _documents(today: date) -> Shape:
     Its title is its kind, since a sitting may be closed.
     """
     document, subquery = documents.c, _DOCUMENT_DATES
-    stands = (subquery.c.document == document.id) & ~of_withdrawn_business()
+    stands = (subquery.c.document == document.id) & ~is_withdrawn_document()
     subject = case((document.kind == Kind.VERIFICATION, VERIFICATIONS), else_=PAPERS)
     dated = (days.c.subject == subject) & (days.c.item == document.session)
     secret = exists().where(
