@@ -25,6 +25,7 @@ from office.kit.jobs.tables import State, jobs
 from office.kit.jobs.worker import Worker
 from office.kit.registry import job_kinds
 from tests.office.members.council import Postbox
+from tests.releases.duties import tick_duties
 from tests.releases.test_opening import assert_shown, opened, unpack
 
 NEXT_DAY = int(datetime.fromisoformat("2026-12-23T10:00+07:00").timestamp()) * SECOND
@@ -42,6 +43,7 @@ def test_queued_jobs_finish_and_each_mail_is_sent_once(tmp_path, monkeypatch, bu
     data = unpack("80af6fd7-queued", "queued", tmp_path)
     postbox = Postbox()
     with opened(data) as app, postbox.listening():
+        tick_duties(app.engine)
         office = app.site.office
         settings = replace(app.settings, files_spare_mb=0, **postbox.settings)
         monkeypatch.setattr(queue, "queue_time", lambda _: app.clock.now())
@@ -85,6 +87,7 @@ def test_an_account_closed_before_the_upgrade_gets_no_queued_mail(tmp_path, monk
     live.dispose()
     postbox = Postbox()
     with opened(data) as app, postbox.listening():
+        tick_duties(app.engine)
         settings = replace(app.settings, **postbox.settings)
         monkeypatch.setattr(queue, "queue_time", lambda _: NEXT_DAY)
         kinds = [job_kinds()[name] for name in ("notices.mail", "convening.sending")]
