@@ -162,6 +162,7 @@ SECRECY_SLICES = (
     "office.record.minutes",
     "office.record.resolutions",
     "office.library",
+    "office.library.act_import",
     "office.paperwork",
     "office.convening",
     "office.personnel",

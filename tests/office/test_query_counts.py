@@ -52,6 +52,7 @@ ROWS = {
     "consultation_text": {"id": 1, "pieces": []},
     "feedback_link_key": {},
     "feedback_look": {"person": "VP01"},
+    "given_number": {"series": "tried"},
     "legal_finding": {"owner": "VP01", "reviewer": "standing", "verdict": "unlawful"},
     "library_other_text": {"act": "n1", "state": "waiting", "paragraphs": []},
     "petition_link": {},

@@ -28,7 +28,7 @@ def merged_emergencies(connection: Connection, case_id: int) -> list[Emergency]:
     urgent = [case for case in store.list_merged(connection, case_id) if case.urgent]
     if not urgent:
         return []
-    query = select(reporters.c["feedback", *TYPED]).order_by(reporters.c.id)
+    query = select(*reporters.c["feedback", *TYPED]).order_by(reporters.c.id)
     query = query.where(reporters.c.feedback.in_([case.id for case in urgent]))
     dangers: defaultdict[int, list[str]] = defaultdict(list)
     for merged_id, *texts in connection.execute(query):

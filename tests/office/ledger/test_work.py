@@ -68,7 +68,7 @@ def only_whoever_assigned_it_returns_it(shop, task: int, page: str):
     assert shop.notices(SON)[-1] == "changed"
     told = len(shop.notices(SON))
     clerk.follow(clerk.fill_in(f"{LEDGER}?undo"))
-    assert shop.notices(SON)[told:] == ["changed"]
+    assert shop.notices(SON)[told - 1 :] == ["changed"]  # in place of the unread one
     assert shop.read(task, "status", "done_on") == ("done", shop.today)
 
 
