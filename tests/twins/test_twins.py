@@ -13,9 +13,6 @@ from tests.twins.differences import differences, judge
 from tests.twins.operations import ROOT, is_performed, operations
 from tests.twins.pair import GROUPS, cases_of, exemptions
 
-IN_CI = {"published"}  # all of them take too long
-MARKS = {True: pytest.mark.slow, False: pytest.mark.long}
-
 
 def test_each_operation_has_twins_or_a_reason():
     cases = [case for group in GROUPS for case in cases_of(group)]
@@ -61,9 +58,10 @@ def installations(tmp_path_factory, bundled):
     return tmp_path_factory.mktemp("installations")
 
 
+@pytest.mark.long
 @pytest.mark.no_cover
 @pytest.mark.timeout(280)
-@pytest.mark.parametrize("group", [pytest.param(it, marks=MARKS[it in IN_CI]) for it in GROUPS])
+@pytest.mark.parametrize("group", GROUPS)
 def test_twins_differ_only_as_declared(installations, group):
     command = [sys.executable, "-m", "tests.twins", group, "--folder", str(installations)]
     variables = os.environ | {"PYTHONHASHSEED": "0"}
