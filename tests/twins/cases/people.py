@@ -202,6 +202,7 @@ class RemovedDepartmentPost(Case):
 
 class UndoneDeputy(Case):
     takes_back, at_once = ("/office/units/undo",), True
+    stays = (Stays("it began today, so its mail has gone", "mail:syt.khoi", "ủy quyền|^Hiệu lực"),)
 
     def do(self):
         post = self.query("SELECT id FROM post WHERE person = 'syt.lam'")
