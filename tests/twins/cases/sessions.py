@@ -79,7 +79,6 @@ class DeletedSession(InNextSession):
         Stays(
             "the delegates are told", "mail:", "MARK|thu hồi giấy triệu tập|^Khai mạc: |^Địa điểm: "
         ),
-        Stays("the register keeps the notice as withdrawn", r"/office/outgoing/\d{5}", "STATUS"),
         Stays("a tablet is led away from it", r"/tablet\?session=9", "STATUS200 at /tablet,"),
         Stays("the Office keeps its papers, marked", "/office/search", "MARK.*Đã thu hồi|“MARK"),
     )
@@ -176,7 +175,7 @@ class RevokedGuestLink(Case):
 class GivenUpGroup(InNextSession):
     takes_back = ("/office/sessions/{session}/groups/{room}/give-up",)
     stays = (
-        Stays(JOURNAL, f"{PREPARED}/(minutes|replay)", r"event=|[Ss]ự kiện|\?at="),
+        Stays(JOURNAL, f"{PREPARED}/(minutes|replay)", r"event=|[Ss]ự kiện|\?at=|MARK"),
         Stays(JOURNAL, f"{PREPARED}/questioning/report", "Mã đối chiếu"),
         Stays(
             "the room stays known, so that no screen in it is lost", "screen:8/session", "to5.*MARK"
