@@ -2,7 +2,6 @@
 
 from tests.twins.case import CLERK, DELEGATE, OFFICIAL, Case, Stays
 from tests.twins.cases.undone_work import (
-    DIGEST,
     NOTICES,
     READ,
     TASK_MAIL,
@@ -173,7 +172,6 @@ class ReopenedTaskOfQuestion(Case):
             "^[45] nhiệm vụ chậm|^Cần bước tiếp theo [45] ",
         ),
         Stays("both sides are told", TOLD, "nhiệm vụ NV-0048|Thuốc cho trạm y tế|MARK"),
-        DIGEST,
     )
 
     def prepare(self):
