@@ -191,7 +191,7 @@ def test_a_conclusion_is_one_task_that_follows_its_notice_and_leads_the_agenda(c
     wait_for(lambda: clerk.agenda(coming) == own)
     note = first.subject.rpartition(":")[2]
     assert clerk.post(path, "note", f"note:{note}", due=str(clerk.today + timedelta(days=20))) == ""
-    clerk.issue(path)
+    clerk.issue(path, substitute_reason="Chủ trì đi công tác")
     assert [task.source_change for task in clerk.rows(tasks)] == ["due", ""]
 
 
