@@ -107,7 +107,7 @@ def _confirms_election(
 
 
 def _is_on_confidence(title: str, sheet: Sheet) -> bool:
-    """A title that names the other kind of ballot, or only other people, is not on this sheet."""
+    """Say whether a title is on this sheet, and not on the other kind or only other people."""
     kinds = [kind for kind, words in TAKING.items() if says(words, title)]
     if not says(ON_CONFIDENCE, title) or (kinds and sheet.kind not in kinds):
         return False
@@ -115,7 +115,7 @@ def _is_on_confidence(title: str, sheet: Sheet) -> bool:
 
 
 def _is_on_relief(title: str, relief: str) -> bool:
-    """A title is on a relief from office unless it names only other people, or another post."""
+    """Say whether a title is on this relief, and not only on other people or another post."""
     if not (says(LEAVING, title) or says(PERSONNEL, title)):
         return False
     if _names_in(title) and _names_in(relief):

@@ -216,7 +216,7 @@ def _annulled(meeting: Meeting, room: Room) -> Vote | None:
 
 
 def _may_name(meeting: Meeting, vote: Vote) -> bool:
-    """A display that showed a closed sitting does not recall its votes in public."""
+    """Say whether a display may name a vote. It never names a closed sitting's in public."""
     return sits_in_private(meeting) or not any(veil.held(vote.id) for veil in meeting.privacy.veils)
 
 

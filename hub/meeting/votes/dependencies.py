@@ -123,7 +123,7 @@ def _ballot_depends(meeting: Meeting, results: Results, later: Vote, vote: Vote)
 
 
 def _follows_confidence(later: Vote, vote: Vote) -> bool:
-    """A vote of confidence or a relief from office depends on the ballot that called for it."""
+    """Say whether a vote of confidence or a relief from office follows from this ballot."""
     if vote.election or not vote.sheet_result:
         return False
     sheet = sheet_of(vote)

@@ -28,7 +28,7 @@ def last_task(case: Case) -> str:
 
 
 def report_done(case: Case, task: str) -> None:
-    work, files = task.replace("/tasks/", "/work/"), {"file": sample_file(case)}
+    work, files = task.replace("tasks", "work"), {"file": sample_file(case)}
     case.send(OFFICIAL, work, "act=send", files=files, text=case.words, claim="done")
 
 
@@ -60,7 +60,7 @@ class WithdrawnTask(Case):
 
     def do(self):
         self.task = give_task(self)
-        work = self.task.replace("/tasks/", "/work/")
+        work = self.task.replace("tasks", "work")
         self.send(OFFICIAL, f"{work}/extension", asked_due=self.day(30), reason=self.words)
 
     def take_back(self):

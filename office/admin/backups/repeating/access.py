@@ -43,7 +43,7 @@ def repeat_links(offices: Offices) -> Iterator[Finding]:
 
 
 def _repeat_body_links(offices: Offices, links: Links) -> Iterator[Finding]:
-    """A link that ended because its work moved on stays, for the work has come back too."""
+    """Revoke bodies' links again, except those that ended because their work moved on."""
     table, keys = links.table, links.keys.table.c["digest", "link"]
     is_revoked = table.c.revoked_at.is_not(None)
     moved_on = (events.c.kind == links.kind) & (events.c.action == Action.MOVED_ON)
