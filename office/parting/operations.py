@@ -53,7 +53,7 @@ def part(request: PageRequest, person: str, day: date) -> None:
         _notebook(request, person).lock(tx.connection, _placeholder_owner(id))
         _withhold_messages(tx, person, day, _placeholder_owner(id))
         save_contacts(tx, {person: Contact()}, auth.settings.language)
-        _delete_notices(tx, person, day)
+        _withhold_notices(tx, person, day, _placeholder_owner(id))
         consent.stop(tx.connection, [consent.person_recipient(person)])
         return id
 
@@ -84,6 +84,8 @@ def rejoin(request: PageRequest, parting: Parting) -> None:
         held = messages.c.delegate.in_((_placeholder_owner(parting.id), delegate_key(later)))
         for id in tx.connection.scalars(select(messages.c.id).where(held)).all():
             tx.update(messages, id, delegate=delegate_key(earlier))
+        withheld = notice.c.person.in_((_placeholder_owner(parting.id), later))
+        tx.connection.execute(notice.update().where(withheld).values(person=earlier))
         save_contacts(tx, {earlier: _contact(tx, parting)}, auth.settings.language)
         return True
 
@@ -96,7 +98,7 @@ def rejoin(request: PageRequest, parting: Parting) -> None:
 
 
 def _placeholder_owner(parting: int) -> str:
-    """Return the owner key for notes and messages that neither person may open.
+    """Return the owner key for notes, messages and notices that neither person may open.
 
     No person's key looks like it.
     """
@@ -119,11 +121,11 @@ def _withhold_messages(tx: Change, person: str, day: date, owner: str) -> None:
         tx.update(messages, id, delegate=owner)
 
 
-def _delete_notices(tx: Change, person: str, day: date) -> None:
-    """Delete the notices since a day, so that none is mailed to the next address."""
+def _withhold_notices(tx: Change, person: str, day: date, owner: str) -> None:
+    """Move to `owner` a person's notices since a day, so that none goes to the next address."""
     rows = tx.connection.execute(select(notice.c.id, notice.c.at).filter_by(person=person))
     ids = [id for id, at in rows if localtime(at).date() >= day]
-    tx.connection.execute(notice.delete().where(notice.c.id.in_(ids)))
+    tx.connection.execute(notice.update().where(notice.c.id.in_(ids)).values(person=owner))
 
 
 def _contact(tx: Change, parting: Parting) -> Contact:

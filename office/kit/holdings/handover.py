@@ -24,10 +24,8 @@ from office.kit.changes import Change, change
 from office.kit.fingerprints import fingerprint_of
 from office.kit.holdings import Departure, Held, Holding
 from office.kit.holdings.departure import departure_of
-from office.kit.notices.tables import notice
 from office.kit.registry import slices
 from office.kit.rendering import render
-from office.kit.rights.departures import ACCOUNT_PATH
 from office.kit.slice import Handler
 
 FIELDS = 400  # of a form that may come back with the choices
@@ -126,9 +124,6 @@ def hand_over(tx: Change, departure: Departure, *, everything: bool = False) -> 
     for holding in filter(_can_act, holdings()):
         for thing in _find(tx.connection, departure, holding, everything):
             _apply(tx, departure, holding, thing, _choice(departure, holding, thing))
-    if departure.keeps_nothing and not _keeps_for_now(departure):  # no office page opens any more
-        unread = notice.c.person == departure.person, notice.c.read_at.is_(None)
-        tx.connection.execute(notice.delete().where(*unread, notice.c.link != ACCOUNT_PATH))
 
 
 def list_work(connection: Connection, departure: Departure, *, propose: bool) -> list[HoldingLines]:

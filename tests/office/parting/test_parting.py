@@ -13,6 +13,7 @@ from office.documents.access import Reader
 from office.documents.notes.notebook import Notebook
 from office.documents.notes.tables import notes
 from office.kit.changes import change
+from office.kit.notices.inbox import list_notices
 from office.publishing import editions
 from office.publishing.sessions import public
 from office.roster.contacts import Contact, load_contacts, save_contacts
@@ -61,6 +62,11 @@ def contact(council):
         return load_contacts(connection)["A5"]
 
 
+def notices_of(council, person):
+    with council.office.connect() as connection:
+        return {notice.id for notice in list_notices(connection, person)}
+
+
 def test_parting_ends_sign_ins_and_locks_what_is_private_until_it_is_taken_back(joined):
     doors, before = joined.secretariat.hub.doors, serving(joined.office, "2020-01-01")
     accounts.new_card(doors, "A5", THE_HUB, joined.now)
@@ -70,6 +76,8 @@ def test_parting_ends_sign_ins_and_locks_what_is_private_until_it_is_taken_back(
     device = Device(tablet)
     assert device.save(device.edit(0, kind="speech")) == [None]
     page(tablet, "/my/messages/1")
+    told = notices_of(joined, "A5")
+    assert told
 
     assert "Đã tách thành hai người" in submit(joined.clerk, PART)
     later = newcomer(joined)
@@ -82,6 +90,7 @@ def test_parting_ends_sign_ins_and_locks_what_is_private_until_it_is_taken_back(
         account = accounts.find(doors, person)
         assert (account.has_card, account.has_pin) == (False, False)
         assert joined.delegate(person).open("/my/messages/1").status_code in (403, 404)
+        assert not told & notices_of(joined, person)
     assert contact(joined) == Contact()
     page(joined.clerk, "/office/delegate-messages?view=office")
     assert "/office/delegate-messages/1" in joined.clerk.page
@@ -91,6 +100,7 @@ def test_parting_ends_sign_ins_and_locks_what_is_private_until_it_is_taken_back(
     assert newcomer(joined) == "A5"
     assert accounts.find(doors, later).closed
     assert contact(joined).email == "binh@example.org"
+    assert told <= notices_of(joined, "A5")
     assert "ngập" in page(joined.delegate(), "/my/messages/1")
 
 

@@ -48,11 +48,7 @@ NO_TWINS = {
 }
 ROSTER, UNITS = "/office/roster", "/office/units"
 TOLD, CLOSED = "the taking back is announced", "the account stays, marked as closed"
-LOST = "NOT FIXED: a leaver's unread notices are deleted, and do not come back"
 NOTICES = "/my$|/(my|office)/notices"
-OLD_NOTICES = (
-    r"^07:50 chưa đọc|^Thông báo( \d+ thông báo chưa đọc)? <|^Chưa có thông báo|^Đã đọc hết"
-)
 
 
 def confirm(case: Case, person: str, page: Page) -> Page:
@@ -79,7 +75,7 @@ class UndoneNewDelegate(Case):
     takes_back, at_once = ("/office/roster/undo",), True
     stays = (
         Stays(
-            "NOT FIXED: the account stays open, without a card, until a clerk closes it",
+            "an id is never given twice, so its account stays, without a card or a right",
             "/office/(roster|units)",
             r"MARK|^\d+$|^Thôi làm đại biểu \(|^Khi đóng tài khoản|^Đã xóa khỏi danh sách",
         ),
@@ -108,12 +104,6 @@ class DelegateWhoNeverServed(Case):
 class ResumedMandate(Case):
     takes_back = ("/office/roster/{id}/resume",)
     stays = (
-        Stays(LOST, NOTICES, OLD_NOTICES, HEAD),
-        Stays(
-            LOST,
-            "mail:hg010",
-            "^--$|<link>$|giám sát|Giải quyết kiến nghị|Thuốc và vật tư|thông báo chưa đọc",
-        ),
         Stays(
             "she is invited again",
             f"{NOTICES}|mail:hg010",
@@ -282,10 +272,7 @@ class ClosedStaffAccount(Case):
 
 class ReopenedAccount(Case):
     takes_back = ("/office/people/{person}/{act}",)
-    stays = (
-        Stays(LOST, NOTICES, OLD_NOTICES, "HG034"),
-        Stays("closing ends all sign-ins", "/office/people/HG034"),
-    )
+    stays = (Stays("closing ends all sign-ins", "/office/people/HG034"),)
 
     def prepare(self):
         self.open("HG034", "/my")
@@ -300,8 +287,6 @@ class ReopenedAccount(Case):
 class RejoinedPerson(Case):
     takes_back = ("/office/partings/{id}/rejoin",)
     stays = (
-        Stays(LOST, NOTICES, OLD_NOTICES, "HG035"),
-        Stays(LOST, "mail:hg035", "."),
         Stays("the parting stays on record", "/office/partings/", "STATUS"),
         Stays(CLOSED, "/office/roster$", "HG087.*Đã khóa"),
     )
