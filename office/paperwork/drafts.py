@@ -89,6 +89,7 @@ class PaperDraft(Struct, frozen=True, kw_only=True):
     also_to: tuple[str, ...] = ()  # those of them who got the paper that this one corrects
     signers: tuple[Signer, ...] = ()  # to choose from, in place of the issuer's heads
     signed_for: tuple[str, ...] = ()  # bodies whose heads may sign, in place of the issuer's
+    heads: tuple[Signer, ...] = ()  # those heads, where the office's templates name or order them
     cosigners: tuple[Signer, ...] = ()  # they all sign before the chosen one
     session: int | None = None
     parent: tuple[str, str]  # the title and path of the page that it belongs to

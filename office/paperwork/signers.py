@@ -90,7 +90,7 @@ def signers_of(request: PageRequest, draft: PaperDraft) -> dict[str, Candidate]:
     """Return who may sign a draft, by the value that chooses them in a form."""
     candidates = [Candidate(signer) for signer in draft.signers]
     for body in _bodies(draft):
-        heads = heads_of(request, body)
+        heads = [Candidate(head, body) for head in draft.heads] or heads_of(request, body)
         candidates += map(_by_order, heads) if body == OFFICE != draft.issuer else heads
     choices: dict[str, Candidate] = {}
     for candidate in candidates:
@@ -101,14 +101,14 @@ def signers_of(request: PageRequest, draft: PaperDraft) -> dict[str, Candidate]:
 
 def lacks_its_head(request: PageRequest, draft: PaperDraft) -> set[str]:
     """Return those of a draft's bodies whose head is suspended, so that a deputy would sign."""
-    lacking = set()
+    return {body for body in _bodies(draft) if is_without_head(request, body)}
+
+
+def is_without_head(request: PageRequest, body: str) -> bool:
+    """Return whether an issuer's head is suspended today."""
     with request.site.office.connect() as connection:
-        units = issuing_units(connection)
-        for body in _bodies(draft):
-            unit = units.get("standing" if body == COUNCIL else body)
-            if unit and is_head_suspended(connection, unit.id, request.today):
-                lacking.add(body)
-    return lacking
+        unit = issuing_units(connection).get("standing" if body == COUNCIL else body)
+        return unit is not None and is_head_suspended(connection, unit.id, request.today)
 
 
 def is_head_suspended(connection: Connection, unit: int, day: date) -> bool:

@@ -57,8 +57,8 @@ def load_draft(request: PageRequest, key: str) -> PaperDraft | None:
         rows = listed if letter else waiting_petitions(connection, choice, request.today)
         draft = replace(
             word_letter(connection, choice, rows, request.site.council(), request.today),
-            signers=signers,
-            signed_for=() if signers else (own_leaders(),),
+            signed_for=(own_leaders(),),
+            heads=signers,
             parent=(t("sending.title"), f"{PATH}?workspace={current_workspace()}"),
             may_edit=may(actor, KEEP, {}),
         )

@@ -17,7 +17,9 @@ from office.kit.changes import change
 from office.kit.download import make_file
 from office.kit.jobs import Job, JobKind, Outcome
 from office.official.document import Signer
+from office.paperwork.drafts import own_leaders
 from office.paperwork.paper import AssembledPaper
+from office.paperwork.signers import is_without_head
 from office.paperwork.store import stored_text
 from office.paperwork.submitting import signed_by, submit_paper, typesetting
 from office.petitions.sending import batches
@@ -52,6 +54,11 @@ def sender_of(request: PageRequest) -> Sender:
     signer = next(iter(signers_of_letters(request)), Signer("chair", "", ""))
     council, mark = request.site.council(), paper_mark(request)
     return Sender(council, mark, signer.name, signer.person, signer.capacity)
+
+
+def needs_substitute(request: PageRequest) -> bool:
+    """Return whether letters must go through their own page, which asks why a deputy signs."""
+    return is_without_head(request, own_leaders())
 
 
 def submit_letter(

@@ -43,7 +43,13 @@ from office.petitions.sending import batches, operations
 from office.petitions.sending.batches import ON_ITS_WAY, PATH, Kind, SubmittedLetter
 from office.petitions.sending.choices import open_choice, save_choice
 from office.petitions.sending.paper import build_letter
-from office.petitions.sending.submission import SUBMIT_ALL, SubmitArgs, sender_of, submit_letter
+from office.petitions.sending.submission import (
+    SUBMIT_ALL,
+    SubmitArgs,
+    needs_substitute,
+    sender_of,
+    submit_letter,
+)
 from office.petitions.sending.tables import transfers
 from office.petitions.sending.texts import WORDING, WordingForm, addressee_of
 from office.petitions.tables import Petition
@@ -80,6 +86,7 @@ def overview(request: PageRequest) -> Response:
         }
     running = describe(request, job) if job and job.state != JobState.DONE else None
     lists = {"waiting": waiting, "late": late, "signing": signing, "running": running}
+    values["needs_substitute"] = needs_substitute(request)
     values["bodiless_path"] = list_link(state="classified", body="")
     return render(request, "sending/every.html", paginator=paginator, **lists, **values)
 
@@ -107,6 +114,8 @@ def _addresses(
 
 def submit_all(request: PageRequest) -> Response:
     """Start a job that submits a letter of transfer to each body with waiting petitions."""
+    if needs_substitute(request):
+        raise UserError("paperwork.substitute_needs_reason")
     sender = sender_of(request)
 
     def work(tx: Change) -> int:
@@ -147,6 +156,7 @@ def compose(request: PageRequest) -> Response:
     except UserError as refused:
         error = refused
     values = {"rows": rows, "paper": paper, "sender": sender_of(request), "ticks": ticks}
+    values["needs_substitute"] = needs_substitute(request)
     values["texts"] = {row.id: whole_text(row, merged[row.id]) for row in rows}
     values |= {"form": form if by_mail else None, "refusal": error, "to": to, "kind": kind}
     values["remember"] = (
@@ -173,7 +183,7 @@ def _choose(
     ticks: dict[int, str],
     address: str | None,
 ) -> str:
-    """Save the form and return the letter's page. Submit it, unless it needs editing."""
+    """Save the form and return the letter's page. Submit it, unless it needs words or a reason."""
     site, ticked = request.site, set(request.form_lists.get("row", ()))
     rows = [petition for petition in shown if ticks[petition.id] in ticked]
     if not ticked or len(rows) < len(ticked):
@@ -187,7 +197,7 @@ def _choose(
         choice = save_choice(tx, replace(choice, address=None if is_usual else address), rows)
     with site.office.connect() as connection:
         paper = build_letter(connection, choice, rows, site.council(), request.today)
-    if "edit" not in request.form and not paper.outdated:
+    if not ("edit" in request.form or paper.outdated or needs_substitute(request)):
         by, sender = request.acting_user, sender_of(request)
         submit_letter(site.office, site.auth.settings, paper, sender, by, request.now)
     return paper.path

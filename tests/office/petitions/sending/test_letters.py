@@ -1,18 +1,19 @@
 """From "classified" to "sent" without a certificate, and back when a letter falls."""
 
 import io
-from datetime import timedelta
+from datetime import date, timedelta
 
 import docx
 import pytest
 
+from hub.catalogue import text
 from hub.errors import UserError
 from nghitruong.demo.office.petitions_transfers import add_demo_letters
 from office.deadlines.calculator import Deadlines
 from office.kit.jobs import JobKind
 from office.kit.jobs.tables import jobs
 from office.kit.notices.tables import notice
-from office.kit.rights.tables import deputy
+from office.kit.rights.tables import deputy, suspension
 from office.kit.rights.tables import post as posts
 from office.outgoing.tables import outgoing, signers
 from office.paperwork.drafts import paper_path
@@ -20,6 +21,8 @@ from office.petitions.answering.links import LINKS
 from office.petitions.answering.tables import links
 from office.petitions.sending.batches import PATH
 from office.petitions.sending.tables import transfers
+from office.roster.operations import begin_term, save_list
+from office.roster.rules import Delegate, with_role
 from tests.hub.auth.hall import CLERK, SON
 from tests.hub.web.guests import where
 from tests.office.forms import filled
@@ -261,3 +264,29 @@ def test_the_thirty_days_run_from_the_bodys_receipt(desk) -> None:
     clerk.open(f"/office/petitions/{petition}")
     assert "cơ quan nhận 07/12/2026: 30 ngày, hết Thứ Tư 6/1/2027" in clerk.text()
     assert "27/01/2027 Công khai kết quả" in clerk.text()
+
+
+def test_a_letter_that_a_suspended_chairs_deputy_signs_needs_a_reason(desk) -> None:
+    clerk, first_day = desk.clerk, date(2026, 4, 1)
+    leaders = [
+        with_role(Delegate(person=id, name=name), role, {})
+        for id, name, role in (("A1", "Lý An", "chair"), ("A2", "Hồ Lực", "vice_chair"))
+    ]
+    with desk.change() as tx:
+        save_list(tx, begin_term(tx, "XIX", "2026-2031", first_day), first_day, leaders)
+    first, _ = desk.add("Thiếu bác sĩ."), desk.add("Đường hỏng.", ROADS)
+    list_page = clerk.open(PATH).text
+    clerk.open(new := f"{PATH}/new/transfer/{first}")
+    with desk.change() as tx:
+        tx.insert(suspension, person="A1", first_day=first_day, paper="01/QĐ", end_paper="")
+
+    letter = clerk.fill_in(new).headers["location"]
+    clerk.page = list_page
+    assert clerk.fill_in(PATH).status_code == 400
+    clerk.open(letter)
+    assert clerk.fill_in(f"{letter}/submit").status_code == 400
+    assert clerk.refusal() == text("vi", "paperwork.substitute_needs_reason")
+    assert desk.house.rows(outgoing, "id") == []
+
+    assert clerk.fill_in(f"{letter}/submit", substitute_reason="Chủ tịch bị đình chỉ").is_redirect
+    assert "KT. CHỦ TỊCH" in desk.house.rows(signers, "capacity")[0][0]
