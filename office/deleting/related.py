@@ -10,7 +10,6 @@ from office.convening.comments.tables import comments
 from office.convening.queries import SUBJECT
 from office.convening.tables import issues, replies
 from office.delegate_messages import operations as delegate_messages
-from office.documents.operations import move
 from office.documents.rules import State as VersionState
 from office.documents.tables import documents, versions
 from office.kit.changes import Change
@@ -65,9 +64,9 @@ def withdraw(tx: Change, session: int) -> None:
     delegate_messages.plan_again(tx, session)
     convening.cancel(tx, session)
     reason = text("vi", "paperwork.why_cancelled")
-    issued = select(versions.c.id).filter_by(state=VersionState.ISSUED).join(documents)
-    for version in tx.connection.scalars(issued.where(documents.c.session == session)).all():
-        move(tx, version, VersionState.WITHDRAWN, reason)
+    standing = select(versions.c.id).where(versions.c.state != VersionState.WITHDRAWN)
+    for version in tx.connection.scalars(standing.join(documents).filter_by(session=session)).all():
+        tx.update(versions, version, state=VersionState.WITHDRAWN, withdrawn_because=reason)
     waiting = outgoing.c.state.in_((State.ENTERED, *UNNUMBERED))
     for paper in list_papers(tx.connection, outgoing.c.subject == f"{SUBJECT}{session}", waiting):
         give_back(tx, paper.id, reason)

@@ -23,6 +23,7 @@ from hub.meeting.state.meeting import Sitting
 from office.convening.mail import publish
 from office.convening.tables import issues
 from office.documents.dossiers.paths import READ
+from office.documents.tables import versions
 from office.kit.changes import change
 from office.kit.database.engine import open_office
 from office.kit.jobs import Outcome
@@ -314,6 +315,7 @@ def test_deleting_keeps_the_register_and_a_sound_record(
             tx, SESSIONS, "2", editions.EditionDraft(title="", day=date.min, content={})
         )
     version = Papers(tables, hub.doors.settings).add(["Điều 1"], session=2)
+    Papers(tables, hub.doors.settings).add(["Dự thảo"], session=2, issued=False)
     delegate = office.visitor("A12", Door.SEAT)
     assert statuses(delegate, f"/shelf/versions/{version}") == {200}
     assert clerk.send(path).status_code == 400  # she has not seen these yet
@@ -328,6 +330,7 @@ def test_deleting_keeps_the_register_and_a_sound_record(
     assert "12/GTT" in clerk.open(f"{OUT}/year/2026").text
     with tables.connect() as connection:
         assert not connection.execute(issues.select()).all()
+        assert [row.state for row in connection.execute(versions.select())] == ["withdrawn"] * 2
         assert not editions.versions(connection, SESSIONS, "2", hub.clock.now())
     for command in (["verify"], ["backup", tmp_path_factory.mktemp("copy")], ["export"]):
         done = run_command(*command, "--data", hub.data, **hub.environment)
