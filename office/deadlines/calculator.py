@@ -15,9 +15,9 @@ from typing import TYPE_CHECKING
 from sqlalchemy import Connection, Select, Table, select
 
 from hub.catalogue import text
-from hub.meeting.rules.time_limits import NEW_HOLIDAY, is_new_holiday
+from hub.meeting.rules.national_calendar import added_holidays, packaged_holidays
 from office.deadlines.defaults import BEFORE_UPGRADE, USUAL
-from office.deadlines.rules import Due, Rule, is_weekend, last_day, last_day_before, rule_on
+from office.deadlines.rules import Due, Rule, last_day, last_day_before, rule_on
 from office.deadlines.tables import days, rules, upgrades
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.tables import changed_rows
@@ -56,7 +56,7 @@ class Deadlines:
         """Return the former defaults and calendar, for a deadline that was running by then."""
         former = copy(self)
         former.rules = (*BEFORE_UPGRADE, *(rule for rule in self.rules if rule.entered))
-        former._calendar = _packaged
+        former._calendar = packaged_holidays
         return former
 
     def as_on(self, day: date) -> Deadlines:
@@ -102,23 +102,12 @@ def _before_upgrade(table: Table) -> Select[str]:
 @lru_cache(maxsize=64)
 def national(year: int, language: str = "vi") -> HolidayBase:
     """Return a year's holidays, with the swapped days that were announced before this release."""
-    calendar = _packaged.__wrapped__(year, language)
-    day = NEW_HOLIDAY.replace(year=year)
-    if is_new_holiday(day) and day not in calendar:
-        calendar[day] = name = text(language, "deadlines.new_holiday")
-        if is_weekend(day):
-            in_lieu = last_day(day, 1, working=True, works=calendar.is_working_day)
-            calendar[in_lieu] = text(language, "deadlines.in_lieu", name=name)
+    calendar = packaged_holidays.__wrapped__(year, language)
+    holiday = text(language, "deadlines.new_holiday")
+    names = holiday, text(language, "deadlines.in_lieu", name=holiday)
+    for day, name in zip(added_holidays(year), names, strict=False):
+        calendar[day] = name
     return calendar
-
-
-@lru_cache(maxsize=64)
-def _packaged(year: int, language: str = "vi") -> HolidayBase:
-    """Return a year's holidays as the `holidays` package has them."""
-    import holidays
-
-    names = "vi" if language == "vi" else "en_US"
-    return holidays.country_holidays("VN", years=year, expand=False, language=names)
 
 
 def has_announced_swaps(year: int) -> bool:

@@ -5,8 +5,8 @@ from datetime import date, datetime, timedelta, timezone
 
 from hub.errors import UserError
 from hub.meeting.base import SECOND
+from hub.meeting.rules.national_calendar import is_working_day
 from hub.meeting.rules.settings import USUAL_DAYS_OFF, Settings
-from hub.meeting.rules.time_limits import is_new_holiday
 
 HALL_ZONE = timezone(timedelta(hours=7))  # Viet Nam has one time, all year
 _WEEKEND = (5, 6)
@@ -37,12 +37,16 @@ def _day(text: str) -> date | None:
 
 
 def is_day_off(day: date, days_off: str) -> bool:
-    """Say whether nobody works that day: a weekend, or a day the council's calendar names."""
-    # Stored sessions hold the default list, so a later holiday cannot be written into it.
-    if days_off == USUAL_DAYS_OFF and is_new_holiday(day):
+    """Return whether nobody works on a day.
+
+    A list that keeps the default days adds to the national calendar. Any other adds to weekends.
+    """
+    named = set(days_off.split())
+    if named & {f"{day:%m-%d}", day.isoformat()}:
         return True
-    named = days_off.split()
-    return day.weekday() in _WEEKEND or f"{day:%m-%d}" in named or day.isoformat() in named
+    if named.issuperset(USUAL_DAYS_OFF.split()):
+        return not is_working_day(day)
+    return day.weekday() in _WEEKEND
 
 
 def is_calendar(text: str) -> bool:

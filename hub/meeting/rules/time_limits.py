@@ -168,7 +168,3 @@ def citation_of(limit: Limit, language: str) -> str:
     """Return an empty text for the council's own choice."""
     sources = (limit.law and (limit.law, limit.article), limit.also)
     return "; ".join(laws.cite(*source, language) for source in sources if source)
-
-
-def is_new_holiday(day: date) -> bool:
-    return day >= NEW_HOLIDAY and day == NEW_HOLIDAY.replace(year=day.year)

@@ -127,6 +127,10 @@ def test_the_days_off_of_2027():
     assert not works(date(2030, 7, 29))  # in lieu of a Saturday
 
 
-def test_a_session_has_27_july_off_unless_it_lists_its_own_days():
+def test_a_session_counts_by_the_national_calendar_unless_it_lists_its_own_days():
+    assert due_after(date(2027, 1, 15), 20, Settings()) == date(2027, 2, 11)  # after Tết
+    one_more = Settings(days_off=f"{Settings().days_off} 2027-02-11")
+    assert due_after(date(2027, 1, 15), 20, one_more) == date(2027, 2, 12)
+    assert due_after(date(2030, 7, 7), 20, Settings()) == date(2030, 7, 30)  # after a day in lieu
     assert due_after(date(2027, 7, 7), 20, Settings()) == date(2027, 7, 28)
     assert due_after(date(2027, 7, 7), 20, Settings(days_off="01-01")) == date(2027, 7, 27)
