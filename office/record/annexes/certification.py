@@ -5,6 +5,7 @@ whose subject (its key) is `extract:SESSION:ITEM:VOTE:EDITION`; the last part id
 and corrections that it quotes.
 """
 
+import re
 from collections.abc import Collection
 
 from msgspec import Struct
@@ -41,6 +42,8 @@ from office.record.annexes.extracts import (
 from office.record.loader import account_in
 from office.record.minutes.files import final_lines
 
+MINUTES = re.compile(r"minutes:(\d+)(:correction:\d+)?")  # a paper's subject
+
 
 class SubmitArgs(Struct, frozen=True):
     session: int
@@ -73,6 +76,22 @@ def take_back(tx: Change, session: int) -> None:
     query = select(outgoing.c.id).where(of_session(session), waiting)
     for paper in tx.connection.scalars(query).all():
         give_back(tx, paper, text("vi", "annexes.extract_again"))
+
+
+def on_annul(tx: Change, paper: OutgoingPaper) -> None:
+    """Send back the unissued extracts of annulled minutes, and refuse while one has a number."""
+    if not (match := MINUTES.fullmatch(paper.subject)):
+        return
+    session, name = int(match[1]), paper.notation if match[2] else str(paper.id)
+    numbered = outgoing.c.state.in_((State.NUMBERED, State.ISSUED))
+    quoting = [
+        extract.notation
+        for extract in list_papers(tx.connection, of_session(session), numbered)
+        if name in extract.subject.rpartition(":")[2].split("+")
+    ]
+    if quoting:
+        raise UserError("annexes.annul_extracts_first", numbers=", ".join(quoting))
+    take_back(tx, session)
 
 
 def forget(tx: Change, session: int, items: Collection[str]) -> None:

@@ -4,8 +4,6 @@ An extract quotes the minutes on one decision, and a dossier is the set of docum
 item. A paper's subject is the key of what it is about, such as `minutes:3`.
 """
 
-import re
-
 from sqlalchemy import select
 
 from hub.catalogue import text
@@ -20,16 +18,14 @@ from office.kit.jobs.args import PaperArgs
 from office.outgoing import operations as outgoing_operations
 from office.outgoing.store import find_paper
 from office.outgoing.tables import OutgoingPaper, outgoing
-from office.record.annexes.certification import take_back
+from office.record.annexes.certification import MINUTES, take_back
 from office.record.annexes.extracts import SUBJECT, decision_in
 from office.record.annexes.tables import extracts
-
-_MINUTES = re.compile(r"minutes:(\d+)(:correction:\d+)?")
 
 
 def on_issue(tx: Change, paper: OutgoingPaper) -> None:
     """Queue the filing of an issued extract. Issued minutes send back the unissued extracts."""
-    if match := _MINUTES.fullmatch(paper.subject):
+    if match := MINUTES.fullmatch(paper.subject):
         take_back(tx, int(match[1]))
     elif paper.subject.startswith(SUBJECT):
         enqueue(tx.connection, FILE_EXTRACTS, PaperArgs(paper.id))

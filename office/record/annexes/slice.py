@@ -23,4 +23,5 @@ SLICE = Slice(
     manual="minutes",
     made_secret=certification.forget,
     issued=dossier_copies.on_issue,
+    annulled=certification.on_annul,
 )

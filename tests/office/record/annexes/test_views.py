@@ -10,6 +10,7 @@ from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
 from hub.clock import localtime, machine_time
+from hub.errors import UserError
 from office.documents.access import select_versions
 from office.documents.operations import mark_paper_item
 from office.documents.tables import paper_items, versions
@@ -129,6 +130,9 @@ def test_a_true_extract_is_signed_numbered_and_returned_to_its_dossier(office, p
     assert second.document == first.document
     assert "03/BB-HĐND" in said
     assert "thay thế Trích sao số 01/TrS-HĐND" in " ".join(said.split())
+    minutes = found(papers, select(outgoing).filter_by(subject="minutes:1"))[0]
+    with pytest.raises(UserError, match="annul_extracts_first"), papers.change() as tx:
+        operations.annul(tx, minutes.id, "Sai số")
     with papers.change() as tx:
         mark_paper_item(tx, 1, office.meeting(), "3")
     assert not any(one.pdf or "học phí" in one.title for one in found(papers, EXTRACTS))
