@@ -1,6 +1,6 @@
 """What the dossiers and the outgoing register say now of the papers that editions name."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from datetime import date
 from typing import Any
 
@@ -15,6 +15,7 @@ from office.documents.rules import State
 from office.documents.tables import documents, paper_items, renditions, versions
 from office.kit.database.records import Record, fetch_all
 from office.kit.files.tables import files
+from office.kit.formats import parse_id
 from office.kit.jobs import enqueue
 from office.kit.jobs.args import RenditionArgs
 from office.kit.subjects import Subject
@@ -64,12 +65,17 @@ _FILED = (
 )
 HAS_COPY = public_copies.c.rendition.is_not(None)
 HAS_BARS = func.json_array_length(public_copies.c.bars) > 0
-_LETTERS = (
-    select(*outgoing.c["id", "subject", "notation", "day", "pdf"])
-    .filter_by(state=PaperState.ISSUED)
-    .where(or_(*(outgoing.c.subject.startswith(f"{kind}:") for kind in (ERRATUM, CORRECTION))))
-    .order_by(outgoing.c.id)
+_ISSUED = select(*outgoing.c["id", "subject", "notation", "day", "pdf"]).filter_by(
+    state=PaperState.ISSUED
 )
+# A session's minutes and the papers of a body's meeting name their corrections in their own way.
+_CORRECTS_MINUTES, _REPLACES = ":correction:", ":replaces-"
+_LETTERS = _ISSUED.where(
+    or_(
+        *(outgoing.c.subject.startswith(f"{kind}:") for kind in (ERRATUM, CORRECTION)),
+        *(outgoing.c.subject.contains(part) for part in (_CORRECTS_MINUTES, _REPLACES)),
+    )
+).order_by(outgoing.c.id)
 
 
 class Correction(Struct, frozen=True):
@@ -129,10 +135,22 @@ def is_wrong_scan() -> ColumnElement[bool]:
 def corrections(connection: Connection) -> dict[int, Correction]:
     """Return by outgoing paper its last issued correction, which may correct an earlier one."""
     last: dict[int, Correction] = {}
-    for row in reversed(connection.execute(_LETTERS).all()):
+    letters = connection.execute(_LETTERS).all()
+    issued = _ISSUED.where(outgoing.c.subject.startswith("minutes:"))
+    minutes = {row.subject: row.id for row in connection.execute(issued)} if letters else {}
+    for row in reversed(letters):
         own = Correction(row.notation, row.day, row.pdf or "")
-        last.setdefault(Subject.parse(row.subject).id, last.get(row.id, own))
+        last.setdefault(_corrected_by(row.subject, minutes), last.get(row.id, own))
     return last
+
+
+def _corrected_by(subject: str, minutes: Mapping[str, int]) -> int:
+    """Return the id of the paper that a correction with this subject corrects, or 0."""
+    if _CORRECTS_MINUTES in subject:
+        return minutes.get(subject.partition(_CORRECTS_MINUTES)[0], 0)
+    if _REPLACES in subject:
+        return parse_id(subject.rpartition(_REPLACES)[2])
+    return Subject.parse(subject).id
 
 
 def unmade_copies(connection: Connection, among: Iterable[int | str] | None = None) -> list[int]:
