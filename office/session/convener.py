@@ -35,6 +35,22 @@ def guess_convener(request: PageRequest, number: int, outline: Outline) -> Conve
     return convener_of(request, number, replace(outline, convener=None))
 
 
+def settled_guess(request: PageRequest, number: int) -> Convener | None:
+    """Return the convener to record for a stored meeting for which none was chosen, if any.
+
+    Another body's meeting is recorded as such if it has a secretary or clerk of its own, who could
+    otherwise gain the council's roles by renaming it or adding people.
+    """
+    schedule = request.site.sessions.schedule()
+    if number in schedule.plenary or not may_set_convener(request):
+        return None
+    has_own_staff = any(
+        roles & ORGANIZERS and not request.site.roles_of(person) & ORGANIZERS
+        for person, roles in schedule.outlines[number].roles.items()
+    )
+    return Convener.OTHER if has_own_staff else None
+
+
 def parse_convener(value: str) -> Convener | None:
     """Parse a form's choice. None means that the convener is inferred."""
     return next((convener for convener in Convener if convener == value), None)

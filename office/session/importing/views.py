@@ -33,7 +33,7 @@ from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.roster.queries import roster_on
 from office.session.access import command_id
-from office.session.convener import parse_convener, set_convener
+from office.session.convener import parse_convener, set_convener, settled_guess
 from office.session.importing import by_hand, sample
 from office.session.importing.appraisers import save_appraisers
 from office.session.importing.contacts import contact_changes, save_contact_changes
@@ -132,8 +132,9 @@ class ImportPages:
             number = store(
                 request, plan, prepared.target, ", ".join(file.name for file in work.files)
             )
-            if prepared.convener != prepared.stored_convener:
-                set_convener(request, number, prepared.convener)
+            convener = prepared.convener or settled_guess(request, number)
+            if convener != prepared.stored_convener:
+                set_convener(request, number, convener)
         except UserError as refused:
             return preview_page(request, prepared, refused)
         save_appraisers(request.site.office, number, work.placed.reading.plan, plan)

@@ -164,6 +164,7 @@ def test_a_programme_alone_asks_whose_list_and_proposes_the_councils(office: Sec
     assert page.press() == "/office/sessions/3"
     rooms = {one.id: one.room for one in office.meeting(3).people.values() if one.mandate}
     assert rooms == dict.fromkeys(("A10", "A11", "A12"), "hall")
+    assert office.meeting(3).convener == "other"  # or its secretary could add people until it isn't
     (file := office.hub.data / "programme.csv").write_text(PROGRAMME, encoding="utf-8")
     for flags, chair in (((), CHAIR), (("--people-from", 2), "A10")):
         done = run_command(
