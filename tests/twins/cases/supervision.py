@@ -1,7 +1,7 @@
 """Supervisions, their papers, visits and proposals that are taken back, and stay on record."""
 
 from tests.twins.case import CLERK, DELEGATE, Case, Stays
-from tests.twins.cases.undone_work import CALENDAR_FEEDS, DIGEST, NOTICES, READ, TASK_MAIL
+from tests.twins.cases.undone_work import CALENDAR_FEEDS, NOTICES, READ, TASK_MAIL
 
 SUPERVISION = "/office/supervision"
 CALLED_OFF = (
@@ -87,7 +87,7 @@ class CancelledVisit(Case):
     takes_back = ("office/supervision/visits: cancel",)
     stays = (
         *CALLED_OFF,
-        DIGEST,
+        Stays("a mail has gone", "mail:", r"^(--$|Chọn việc nào|Subject: \d+ thông báo)"),
         Stays(
             "the filter offers the body of a cancelled visit", "/office/calendar$", "^Ban Văn hóa"
         ),

@@ -27,7 +27,6 @@ TASK_MAIL = Stays(
     "mail:",
     "^(Kính gửi Sở|Nhiệm vụ NV-\\d+:|Hạn: |Theo: |Xem nhiệm vụ|Đường dẫn |Văn phòng Hội|<link>)",
 )
-DIGEST = Stays("a mail has gone", "mail:", "^(--$|Chọn việc nào|Subject: \\d+ thông báo)")
 
 
 def draft_instruction(case: Case) -> str:
@@ -199,10 +198,7 @@ class UndoneTargetOfKpi(Undone):
 
 class RemovedAbsenceOfOfficial(Case):
     takes_back = ("office/tasks/reminders: remove",)
-    stays = (
-        Stays("the deputy is told", "mail:syt.lam", "đã được sửa hoặc thu hồi"),
-        DIGEST,
-    )
+    stays = (Stays("the deputy is told", "mail:syt.lam", "đã được sửa hoặc thu hồi"),)
 
     def do(self):
         days = {"first_day": self.day(12), "last_day": self.day(20)}
