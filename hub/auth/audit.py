@@ -141,6 +141,14 @@ def record_roles(
         record_audit(connection, action, acting_user, person, now, before=old, after=new, **detail)
 
 
+def duties_before(auth: AuthService, person: str, since: int) -> set[str]:
+    """Return the duties that a person held before any change to them since a time."""
+    query = select(audit.c.detail).filter_by(act=AuditAction.ROLES_CHANGED, subject=person)
+    with auth.engine.connect() as connection:
+        details = map(msgspec.json.decode, connection.scalars(query.where(audit.c.at >= since)))
+        return {role for one in details if "meeting" not in one for role in one["before"].split()}
+
+
 @contextmanager
 def start_up_transaction(auth: AuthService) -> Iterator[Connection]:
     """Open a transaction for a starting hub's entries. It does not wait long for a standby."""

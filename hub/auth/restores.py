@@ -49,6 +49,7 @@ class Later(StrEnum):
     TABLET = auto()
     SIGN_OUT = auto()
     POST = auto()
+    SUSPENSION = auto()
     PERMIT = auto()
     API_KEY = auto()
     LINK = auto()
@@ -61,6 +62,11 @@ class Later(StrEnum):
     SUBSCRIPTION = auto()
     DENUNCIATION = auto()
     SECRET = auto()
+    PAPER = auto()
+    READERS = auto()
+    BARS = auto()
+    PAGE = auto()
+    HIDDEN = auto()  # taken off the portal whole, since a part of it was taken back
     UNREADABLE = auto()  # any of these, in newer data that is damaged
 
     @property

@@ -17,8 +17,10 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 from starlette.websockets import WebSocketClose
 
 from hub.auth import accounts, desks, networks, restores, rights
+from hub.auth.audit import duties_before
 from hub.auth.policy import policy_of
 from hub.auth.service import Door
+from hub.auth.sessions import Session
 from hub.errors import NotFound, UserError
 from hub.meeting.people import Role
 from hub.meeting.sitting.presidium import has_handed_over
@@ -28,14 +30,16 @@ from hub.web.access import (
     ANYBODY,
     BEARER_PATHS,
     FILES,
+    SCREENS,
     SITTING_PATHS,
     STAFF_DOOR,
     AccessRule,
+    is_allowed,
     session_number,
 )
 from hub.web.denials import audit_denial
 from hub.web.own_pages import find_own_page
-from hub.web.rendering import error_message, render_page, with_cookies
+from hub.web.rendering import error_message, render_page, translate_name, with_cookies
 from hub.web.security import BodyLimitMiddleware, SecurityHeadersMiddleware, TrustedOriginMiddleware
 from hub.web.unavailable import StorageErrorMiddleware
 from hub.web.users import (
@@ -211,6 +215,7 @@ class GuardMiddleware:
         error = UserError("doors.no_rights" if has_no_rights else "doors.not_allowed")
         if user.session.door is Door.SEAT or not (user.roles or user.posts()):
             error = self._site.leaver_refusal(user.session.person) or error
+        error = self._removed_duty(rule, user, user.session) or error
         if not user.roles and has_handed_over(self._site.council_session(), user.session.person):
             error = UserError("doors.handed_over")
         if self._site.is_suspended(user.session.person):
@@ -218,7 +223,21 @@ class GuardMiddleware:
         if self._is_administrator_outside(user):
             error = UserError("doors.admin_network", address=user.address)
         values = {"refusal": error, "has_no_page": has_no_page}
-        return user, render_page(self._site, user, "refused.html", 403, **values)
+        page = render_page(self._site, user, "refused.html", 403, **values)
+        # A script would take a bare 403 for an ended sign-in.
+        page.headers["x-form-refusal"] = quote(error_message(user.language, error))
+        return user, page
+
+    def _removed_duty(self, rule: AccessRule, user: User, session: Session) -> UserError | None:
+        """Return the refusal for somebody who lost the page's duty while they were signed in."""
+        auth = self._site.auth
+        lost = duties_before(auth, session.person, session.created_at)
+        lost -= accounts.standing_roles(auth, session.person) if lost else set()
+        needed = [
+            role for role in Role if role in lost and is_allowed(frozenset({role}), rule.allowed)
+        ]
+        names = ", ".join(translate_name(user.language, "role", role) for role in needed)
+        return UserError("doors.duty_removed", duties=names) if needed else None
 
     def _is_waiting(self, rule: AccessRule) -> bool:
         site = self._site
@@ -228,7 +247,9 @@ class GuardMiddleware:
         """Lead an administrator to the accounts of a restored record, and tell others to wait."""
         if Role.ADMINISTRATOR in user.roles and connection.scope["method"] == "GET":
             return with_cookies(self._site, user, RedirectResponse(restores.REVIEW_PATH, 303))
-        return render_page(self._site, user, "restored.html", 503)
+        screens = SCREENS["desk"] | SCREENS["tablet"]
+        has_meetings = any(roles & screens for roles in user.roles_by_session().values())
+        return render_page(self._site, user, "restored.html", 503, has_meetings=has_meetings)
 
     def _has_no_page(self, user: User, person: str) -> bool:
         """Return whether somebody has no role and no post, however they sign in."""

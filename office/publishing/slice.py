@@ -5,7 +5,7 @@ from office.kit.changes import Change
 from office.kit.hooks import Section, Slot
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
-from office.publishing import notifications, secrecy, views
+from office.publishing import hold_views, notifications, secrecy, views
 from office.publishing.audit import AUDIT
 from office.publishing.checklist import checklist
 from office.publishing.editions import count_change
@@ -35,6 +35,7 @@ def changed(tx: Change) -> None:
 SLICE = Slice(
     pages=[
         Page(PATH, RECORD_KEEPERS, get=views.overview, post=views.publish_chosen, fields=TICKS),
+        Page(f"{PATH}/open", RECORD_KEEPERS, post=hold_views.release),
         Page(ONE, RECORD_KEEPERS, get=views.preview, post=views.publish),
         Page(f"{ONE}/withdraw", RECORD_KEEPERS, post=views.withdraw),
         Page(OF_SESSION, RECORD_KEEPERS, get=session.choose, post=session.prepare, fields=TICKS),
@@ -58,7 +59,11 @@ SLICE = Slice(
         Section(Slot.MEETING, "publishing/body_access.html", "access", session.meeting_access),
     ],
     jobs=[PREPARE, CATCH_UP, AUDIT, SHARE_PAPER, PUBLISH_ACTS, WITHDRAW_ACTS],
-    today=lambda request: [*today(request), *notifications.today(request)],
+    today=lambda request: [
+        *hold_views.today(request),
+        *today(request),
+        *notifications.today(request),
+    ],
     made_secret=secrecy.on_made_secret,
     changed=changed,
     erased=secrecy.on_erased,

@@ -19,6 +19,7 @@ from office.kit.rendering import render
 from office.kit.tables.words import normalize_text
 from office.privacy.detection import confirmation_token
 from office.publishing import editions
+from office.publishing.hold import is_held
 from office.publishing.kinds import Kind, Offer, kinds
 from office.publishing.outcomes.public_texts import Corrections
 from office.publishing.panel import ONE, PATH, about, base_context, hour_of
@@ -39,11 +40,13 @@ def overview(request: PageRequest, error: UserError | None = None) -> Response:
     rows = _filtered(request, every)
     paginator = Paginator(request, len(rows), path=PATH)
     counts = Counter(publication_status.state for publication_status in every)
+    with request.site.office.connect() as connection:
+        held = is_held(connection)
     return render(
         request, "publishing/overview.html", refusal=error,
         kinds=kinds().values(), kind=kind, rows=paginator.slice(rows),
         counts={state: counts[state] for state in SHAPES if counts[state] or state == wanted},
-        wanted=wanted, words=words, paginator=paginator,
+        wanted=wanted, words=words, paginator=paginator, held=held,
         files=outdated_files.load(request) if kind.name == SESSIONS else None,
         library=bulk.load_panel(request, rows) if kind.name == RESOLUTIONS else None,
         chosen=request.form_lists.get("chosen", ()), flagged_only=flagged_only,

@@ -26,9 +26,12 @@ def requested_day(request: PageRequest) -> date:
     return parse_day(request.query.get("day", "")) or request.today
 
 
-def to_roster(request: PageRequest, day: date, *, left_open: int = 0) -> Response:
+def to_roster(
+    request: PageRequest, day: date, *, left_open: int = 0, term_deleted: bool = False
+) -> Response:
     """Show the roster after a change from `day`, with the offer to undo it."""
     query = f"day={max(day, request.today)}&done={submission_key(request)}"
+    query += "&term_deleted" if term_deleted else ""
     return request.redirect(f"{PATH}?{query}" + ("&left_open" if left_open else ""))
 
 

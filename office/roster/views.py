@@ -124,6 +124,7 @@ def _term_context(request: PageRequest) -> dict[str, Any]:
             "to_hand_over": bool(leavers(connection, request))
             or ends_a_term(connection, request.today, date.max),
             "done": undoable(connection, request),
+            "term_deleted": "term_deleted" in request.query,
         }
 
 
@@ -194,7 +195,7 @@ def delete_term(request: PageRequest) -> Response:
         return True
 
     run_idempotent(request, work)
-    return to_roster(request, request.today)
+    return to_roster(request, request.today, term_deleted=True)
 
 
 def _get_term(connection: Connection, request: PageRequest) -> Term:

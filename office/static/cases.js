@@ -59,6 +59,8 @@ async function deliver(form, key) {
   const address = form.getAttribute("action");
   // The page's owner needs a new token after signing in again in another tab.
   const fresh = await fetch(address, { signal, redirect: "manual" });
+  const refusal = fresh.status === 403 && fresh.headers.get("x-form-refusal");
+  if (refusal) form.querySelector("[data-held=refused]").textContent = decodeURIComponent(refusal); // signing in won't help
   if (!fresh.ok) return fresh.status >= 500 ? "offline" : "refused";
   const page = new DOMParser().parseFromString(await fresh.text(), "text/html");
   form.elements.token.value = page.querySelector("[name=token]").value;

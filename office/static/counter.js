@@ -51,7 +51,7 @@ function draw() {
 function drawStanding() {
   const words = $("standing").dataset;
   const left = outbox.block.slips.length;
-  const parts = [(left || outbox.link) && words[outbox.link || "ready"].replace("#", left), outbox.waiting.size && words.waiting.replace("#", outbox.waiting.size), !outbox.stored && words.unstored];
+  const parts = [(left || outbox.link) && (outbox.refusal || words[outbox.link || "ready"]).replace("#", left), outbox.waiting.size && words.waiting.replace("#", outbox.waiting.size), !outbox.stored && words.unstored];
   $("standing").textContent = parts.filter(Boolean).join(" ");
   $("standing").classList.toggle("red", Boolean(outbox.link) || !outbox.stored);
   for (const line of outbox.lines.filter((one) => one.note || one.refused)) troubles.add(`${line.code}: ${line.note || line.refused}`);

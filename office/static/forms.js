@@ -16,7 +16,8 @@ let retry;
 async function load(body) {
   const answer = await fetchPatiently(address, { method: body ? "POST" : "GET", body }, 8000);
   const page = new DOMParser().parseFromString(await answer.text(), "text/html");
-  return { status: answer.status, next: answer.redirected && answer.url, fresh: page.querySelector("form[data-checked]") };
+  const refusal = answer.status === 403 && answer.headers.get("x-form-refusal");
+  return { status: answer.status, refusal, next: answer.redirected && answer.url, fresh: page.querySelector("form[data-checked]") };
 }
 
 function check() {
@@ -37,8 +38,12 @@ async function checkField(control) {
 
 /** Returns why the form would be lost if it were sent now, or nothing. */
 async function obstacle() {
-  const { status, fresh } = await check();
+  const { status, refusal, fresh } = await check();
   if (fresh) return "";
+  if (refusal) {
+    form.querySelector("[data-held=refused]").textContent = decodeURIComponent(refusal); // signing in won't help
+    return "refused";
+  }
   if (status >= 500) return "offline";
   if (status === 413) return "too-large";
   // The page's owner needs a new token after signing in again in another tab.

@@ -12,6 +12,7 @@ export class Outbox {
   path = location.pathname;
   waiting = new Map();
   link = ""; // or why nothing can be sent: "away", "signed_out"
+  refusal = ""; // the hub's own words, if the user is signed in but has lost the right
   token = "";
   stored = true; // false: what waits lives only as long as the page
   saved = false;
@@ -82,6 +83,7 @@ export class Outbox {
   async ask(what, fields) {
     const { address, body, patience } = this.packed(what, fields && { ...fields, token: this.token });
     const answer = await fetchPatiently(address, { method: body ? "POST" : "GET", body, redirect: "manual" }, patience);
+    this.refusal = decodeURIComponent((answer.status === 403 && answer.headers.get("x-form-refusal")) || "");
     if (answer.status < 500 && answer.headers.get("content-type") === "application/json") return answer.json();
     throw answer.type === "opaqueredirect" || [400, 403, 404, 409].includes(answer.status) ? "signed_out" : "away";
   }

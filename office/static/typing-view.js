@@ -62,8 +62,8 @@ export function drawLines(lines, editing, before, stored) {
   byId("remove").hidden = byId("leave").hidden = found < 0;
 }
 
-function howOf({ link, waiting, saved }) {
-  if (link) return say(link);
+function howOf({ link, refusal, waiting, saved }) {
+  if (link) return refusal || say(link);
   if (waiting.size) return say([...waiting.values()].every((line) => line.refused) ? "not_yet" : "sending");
   return say(saved ? "all_sent" : "saves_itself");
 }
@@ -74,7 +74,7 @@ export function drawStrip(outbox, count, notice) {
   const text = [say("recorded", { count }), here].filter(Boolean).join(", ");
   if (byId("count").textContent !== text) byId("count").textContent = text;
   byId("how").textContent = [notice && say(notice), howOf(outbox)].filter(Boolean).join(" · ");
-  byId("sign-in").hidden = outbox.link !== "signed_out";
+  byId("sign-in").hidden = outbox.link !== "signed_out" || Boolean(outbox.refusal);
   byId("unstored").hidden = outbox.stored;
 }
 

@@ -20,6 +20,7 @@ from office.kit.jobs import Job, Retry
 from office.kit.notices.sender import RETRY_INTERVAL, RETRY_PERIOD, UNREACHABLE
 from office.kit.zalo.outbox import delivery_of, send_to_citizen
 from office.publishing.editions import stamp
+from office.publishing.hold import is_held
 from office.subscriptions import mail, rules, store
 from office.subscriptions.events import Event
 from office.subscriptions.sending import is_due, open_channels
@@ -45,6 +46,8 @@ class Batch:
         """
         job, deadline = self._job, monotonic() + BATCH_SECONDS
         with job.office.connect() as connection:
+            if is_held(connection):
+                return False
             published = stamp(connection, job.now)
         while monotonic() < deadline:
             job.progress(0, 1)

@@ -12,6 +12,7 @@ from portal.council.layout import last_layout_state, render_in_layout, render_pa
 from portal.kit.modules import link_on
 from portal.kit.rendering import render, status_of
 from portal.kit.requests import PortalRequest
+from portal.kit.waiting import WAITING
 
 TEMPLATE = "council/refused.html"
 
@@ -19,7 +20,7 @@ TEMPLATE = "council/refused.html"
 def render_error_page(request: PortalRequest, error: UserError) -> Response:
     """Render an error in the council's layout, or in the plain one of the feedback pages.
 
-    Only a 404 queries the database, since other errors may be rendered on the event loop.
+    Only a 404 and a page that waits query the database: others may be rendered on the event loop.
     """
     return call_with_profile(last_profile(request.office), _render, request, error)
 
@@ -27,7 +28,7 @@ def render_error_page(request: PortalRequest, error: UserError) -> Response:
 def _render(request: PortalRequest, error: UserError) -> Response:
     status = status_of(error)
     if not (request.url.startswith("/feedback") and link_on("/feedback")):
-        if isinstance(error, NotFound):
+        if isinstance(error, NotFound) or error.reason == WAITING:
             with suppress(SQLAlchemyError):
                 return render_page(request, TEMPLATE, status, refusal=error)
         if state := last_layout_state.get(request.portal):

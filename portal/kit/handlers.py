@@ -176,6 +176,7 @@ def _respond(handler: Handler, request: PortalRequest) -> Response:
     if not link_on(request.url):
         return error_response(request, NotFound())
     try:
+        request.portal.hold.refuse_waiting(request.url)
         viruses.scan_uploads(request.settings, request.uploads, citizen=True)
         return handler(request)
     except UserError as error:

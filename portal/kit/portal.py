@@ -12,6 +12,7 @@ from portal.kit.cache import Cache
 from portal.kit.intake import Intake
 from portal.kit.limits import RateLimits
 from portal.kit.modules import ProfileCache
+from portal.kit.waiting import Hold
 
 
 class Portal:
@@ -35,3 +36,4 @@ class Portal:
         self.limits = RateLimits()
         self.intake = Intake(office, settings)
         self.profile = ProfileCache(office, seconds)
+        self.hold = Hold(office)

@@ -24,6 +24,7 @@ STATUS = {
     "kit.too_large": 413,
     "kit.too_many": 429,
     "kit.busy": 503,
+    "kit.restored": 503,
     "data.damaged": 503,
     "files.makers_busy": 503,
 }

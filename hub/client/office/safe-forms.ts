@@ -22,12 +22,12 @@ function sizeOf(form: HTMLFormElement): number {
 async function check(form: HTMLFormElement, action: string): Promise<Obstacle> {
   const answer = await askHub(form, action);
   if (answer === undefined) return "offline";
-  if (answer.type === "opaqueredirect" || answer.status === 403) return "refused";
   const refusal = answer.headers.get("x-form-refusal");
   if (refusal !== null) {
     showNote(form, decodeURIComponent(refusal));
     return "explained";
   }
+  if (answer.type === "opaqueredirect" || answer.status === 403) return "refused";
   if (sizeOf(form) > Number(answer.headers.get("x-form-bytes") ?? Infinity)) return "too_large";
   return !sent.has(form) && (await mergeSaved(form)) ? "explained" : undefined;
 }

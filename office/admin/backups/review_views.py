@@ -1,5 +1,6 @@
 """The page on which an administrator confirms the accounts of a restored record."""
 
+from sqlalchemy.exc import SQLAlchemyError
 from starlette.responses import Response
 
 from hub.auth import accounts, identities, restores
@@ -7,7 +8,9 @@ from hub.auth.restores import Later
 from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.accounts.management import close_account, hand_over
+from office.kit.changes import change
 from office.kit.rendering import render
+from office.publishing.hold import is_held, set_held
 
 FIELDS = 2000  # one for each account that is to be closed
 
@@ -20,14 +23,31 @@ def show(request: PageRequest) -> Response:
     everybody = accounts.list_accounts(auth)
     no_staff = identities.without_password(auth, request.now)
     staff = {one.person for one in everybody if one.standing or one.person not in no_staff}
+    titles, held = _load_office(request)
     return render(
         request,
         "backups/review.html",
         review=restores.load_review(auth.engine),
-        names={one.person: f"{one.name} ({one.login})" for one in everybody},
+        held=held and auth.settings.portal != "off",
+        names=titles | {one.person: f"{one.name} ({one.login})" for one in everybody},
         staff=[one for one in everybody if one.person in staff],
         others=[one for one in everybody if one.person not in staff],
     )
+
+
+def _load_office(request: PageRequest) -> tuple[dict[str, str], bool]:
+    """Return the titles of what findings name, and whether the portal waits.
+
+    The accounts can be confirmed even if the office's data is damaged.
+    """
+    from office.admin.backups.repeating import papers, public  # slow to load, and used once
+
+    try:
+        with request.site.office.connect() as connection:
+            titles = papers.paper_titles(connection) | public.page_titles(connection)
+            return titles, is_held(connection)
+    except SQLAlchemyError:
+        return {}, False
 
 
 def confirm(request: PageRequest) -> Response:
@@ -44,5 +64,8 @@ def confirm(request: PageRequest) -> Response:
         for finding in restores.load_review(auth.engine).findings:
             if finding.repeated and finding.kind in (Later.CLOSURE, Later.DUTIES):
                 hand_over(request, finding.subject)
+        if "open_portal" in request.form:
+            with change(request.site.office, request.acting_user, request.now) as tx:
+                set_held(tx, False)
         restores.confirm(auth.engine, request.acting_user, request.now)
     return request.redirect("/office")

@@ -33,6 +33,7 @@ def stored(backoffice):
 def delete(clerk):
     clerk.open(TERM)
     clerk.follow(clerk.fill_in(f"{TERM}/delete"))
+    assert "Đã xóa nhiệm kỳ." in clerk.text()
 
 
 @pytest.mark.both_databases

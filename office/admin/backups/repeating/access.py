@@ -1,4 +1,4 @@
-"""Revoke the keys, links and permits that a newer office has revoked, and list changed posts."""
+"""Revoke the keys, links and permits that a newer office has revoked."""
 
 from collections.abc import Iterator
 
@@ -11,7 +11,6 @@ from office.centre.api_keys.tables import api_keys
 from office.feedback.answer_links import LINKS as CASE_LINKS
 from office.invitations.tables import invitations
 from office.invitations.tables import keys as invitation_keys
-from office.kit.rights.tables import deputy, mandates, post, suspension
 from office.letters.tables import permits
 from office.petitions.answering.links import LINKS as PETITION_LINKS
 from office.tasks.doing.links import LINKS as TASK_LINKS
@@ -74,13 +73,3 @@ def repeat_permits(offices: Offices) -> Iterator[Finding]:
         with offices.change() as tx:
             tx.delete(permits, permit.id)
         yield Finding(Later.PERMIT, permit.id)
-
-
-def list_posts(offices: Offices) -> Iterator[Finding]:
-    """List whose post or mandate has changed. Ending one is a decision about its successor too."""
-    for table in (post, deputy, mandates):
-        for row in offices.deleted(*table.c["id", "person", "last_day"]):
-            yield Finding(Later.POST, row.person, repeated=False)
-    columns = suspension.c["person", "first_day"]
-    for row in sorted(set(offices.theirs(*columns)) - set(offices.ours(*columns))):
-        yield Finding(Later.POST, row.person, repeated=False)

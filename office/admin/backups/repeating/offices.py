@@ -1,18 +1,19 @@
 """A staged office and a newer one, and the proof that a row is the same in both."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
-from sqlalchemy import Column, ColumnElement, Connection, Engine, Row
+from sqlalchemy import Column, ColumnElement, Connection, Engine, Row, Table
 
 from db.any_release import read_rows
 from hub.auth.restores import HUB
 from hub.settings import Settings
 from office.feedback.tables import reporters
 from office.kit.changes import Change, change
+from office.kit.database.tables import changed_rows
 from office.submissions.subjects import REPORTER, SUBMISSION, name_of
 from office.submissions.tables import submissions
 
@@ -31,6 +32,7 @@ class Offices:
     newer: Connection
     continued: bool
     now: int
+    shared: int  # the id of the last change that both logs have, or 0
 
     def ours(self, *columns: Column[Any], where: ColumnElement[bool] | None = None) -> Rows:
         with self.staged.connect() as connection:
@@ -45,6 +47,24 @@ class Offices:
             return []
         kept = set(self.theirs(*columns))
         return [row for row in self.ours(*columns, where=where) if row not in kept]
+
+    def knows(self, table: Table) -> Callable[[int], bool]:
+        """Return a test whether the newer office once had a logged row just as the staged has it.
+
+        It is then the same row there, and any difference is that office's later doing.
+        """
+        if self.continued or not self.shared:
+            return lambda _: self.continued
+        own = {row.row_id for row in self.ours(changed_rows.c.row_id, where=self._since(table))}
+        return lambda id: str(id) not in own
+
+    def changed_there(self, table: Table) -> set[int]:
+        """Return the ids of the logged rows that the newer office has written on its own."""
+        rows = self.theirs(changed_rows.c.row_id, where=self._since(table))
+        return {int(row.row_id) for row in rows}
+
+    def _since(self, table: Table) -> ColumnElement[bool]:
+        return (changed_rows.c.table_name == table.name) & (changed_rows.c.change > self.shared)
 
     def change(self) -> AbstractContextManager[Change]:
         return change(self.staged, HUB, self.now)

@@ -17,7 +17,7 @@ from db.engine import LIVE_FILE, OFFICE_FILE, live_engine, write
 from hub.auth import keys, restores
 from hub.auth.keys import Key
 from hub.auth.later_changes import LaterChanges, Lineage, Times, last_entry, lineage_of
-from hub.auth.restores import Finding, Later
+from hub.auth.restores import HUB, Finding, Later
 from hub.catalogue import LANGUAGES, text
 from hub.clock import Clock
 from hub.errors import UserError
@@ -26,11 +26,12 @@ from hub.record.dump import NoTool
 from hub.record.integrity import NotReadable
 from hub.record.replay import VerificationError
 from hub.settings import Settings
-from office.admin.backups.repeating import access, citizens, secrecy
+from office.admin.backups.repeating import access, citizens, papers, posts, public, secrecy
 from office.admin.backups.repeating.newer import Place, later_backups, open_backup
 from office.admin.backups.repeating.offices import Offices
 from office.documents.pipeline.erasure import discard
 from office.documents.pipeline.traces import overwrite_deleted
+from office.kit.changes import change
 from office.kit.council.profile import call_with_profile
 from office.kit.council.serving import serving
 from office.kit.council.store import load_profile
@@ -55,7 +56,17 @@ STEPS = (
     access.repeat_links,
     access.repeat_calendars,
     access.repeat_permits,
-    access.list_posts,
+)
+# What these take back can be given again, so only the last state of each history counts.
+LAST_STATE_STEPS = (
+    posts.repeat_endings,
+    posts.repeat_suspensions,
+    posts.repeat_secretaries,
+    papers.repeat_withdrawals,
+    papers.repeat_restrictions,
+    papers.repeat_bars,
+    public.repeat_withdrawals,
+    public.take_off_the_rest,  # last, so that it finds only what could not be repeated exactly
 )
 # The newer data is often what was damaged, and must never keep a sound backup from being restored.
 _UNREADABLE = (
@@ -75,8 +86,7 @@ def catch_up(folder: Path, backup: Path, places: Sequence[Place]) -> CaughtUp:
     `folder` holds the staged `backup`, and its keys if they are at hand. The newest place is last.
     """
     with closing(_Staged(folder)) as staged:
-        for place in reversed(places):
-            staged.follow(place)
+        staged.follow_places(places)
         staged.follow_backups(later_backups(backup), keys.read_key(folder / "keys"))
         return staged.finish()
 
@@ -95,12 +105,28 @@ class _Staged:
         self._newer_at = 0
         self._digests: list[str] | None = None  # of the backup's changes, once its office is opened
         self._files: frozenset[str] = frozenset()  # that it needed then
+        self._followed: set[str] = set()  # the changes of the offices that were read in full
+        self._has_continued = False  # whether one of them went on from the backup
+        self._knows_the_end = False  # whether that was the office itself, and not a backup of it
         with self._live.connect() as connection:
             self._had_administrator = restores.has_administrator(connection, or_closed=True)
 
     def close(self) -> None:
         self._live.dispose()
         self._office.dispose()
+
+    def follow_places(self, places: Sequence[Place]) -> None:
+        """Follow the data folders and databases, the newest first."""
+        is_newest = True
+        for place in reversed(places):
+            if self.follow(place) in (Lineage.FORKED, Lineage.CONTINUED) and is_newest:
+                self._knows_the_end = self._has_continued and not self._is_damaged()
+                is_newest = False
+
+    def _is_damaged(self, name: str = "") -> bool:
+        """Return whether the named source, or else any so far, could not be read in full."""
+        damaged = {found.subject for found in self._findings if found.kind is Later.UNREADABLE}
+        return name in damaged if name else bool(damaged)
 
     def follow_backups(self, later: Sequence[Path], key: Key | None) -> None:
         """Follow the newest backup and, by halving, the last that went on from the staged one.
@@ -111,12 +137,12 @@ class _Staged:
         while low < high:
             continued = False
             with self._noting_damage(later[at].name), open_backup(later[at], key) as place:
-                continued = self.follow(place, later[at].name)
+                continued = self.follow(place, later[at].name) is Lineage.CONTINUED
             low, high = (at + 1, high) if continued else (low, at)
             at = (low + high) // 2
 
-    def follow(self, place: Place, name: str = "") -> bool:
-        """Repeat what one source has taken back. Return whether it went on from the backup."""
+    def follow(self, place: Place, name: str = "") -> Lineage:
+        """Repeat what one source has taken back, and return how it relates to the backup."""
         name = name or ("PostgreSQL" if place.database_url else place.folder.name)
         lineage = Lineage.FOREIGN
         if place.has(LIVE_FILE):
@@ -126,7 +152,7 @@ class _Staged:
             with self._noting_damage(name), serving(self._office):
                 profile = load_profile(self._office)
                 call_with_profile(profile, self._follow_office, place, lineage, name)
-        return lineage is Lineage.CONTINUED
+        return lineage
 
     def _follow_record(self, place: Place) -> Lineage:
         with place.connect(LIVE_FILE) as newer, write(self._live) as restored:
@@ -156,11 +182,16 @@ class _Staged:
             has_all = theirs[: len(self._digests)] == self._digests
             has_tables = inspect(newer).has_table(changes.name)
             continued = has_tables and has_all and lineage is Lineage.CONTINUED
-            offices = Offices(self._office, self._settings, newer, continued, self._now)
-            for step in STEPS:
+            shared = len(set(theirs).intersection(self._digests))  # each is chained to the last
+            offices = Offices(self._office, self._settings, newer, continued, self._now, shared)
+            is_outdated = not self._followed.isdisjoint(theirs[-1:])
+            for step in STEPS if is_outdated else (*STEPS, *LAST_STATE_STEPS):
                 with self._noting_damage(name):
                     self._note_all(step(offices))
                 newer.rollback()  # PostgreSQL answers nothing more after an error
+        if not self._is_damaged(name):
+            self._followed.update(theirs)
+            self._has_continued |= continued
 
     def _note_all(self, findings: Iterable[Finding]) -> None:
         for finding in findings:
@@ -181,6 +212,9 @@ class _Staged:
         if self._findings and self._has_office:
             with self._noting_damage(OFFICE_FILE):
                 self._tidy_office()
+        if self._has_office and not self._knows_the_end:
+            with self._noting_damage(OFFICE_FILE), change(self._office, HUB, self._now) as tx:
+                public.hold_portal(tx)
         login = ""
         with write(self._live) as connection:
             if self._had_administrator and not restores.has_administrator(connection):

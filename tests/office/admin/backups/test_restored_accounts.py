@@ -3,6 +3,7 @@
 import json
 import shutil
 from contextlib import closing
+from urllib.parse import unquote
 
 import pytest
 
@@ -75,6 +76,8 @@ def test_staff_sign_in_again_and_wait_until_the_accounts_are_confirmed(backoffic
     leaver = new.signed_in("vanthu", Door.DESK)
     for path in ("/office", "/office/roster", f"/office/people/{HA}"):
         assert (leaver.open(path).status_code, WAITING in leaver.text()) == (503, True)
+    assert "/sign-in" not in leaver.page
+    assert 'action="/sign-out?door=desk"' in leaver.page
     assert leaver.open(REVIEW_PATH).status_code == 403
     assert new.clerk.open("/office/devices").status_code == 200
 
@@ -276,3 +279,14 @@ async def test_the_hall_works_while_the_office_waits(office):
     assert (clerk.open(f"{ONE}/cards").status_code, delegate.open("/my").status_code) == (503, 503)
     async with office.hub.screen(sentences.CHAIR, "desk") as desk:
         assert desk.parts
+
+
+def test_a_clerk_is_told_that_her_duty_was_removed(backoffice):
+    add_staff(backoffice, "vanthu", "Đỗ Thị Lan", Role.CLERK)
+    clerk = backoffice.signed_in("vanthu", Door.DESK)
+    accounts.set_standing(backoffice.doors, "vanthu", frozenset(), THE_HUB, backoffice.later(1))
+    cause = "đã cho ông/bà thôi nhiệm vụ"
+    assert cause in clerk.open("/office/roster").text
+    check = clerk.browser.head("/office/roster", headers={"x-form-check": "1"})
+    assert cause in unquote(check.headers["x-form-refusal"])
+    assert cause not in clerk.open(REVIEW_PATH).text  # that was never hers

@@ -160,11 +160,12 @@ def test_keys_links_addresses_and_secrets_stay_gone(house, street, restores):
     erase(house.office, settings, 1)
 
     told = restores.restore(backup, "--newer", settings.data_dir)
-    assert told["not_repeated"] == [f"Post or mandate changed, or suspended: {SON}"]
+    assert "not_repeated" not in told
     new = restores.serve(house)
     for table, column in (
         (api_keys, "revoked_on"),
         (permits, "id"),
+        (post, "last_day"),
         (subscribers, "id"),
         (reporters, "said"),
         (documents, "title"),
