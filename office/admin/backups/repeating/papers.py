@@ -64,7 +64,8 @@ def repeat_restrictions(offices: Offices) -> Iterator[Finding]:
     columns = documents.c["id", "session", "item", "to_all", "offline"]
     theirs = {row.id: row for row in offices.theirs(*columns)}
     knows, knows_recipient = offices.knows(documents), offices.knows(recipients)
-    our_readers, their_readers = defaultdict(list), defaultdict(set)
+    our_readers: dict[int, list[Row[Any]]] = defaultdict(list)
+    their_readers: dict[int, set[str]] = defaultdict(set)
     for row in offices.ours(*recipients.c):
         our_readers[row.document].append(row)
     for row in offices.theirs(*recipients.c):

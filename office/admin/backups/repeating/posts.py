@@ -15,7 +15,7 @@ from office.kit.rights.tables import absences, deputy, mandates, post, suspensio
 from office.roster.tables import details
 
 # The columns that say who holds what. The first names the finding. Deputies refer to posts.
-_HELD = {
+_HELD: dict[Table, tuple[str, ...]] = {
     absences: ("deputy", "person"),
     deputy: ("person", "post"),
     post: ("person", "unit", "rank"),

@@ -123,7 +123,7 @@ def take_off_the_rest(offices: Offices) -> Iterator[Finding]:
                 with offices.change() as tx:
                     kind.take_off(tx, id)
                 path = kind.path.format(id)
-                # In part it was more than was asked for, so somebody has work to do.
+                # What is still public there waits for somebody to publish it again.
                 yield (
                     Finding(Later.HIDDEN, path, False)
                     if id in theirs
