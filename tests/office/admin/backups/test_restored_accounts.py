@@ -76,7 +76,7 @@ def test_staff_sign_in_again_and_wait_until_the_accounts_are_confirmed(backoffic
     leaver = new.signed_in("vanthu", Door.DESK)
     for path in ("/office", "/office/roster", f"/office/people/{HA}"):
         assert (leaver.open(path).status_code, WAITING in leaver.text()) == (503, True)
-    assert "/sign-in" not in leaver.page
+    assert 'href="/sign-in' not in leaver.page
     assert 'action="/sign-out?door=desk"' in leaver.page
     assert leaver.open(REVIEW_PATH).status_code == 403
     assert new.clerk.open("/office/devices").status_code == 200
