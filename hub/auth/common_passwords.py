@@ -72,7 +72,7 @@ def _count_free_characters(text: str) -> int:
 @cache
 def _common() -> frozenset[str]:
     """Return the words of all of zxcvbn's lists, as it keeps each only where it ranks best."""
-    from zxcvbn.frequency_lists import FREQUENCY_LISTS  # large, and needed only at a level
+    from zxcvbn.frequency_lists import FREQUENCY_LISTS  # large, and seldom needed
 
     words = (word for listed in FREQUENCY_LISTS.values() for word in listed)
     long_words = (word for word in words if len(word) >= SHORTEST_WORD)

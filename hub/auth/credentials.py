@@ -8,7 +8,7 @@ from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.service import AuthService
 from hub.auth.sessions import Session
 from hub.auth.totp import Enrolment
-from hub.auth.unicode_forms import canonical
+from hub.auth.unicode_forms import canonical_password
 from hub.errors import UserError
 
 
@@ -26,7 +26,7 @@ def change_password(
     with auth.engine.connect() as connection:
         row = accounts.get_row(connection, session.person)
     passwords.check_strength(auth.settings, row, password)
-    if canonical(password) == canonical(proof.password):
+    if canonical_password(password) == canonical_password(proof.password):
         raise UserError("doors.password_same")
     _verify(auth, session, proof, address, now)
     # Only after the proof, or an open browser would tell anybody the former passwords.

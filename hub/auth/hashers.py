@@ -13,7 +13,7 @@ from argon2 import PasswordHasher
 from argon2.exceptions import InvalidHashError, VerificationError
 
 from hub.auth.keys import Key
-from hub.auth.unicode_forms import all_forms, canonical
+from hub.auth.unicode_forms import canonical, canonical_password, password_forms
 from hub.errors import UserError
 
 WAIT_SECONDS = 20
@@ -26,7 +26,7 @@ _decoys: dict[int, str] = {}
 def hash_password(password: str) -> str:
     """Hash a password for storage."""
     with _hashing_slot():
-        return _password_hasher.hash(canonical(password))
+        return _password_hasher.hash(canonical_password(password))
 
 
 def verify_password(stored: str | None, password: str) -> bool:
@@ -35,8 +35,8 @@ def verify_password(stored: str | None, password: str) -> bool:
 
 
 def matching_form(stored: str | None, password: str) -> str | None:
-    """Return the Unicode form in which a password was hashed, or None if it is a wrong one."""
-    forms = all_forms(password)
+    """Return the form in which a password was hashed, or None if it is a wrong one."""
+    forms = password_forms(password)
     return next((form for form in forms if _verify(_password_hasher, stored, form)), None)
 
 

@@ -24,7 +24,7 @@ def weakness(settings: Settings, row: RowMapping, password: str) -> UserError | 
         return UserError("doors.password_short", length=length)
     if len({_KINDS.get(unicodedata.category(letter), "other") for letter in password}) < kinds:
         return UserError("doors.password_kinds", kinds=kinds)
-    if settings.has_security_level and is_guessable(password, (row["login"], row["name"])):
+    if is_guessable(password, (row["login"], row["name"])):
         return UserError("doors.password_common")
     return None
 

@@ -16,7 +16,7 @@ from hub.auth.lockout import IsExempt, Lock
 from hub.auth.policy import policy_of
 from hub.auth.service import AuthService, ClientInfo, Door
 from hub.auth.sessions import NewSession
-from hub.auth.unicode_forms import canonical
+from hub.auth.unicode_forms import canonical_password
 from hub.errors import UserError
 
 
@@ -100,7 +100,7 @@ def by_password(
         raise _refuse_password(auth, row, client, now)
     if lock:
         raise record_failure(auth, person, client, "doors.lock_dormant", now)
-    if hashed_form != canonical(password):
+    if hashed_form != canonical_password(password):
         _rehash(auth, row, password)
     # Only now can a password from before the level be judged. A weak one counts as expired.
     is_weak = auth.settings.has_security_level and passwords.weakness(auth.settings, row, password)

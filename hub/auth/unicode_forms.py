@@ -3,7 +3,17 @@
 import re
 from unicodedata import normalize
 
-_TONE_MARKS = re.compile("([\u0300\u0301\u0303\u0309\u0323])")
+from hub.meeting.sitting.names import TONES
+
+_TONE = f"[{''.join(TONES)}]"
+_TONE_MARKS = re.compile(f"({_TONE})")
+# Keyboards differ on which vowel of oa, oe and uy gets the tone, unless the syllable goes on.
+_PAIR = rf"(?=o{_TONE}?[ae]|u{_TONE}?y)"
+_TONE_ON_FIRST = re.compile(rf"(?i){_PAIR}(.)({_TONE})(.)(?![\u0300-\u036f])")
+_TONE_ON_SECOND = re.compile(
+    rf"(?i)(?<!q){_PAIR}(.)([aey])({_TONE})"
+    r"(?![\u0300-\u036f]|(?:ch|ng|nh|[cmnptiouy])(?![a-z]))"
+)
 # A tone mark sorts between a letter and its circumflex or breve, if it is the dot below.
 _TONE_BEFORE_SHAPE = re.compile("(\u0323)([\u0302\u0306])")
 
@@ -20,6 +30,24 @@ def all_forms(typed: str) -> list[str]:
     """
     standard = (normalize(form, typed) for form in ("NFC", "NFD", "NFKD"))
     return list(dict.fromkeys((canonical(typed), typed, *standard, _with_separate_tones(typed))))
+
+
+def canonical_password(typed: str) -> str:
+    """Return the one spelling in which a password is compared and hashed: `Hòa` is `Hoà`."""
+    return canonical(_TONE_ON_FIRST.sub(r"\1\3\2", normalize("NFKD", typed)))
+
+
+def password_forms(typed: str) -> list[str]:
+    """Return the forms in which a password may have been hashed, the likeliest first.
+
+    Releases up to 0.5.0 left the tones where the keyboard had put them. Each form costs a hash, so
+    only a password with such a tone gets more, and no mixture that was not typed is tried.
+    """
+    decomposed = normalize("NFD", typed)
+    on_second = _TONE_ON_FIRST.sub(r"\1\3\2", decomposed)
+    on_first = _TONE_ON_SECOND.sub(r"\1\3\2", on_second)
+    forms = (form for spelling in (typed, on_first, on_second) for form in all_forms(spelling))
+    return list(dict.fromkeys((canonical_password(typed), *forms)))
 
 
 def _with_separate_tones(text: str) -> str:

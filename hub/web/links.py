@@ -11,7 +11,7 @@ from hub.auth import accounts, devices, first_run, forms, links, totp
 from hub.auth.keys import Key
 from hub.auth.links import LinkInfo, Purpose
 from hub.auth.policy import password_length, policy_of
-from hub.auth.unicode_forms import canonical
+from hub.auth.unicode_forms import canonical_password
 from hub.errors import UserError
 from hub.meeting.people import Role
 from hub.settings import Settings
@@ -102,8 +102,8 @@ def read_new_secret(request: PageRequest) -> str:
 
 def read_new_password(form: Mapping[str, str]) -> str:
     """Return the password that was typed twice."""
-    password = canonical(form.get("password", ""))
-    if password != canonical(form.get("again", "")):
+    password = canonical_password(form.get("password", ""))
+    if password != canonical_password(form.get("again", "")):
         raise UserError("doors.passwords_differ")
     if len(password) > MAX_PASSWORD:
         raise UserError("parts.too_long", count=len(password), limit=MAX_PASSWORD)

@@ -82,7 +82,7 @@ def test_a_level_refuses_common_passwords_and_words_of_the_council_or_the_user(h
         error = passwords.weakness(hall.doors.settings, row, password)
         return error and error.reason
 
-    assert set(map(weakness, easy)) == {None}
+    assert set(map(weakness, easy)) == {"doors.password_common"}
     hall.set(security_level="2")
     assert set(map(weakness, easy)) == {"doors.password_common"}
     assert refused(lambda: set_password(hall, CLERK, easy[0])) == "doors.password_common"

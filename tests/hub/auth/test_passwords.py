@@ -1,4 +1,4 @@
-"""A password is the same in every Unicode form, and a level refuses those that are easily tried."""
+"""A password is the same in every Unicode form and spelling, and none may be easy to guess."""
 
 import random
 import string
@@ -9,6 +9,7 @@ from argon2 import PasswordHasher
 
 from db.engine import write
 from hub.auth import accounts, credentials, passwords
+from hub.auth.unicode_forms import all_forms, password_forms
 from hub.web.links import read_new_password
 from tests.hub.auth.hall import ADMIN, CLERK, HA, THE_HUB, refused
 from tests.hub.auth.test_levels import log_in, set_password
@@ -86,8 +87,40 @@ def test_a_user_name_and_a_pin_are_the_same_in_every_form(hall):
     assert hall.enter(HA, full_width, "tablet").session.person == HA
 
 
-def test_a_level_refuses_names_places_and_patterns_with_a_number(hall):
-    hall.set(security_level="3")
+SPELLINGS = "Hòa khỏe, THỦY quý hoàng 7", "Hoà khoẻ, THUỶ quý hoàng 7"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("stored", [*SPELLINGS, normalize("NFD", SPELLINGS[0])])
+def test_a_stored_password_opens_with_either_placing_of_its_tones(hall, stored):
+    hall.staff(CLERK)
+    for typed in (SPELLINGS[0], normalize("NFD", SPELLINGS[1])):
+        store_as_typed(hall, password=stored)
+        assert refused(lambda it=SPELLINGS[0].replace("Hòa", "Hóa"): log_in(hall, CLERK, it))
+        assert log_in(hall, CLERK, typed).session.person == CLERK
+
+
+def test_a_new_password_is_the_same_with_either_placing(hall):
+    old, new = SPELLINGS
+    assert read_new_password({"password": old, "again": new}) == new
+    set_password(hall, CLERK, "Hòa khoẻ, THỦY quý hoàng 7")
+    session = log_in(hall, CLERK, new).session
+    arguments = hall.doors, session, credentials.Proof(old, hall.code()), new, "", hall.now
+    assert refused(lambda: credentials.change_password(*arguments)) == "doors.password_same"
+
+
+def test_only_a_tone_with_two_places_costs_more_hashes():
+    for typed in ("plain text 123", COMPOSED, "quý toàn hoặc Huỳnh xoáy thuyền"):
+        assert password_forms(typed) == all_forms(typed)
+    assert len(password_forms("hòa " * 40)) == len(password_forms("HoàNam")) == 4
+
+
+@pytest.mark.parametrize("level", ["", "3"])
+def test_names_places_and_patterns_with_a_number_are_refused(hall, level):
+    if level:
+        hall.set(security_level=level)
+    else:
+        assert weakness(hall, "123456789012") == "doors.password_common"
     easy = (
         *("Nguyen@123456", "Michael@123456", "Hanoi@2027123", "Abcd@12345678", "Aa@1234567890"),
         *("NguyenVanAn@1975", "Trần Thị Hoa 1980!", "Đà Nẵng 29/03/1975", "Saigon#8362915"),
