@@ -6,12 +6,13 @@ from sqlalchemy import Connection, select
 from db.accounts import account
 from db.audit import audit
 from db.engine import write
-from hub.auth import accounts, desks
+from hub.auth import accounts, desks, shared_recovery
 from hub.auth.audit import ActingUser, AuditAction, record_audit
 from hub.auth.service import AuthService, ClientInfo
 from hub.meeting.people import Role
 
 GUIDE = "/office/setup"
+BACKUPS = "/office/admin/backups"  # the step for the recovery sheet and the disk
 _ACTIONS = (AuditAction.GUIDE_STARTED, AuditAction.GUIDE_SKIPPED, AuditAction.GUIDE_ENDED)
 
 
@@ -69,6 +70,17 @@ def progress(auth: AuthService) -> Progress:
 def is_guided(auth: AuthService, roles: frozenset[Role]) -> bool:
     """Return whether the guide is running for somebody with these roles."""
     return Role.ADMINISTRATOR in roles and progress(auth).running
+
+
+def must_be_led_to_sheet(auth: AuthService, roles: frozenset[Role]) -> bool:
+    """Return whether somebody with these roles should be shown that backups are not encrypted.
+
+    A new installation's guide comes to that step by itself.
+    """
+    if Role.ADMINISTRATOR not in roles:
+        return False
+    state = shared_recovery.read_state(auth.settings, auth.engine)
+    return not (state.encrypts or (state.will_encrypt and progress(auth).running))
 
 
 def guide_or(auth: AuthService, roles: frozenset[Role], path: str) -> str:

@@ -19,7 +19,8 @@ from hub.errors import UserError
 CODE_FILE = "recovery.key"
 PRINTED_FILE = "recovery.printed"
 FORMER_FILE = "recovery.former"  # replaced codes, so that what they sealed can be sealed anew
-WILL_ENCRYPT_FILE = "encrypt-backups.waiting"  # for the sheet to be confirmed
+# Not the `encrypt-backups.waiting` of release 0.5.0, whose councils go on backing up meanwhile.
+WILL_ENCRYPT_FILE = "encrypt-backups.required"
 ENCRYPTS_FILE = "encrypt-backups.on"
 SEALED_FILE = "nghitruong.keys-{}"  # by fingerprint, so that no other installation overwrites it
 AUTHORITY_FILES = ("authority.key", "authority.pem")
@@ -55,7 +56,7 @@ class RecoveryState(Struct, frozen=True, kw_only=True):
 
     sheets: tuple[Sheet, ...] = ()
     encrypts: bool = False
-    will_encrypt: bool = False  # once a sheet is confirmed
+    will_encrypt: bool = False  # once a sheet is confirmed; until then no backup leaves the server
 
     @property
     def code(self) -> str:
@@ -64,6 +65,11 @@ class RecoveryState(Struct, frozen=True, kw_only=True):
     @property
     def is_printed(self) -> bool:
         return bool(self.code) and self.sheets[-1].printed
+
+    @property
+    def is_confirmed(self) -> bool:
+        """Whether the current sheet is on paper, and backups are encrypted."""
+        return self.is_printed and self.encrypts
 
     @property
     def paper_code(self) -> str:
@@ -180,7 +186,7 @@ def mark_printed(keys_dir: Path) -> None:
 
 
 def encrypt_once_printed(keys_dir: Path) -> None:
-    """Make encryption the default of a new installation."""
+    """Mark a new installation, whose backups stay on the server until they are encrypted."""
     keys.write_private(keys_dir / WILL_ENCRYPT_FILE, b"")
 
 

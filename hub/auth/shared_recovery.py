@@ -34,7 +34,7 @@ class _SealedSheet(Struct, frozen=True):
 
 class _Shared(Struct, frozen=True):
     sheets: tuple[_SealedSheet, ...] = ()  # the current one last
-    will_encrypt: bool = False
+    is_new: bool = False  # see `RecoveryState.will_encrypt`
 
 
 def read_state(settings: Settings, live: Engine) -> RecoveryState:
@@ -148,7 +148,7 @@ def _unseal(shared: _Shared, settings: Settings) -> RecoveryState:
     for sealed in shared.sheets:
         code = key.unseal(sealed.code).decode() if key and key.can_unseal(sealed.code) else ""
         sheets.append(Sheet(code, sealed.printed, sealed.fingerprint))
-    return RecoveryState(sheets=tuple(sheets), will_encrypt=shared.will_encrypt)
+    return RecoveryState(sheets=tuple(sheets), will_encrypt=shared.is_new)
 
 
 def _share_sheets(auth: AuthService, connection: Connection) -> None:

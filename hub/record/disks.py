@@ -14,6 +14,8 @@ from hub.settings import Settings
 
 CHOICE_FILE = "backup-disk.json"
 FOLDER = "nghitruong-backups"
+SERVER_BACKUPS = Path("/var/backups")  # where the timer and an upgrade write
+UPGRADE_FOLDER = "nghitruong-upgrade"  # in it, for going back to the earlier release
 MAX_DEPTH = 2  # as in /media/USER/LABEL
 _SYSTEM_FOLDER = re.compile(r"lost\+found|System Volume Information|[.$].*")
 _ESCAPE = re.compile(r"\\([0-7]{3})")
@@ -61,7 +63,7 @@ def detect_disks(settings: Settings) -> list[Disk]:
     if settings.on_province_server:  # its disks hold other councils' backups
         return []
     roots = {Path(root) for root in settings.backup_mounts}
-    own = {path.stat().st_dev for path in (Path("/"), settings.data_dir) if path.exists()}
+    own = _devices(Path("/"), settings.data_dir)
     disks = []
     for mount in _mount_points():
         if roots.isdisjoint([mount, *mount.parents[:MAX_DEPTH]]):
@@ -72,6 +74,15 @@ def detect_disks(settings: Settings) -> list[Disk]:
             if device not in own and usage.total and mount.is_dir() and _is_attached(device):
                 disks.append(Disk(mount, usage.free, usage.total))
     return disks
+
+
+def is_on_server(settings: Settings, folder: Path) -> bool:
+    """Return whether a folder is on one of the server's own disks, and so is not carried away."""
+    return folder.stat().st_dev in _devices(Path("/"), settings.data_dir, SERVER_BACKUPS)
+
+
+def _devices(*paths: Path) -> set[int]:
+    return {path.stat().st_dev for path in paths if path.exists()}
 
 
 def backup_folders(top: Path) -> list[Path]:

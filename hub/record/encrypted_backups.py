@@ -150,6 +150,14 @@ class EncryptedFolder:
         file.unlink()
         return Part.LOST
 
+    def versions(self, name: str) -> Iterator[bytes]:
+        """Yield each different content that a small part has in the backups, the oldest first."""
+        manifests = (self.manifest(backup.path) for backup in backups.list_backups(self._folder))
+        trees = (each.parts[name] for each in manifests if each and name in each.parts)
+        for tree in dict.fromkeys(trees):
+            with suppress(MissingBlock):
+                yield b"".join(self._blocks.read(tree))
+
     def drop_unused(self) -> list[Path]:
         """Delete what no backup needs. If any is damaged, return those and delete nothing."""
         own = [path for path in sorted(self._folder.iterdir()) if self.holds(path)]

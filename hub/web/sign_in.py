@@ -8,7 +8,7 @@ from sqlalchemy.exc import DBAPIError
 from starlette.responses import Response
 from starlette.routing import Route
 
-from hub.auth import accounts, devices, forms, rights, sessions, sign_in
+from hub.auth import accounts, devices, first_run, forms, rights, sessions, sign_in
 from hub.auth.audit import ActingUser
 from hub.auth.service import Door
 from hub.auth.sessions import NewSession
@@ -139,10 +139,22 @@ def complete_sign_in(
         users.set_preference_cookies(request.user, account.language, account.theme)
     if next_path := users.pop_next_path(request.site, request.user) or meeting_now_path(request):
         return request.redirect(next_path)
-    return request.redirect(
-        desks.INSTRUCTIONS_PATH
-        if by_card and desks.needs_desk(request)
-        else desks.home_path(request)
+    if by_card and desks.needs_desk(request):
+        return request.redirect(desks.INSTRUCTIONS_PATH)
+    path = desks.home_path(request)
+    return request.redirect(first_run.BACKUPS if _sheet_comes_first(request, path) else path)
+
+
+def _sheet_comes_first(request: PageRequest, home_path: str) -> bool:
+    """Return whether to lead an administrator to the recovery sheet. A desk in use goes first."""
+    site = request.site
+    session = site.sessions.current()
+    if home_path.startswith("/desk") and session and site.sessions.schedule().is_today(session):
+        return False
+    return (
+        first_run.BACKUPS in site.pages.rules
+        and first_run.must_be_led_to_sheet(site.auth, request.user.roles)
+        and not site.at_hand().demonstration
     )
 
 

@@ -4,7 +4,7 @@ from contextlib import ExitStack
 from functools import cached_property, partial
 
 from msgspec.structs import replace
-from sqlalchemy import Engine
+from sqlalchemy import Engine, inspect
 from sqlalchemy.exc import SQLAlchemyError
 
 from db import journal
@@ -13,7 +13,7 @@ from db.migrate import upgrade
 from db.summaries import read_outline_rows
 from hub.app.operations import SubmitCommand, change_session, create_session, enrol
 from hub.app.session_index import SessionIndex
-from hub.auth import accounts
+from hub.auth import accounts, recovery
 from hub.auth.audit import shell_user
 from hub.auth.keys import load_key
 from hub.auth.service import AuthService
@@ -153,8 +153,12 @@ class ImportRecord:
     def _doors(self) -> AuthService:
         engine = live_engine(self._settings.data_dir, self._settings.database_url)
         self._closing.callback(engine.dispose)
+        is_new = not inspect(engine).get_table_names()
         upgrade(engine)
-        return AuthService(engine, load_key(self._settings.keys_dir), self._settings)
+        key = load_key(self._settings.keys_dir)
+        if is_new:
+            recovery.encrypt_once_printed(self._settings.keys_dir)
+        return AuthService(engine, key, self._settings)
 
 
 def _plan_new(plan: Plan, rules: RuleSet | None, now: int, submit: SubmitCommand) -> None:

@@ -108,16 +108,14 @@ def run(arguments: Namespace) -> int:
     if settings.on_province_server and has_links(copy.parent.resolve() / copy.name):
         raise CommandError("cli.restore_links", source=copy)
     key = recovery.key_in(key_files) or own_key(settings)
-    lost_extras: list[str] = []
+    brought: list[extras.Staged] = []
     opened = as_backup(copy, settings) if is_archive(copy) else unpacked(copy, key, repair=True)
     try:
         with opened as backup:
             repaired = [] if is_archive(copy) else repaired_parts(copy, backup)
             source = backup if backups.is_encrypted(copy) else copy
             moved = settings.on_province_server or extras.latest_move(source) is not None
-            bring = partial(
-                bring_extras, source, lost_extras, skip_missing=arguments.damaged_office
-            )
+            bring = partial(bring_extras, source, brought, skip_missing=arguments.damaged_office)
 
             def prepare(staged: Path) -> Proof:
                 found = stage_all(
@@ -152,8 +150,11 @@ def run(arguments: Namespace) -> int:
         recovery.install_keys(settings.keys_dir, key_files)
         repaired = [*repaired, *recovery.damaged_seals(copy.resolve().parent, code)]
     more: dict[str, object] = {"copy": str(copy), "aside": aside and str(aside)}
+    recordings = brought[0] if brought else extras.Staged()
+    if recordings.missing:
+        more["missing_recordings"] = recordings.missing
     losses = {
-        "damaged": [*proof.damaged, *lost_extras],
+        "damaged": [*proof.damaged, *recordings.damaged],
         "repaired": repaired,
     }
     for name, found in losses.items():
@@ -166,6 +167,7 @@ def run(arguments: Namespace) -> int:
     if not arguments.json:
         print_result(settings, copy, aside, whole=proof.office is not None)
         if not is_archive(copy):
+            print_recordings(recordings)
             print_caught_up(proof.caught_up)
     for note in filter(None, notes):
         print(note, file=sys.stderr if arguments.json else sys.stdout)
@@ -259,10 +261,10 @@ def stage_all(
 
 @contextmanager
 def bring_extras(
-    copy: Path, lost: list[str], settings: Settings, *, skip_missing: bool
+    copy: Path, brought: list[extras.Staged], settings: Settings, *, skip_missing: bool
 ) -> Iterator[None]:
-    """Verify recordings before the block and put them in place after it. Add the rest to `lost`."""
-    if extras.find_list(copy) is None:
+    """Verify recordings before the block and put them in place after it. Tell `brought`."""
+    if not extras.has_list(copy):
         yield
         return
     settings.data_dir.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -271,10 +273,21 @@ def bring_extras(
         if not (staged.is_complete or skip_missing):
             facts = {"count": len(staged.damaged), "first": staged.damaged[0]}
             raise CommandError("cli.restore_extras_damaged", **facts)
-        lost += staged.damaged
+        brought.append(staged)
         yield
         with preserve_ownership(settings.recordings_dir):
             extras.install(Path(folder), settings)
+
+
+def print_recordings(staged: extras.Staged) -> None:
+    """Say how many recordings came back, and how many did not."""
+    language = terminal_language()
+    if staged.files:
+        print(text(language, "backups.extras", count=staged.files))
+    if missing := staged.missing:
+        print(text(language, "backups.extras_missing", count=len(missing), first=missing[0]))
+    elif not (staged.files or staged.damaged):
+        print(text(language, "backups.extras_none"))
 
 
 def into_folder(

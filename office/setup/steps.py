@@ -25,18 +25,8 @@ class SetupStep(Struct, frozen=True):
 
 def load_steps(request: PageRequest) -> list[SetupStep]:
     """Return the steps in order. The chair comes last, and may take over this browser."""
-    settings = request.site.auth.settings
-    disk = disks.chosen_disk(settings)
-    backup = SetupStep("backup", disk is not None, BACKUPS_PATH, disk.name if disk else "")
-    sheet = shared_recovery.read_state(settings, request.site.auth.engine)
     *preparing, chair = _session_steps(request)
-    return [
-        *_council_steps(request),
-        *preparing,
-        *([] if settings.on_province_server else [backup]),
-        SetupStep("recovery", sheet.is_printed, RECOVERY_PATH),
-        chair,
-    ]
+    return [*_council_steps(request), *preparing, _backup_step(request), chair]
 
 
 def next_step(steps: list[SetupStep], skipped: frozenset[str]) -> SetupStep | None:
@@ -44,6 +34,17 @@ def next_step(steps: list[SetupStep], skipped: frozenset[str]) -> SetupStep | No
     return next(
         (step for step in steps if step.path and not step.done and step.key not in skipped), None
     )
+
+
+def _backup_step(request: PageRequest) -> SetupStep:
+    """Return the step for the recovery sheet and then the disk. A province has its own disk."""
+    auth = request.site.auth
+    is_confirmed = shared_recovery.read_state(auth.settings, auth.engine).is_confirmed
+    if auth.settings.on_province_server:
+        return SetupStep("recovery", is_confirmed, RECOVERY_PATH)
+    disk = disks.chosen_disk(auth.settings)
+    is_done = is_confirmed and disk is not None
+    return SetupStep("backup", is_done, BACKUPS_PATH, disk.name if disk else "")
 
 
 def _council_steps(request: PageRequest) -> list[SetupStep]:

@@ -66,6 +66,7 @@ def test_there_and_back_by_root_and_the_service_goes_on(pcs: tuple[PC, PC]) -> N
 
     (copy, _), (others, _) = typed_in("backup.md", "Back up from the command line")
     ((timer, _),) = typed_in("backup.md", "Back up every hour")
+    old.done(f"rm {DATA}/keys/encrypt-backups.required")  # as an upgraded council without a sheet
     said = old.done(copy)
     for command in (others, timer, "systemctl start nghitruong-backup"):
         old.done(command)

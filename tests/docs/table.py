@@ -91,7 +91,8 @@ BEFORE = {
             -subj /CN=hoidong.example -keyout /etc/ssl/hoidong.key -out /etc/ssl/hoidong.pem
     """,
     "/opt/nghitruong/deploy/restore /media/usb": f"rm -r {DATA}",
-    f"cp -rpu {DATA}/recordings /media/usb/": f"install -d -o nghitruong {DATA}/recordings/1",
+    # As an upgraded council without a sheet, since nobody is here to type a code.
+    "/opt/nghitruong/deploy/backup /media/usb": f"rm -f {DATA}/keys/encrypt-backups.required",
     # The Makefile names the servers; docs/operate/cluster.md has the command.
     'make cluster ARGS="--port 8000"': commands("docs/operate/cluster.md")[0].command,
     PODMAN: containers.PREPARE,

@@ -11,7 +11,6 @@ import errno
 import hashlib
 import os
 import shutil
-import time
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from pathlib import Path
@@ -20,7 +19,6 @@ from typing import Annotated, NamedTuple
 from msgspec import DecodeError, Meta, Struct, json
 
 from hub import atomic, progress
-from hub.meeting.media.clips import MADE
 from hub.record import backups, encrypted_backups, installations
 from hub.record.backup_writer import BackupMismatch, BackupWriteError
 from hub.record.encryption import EncryptedFiles
@@ -30,9 +28,6 @@ from office.kit.zalo.tokens import PENDING_FILE
 
 SHARED = "nghitruong.extras"
 STAGED = "extras"  # in the folder where a restore is prepared
-INCLUDED_FILE = "backup-recordings.on"  # in the data folder
-QUIET_SECONDS = 600  # a recording that changed since may still be growing
-SPARE_BYTES = 1 << 30  # which recordings leave free for the record's own backups
 CHUNK_BYTES = 1 << 20
 RESERVED_BYTES = 1 << 20  # for the sidecar files written after a backup is verified
 
@@ -41,7 +36,7 @@ class Extra(Struct, frozen=True):
     """An entry in a backup's list of extras."""
 
     name: str  # begins with one of the `_places`
-    digest: Annotated[str, Meta(pattern=r"^[0-9a-f]{64}\Z")]
+    digest: Annotated[str, Meta(pattern=r"^([0-9a-f]{64})?\Z")]  # empty if it was left out
     size: Annotated[int, Meta(ge=0)]
     modified_ns: Annotated[int, Meta(ge=0, le=(1 << 63) - 1)]
 
@@ -52,11 +47,7 @@ class Staged(NamedTuple):
     files: int = 0
     damaged: Sequence[str] = ()
     is_complete: bool = True  # no file is missing altogether, as from a folder copied in part
-
-
-def are_included(settings: Settings) -> bool:
-    """Return whether every encrypted backup is to hold the recordings."""
-    return (settings.data_dir / INCLUDED_FILE).exists()
+    missing: Sequence[str] = ()  # recordings that the backup lacks, or this machine has no room for
 
 
 def latest_move(backup: Path) -> Path | None:
@@ -83,7 +74,7 @@ def back_up(settings: Settings, backup: Path) -> None:
         sizes = {name: _size(file) for name, file in files.items()}
         stored = sum(file.stat().st_size for file in store.iterdir())
         _require_space(store, sum(sizes.values()) - stored + RESERVED_BYTES)
-        copied = (_store(name, files[name], store) for name in _track(sizes))
+        copied = (_store(name, files[name], store) for name in track(sizes))
         extras = [extra for extra in copied if extra]
         _list_path(backup).write_bytes(json.encode(extras))
         backups.sync_to_disk([store, _list_path(backup)])
@@ -95,61 +86,32 @@ def back_up(settings: Settings, backup: Path) -> None:
         raise BackupWriteError(backup.parent, error) from error
 
 
-def back_up_encrypted(
-    settings: Settings, plain: Path, store: EncryptedFiles, *, move: bool
-) -> list[Extra]:
-    """Encrypt the files that `store` lacks, and list them beside a backup that is being prepared.
-
-    Except for a move, it skips clips, growing files and what the disk has no room for.
-    """
-    found = _find_files(settings) if move else finished_recordings(settings)
-    known = {} if move else {extra.name: extra for extra in last_included(settings)}
+def back_up_encrypted(settings: Settings, plain: Path, store: EncryptedFiles) -> None:
+    """Encrypt a move's files that `store` lacks, and list them beside the backup being prepared."""
+    found = _find_files(settings)
     extras = []
-    for name in _track({name: _size(file) for name, file in found.items()}):
+    for name in track({name: _size(file) for name, file in found.items()}):
         try:
-            extras.append(_encrypt(name, found[name], store, known.get(name), move=move))
-        except OSError as error:
-            if found[name].exists() and (move or error.errno != errno.ENOSPC):
+            extras.append(encrypt(name, found[name], store))
+        except OSError:
+            if found[name].exists():
                 raise
+    write_list(plain, backups.EXTRAS, extras)
+
+
+def write_list(plain: Path, end: str, extras: Sequence[Extra]) -> None:
+    """List extras beside a backup that is about to be encrypted, so that pruning keeps them."""
     lines = b",\n".join(map(json.encode, extras))  # so that backups share the list's blocks
-    backups.sibling_path(plain, backups.EXTRAS if move else backups.RECORDINGS).write_bytes(
-        b"[%s]" % lines
-    )
+    backups.sibling_path(plain, end).write_bytes(b"[%s]" % lines)
     with backups.sibling_path(plain, backups.FILES).open("a", encoding="ascii") as listing:
-        listing.writelines(f"\n{extra.digest}" for extra in extras)
-    return extras
+        listing.writelines(f"\n{extra.digest}" for extra in extras if extra.digest)
 
 
-def finished_recordings(settings: Settings) -> dict[str, Path]:
-    """Return the recordings that are no longer growing, by name, without their clips."""
-    found = {}
-    for name, file in _files_below(settings.recordings_dir).items():
-        with suppress(FileNotFoundError):
-            if MADE not in name.split("/") and time.time() - file.stat().st_mtime > QUIET_SECONDS:
-                found[f"recordings/{name}"] = file
-    return found
-
-
-def last_included(settings: Settings) -> list[Extra]:
-    """Return the recordings of the last backup to the chosen disk."""
-    with suppress(OSError, DecodeError):
-        return json.decode((settings.data_dir / INCLUDED_FILE).read_bytes(), type=list[Extra])
-    return []
-
-
-def _encrypt(
-    name: str, source: Path, store: EncryptedFiles, known: Extra | None, *, move: bool
-) -> Extra:
-    """Store a file encrypted and verify it, unless it is `known`, unchanged and stored."""
-    status = source.stat()
-    is_unchanged = known and (known.size, known.modified_ns) == (status.st_size, status.st_mtime_ns)
-    if known and is_unchanged and store.has(known.digest, known.size):
-        return known
+def encrypt(name: str, source: Path, store: EncryptedFiles) -> Extra:
+    """Store a file encrypted and verify it, unless it is there already. Return its entry."""
     extra = _describe(name, source)
     if not is_intact(store, extra.digest):
-        _require_space(
-            store.root.parents[1], extra.size + (RESERVED_BYTES if move else SPARE_BYTES)
-        )
+        _require_space(store.root.parents[1], extra.size + RESERVED_BYTES)
         with source.open("rb") as stream:  # only as far as it was hashed
             chunks = iter(lambda: stream.read(min(CHUNK_BYTES, extra.size - stream.tell())), b"")
             store.write(extra.digest, chunks)
@@ -174,33 +136,42 @@ def prune(folder: Path) -> None:
 def stage(backup: Path, settings: Settings, folder: Path) -> Staged:
     """Copy the intact files that this installation lacks into a folder, for `install`.
 
-    An encrypted backup is given as `unpacked` yields it.
+    An encrypted backup is given as `unpacked` yields it. A move must bring all its files. Other
+    recordings never stop a restore: those that are not on the disk or do not fit are `missing`.
     """
-    listing = find_list(backup)
-    if listing is None:
-        return Staged()
+    move = latest_move(backup)
+    recordings = backups.sibling_path(backup.resolve(), backups.RECORDINGS)
     try:
-        extras = {extra.name: extra for extra in _decode_list(listing)}
+        required = {extra.name: extra for extra in (_read_list(move) if move else [])}
     except OSError, DecodeError:
-        return Staged(0, [listing.name], is_complete=False)
+        return Staged(0, [_list_path(move or backup).name], is_complete=False)
+    opened = encrypted_backups.opened(backup)
+    store = opened.files if opened else (move or backup).parent / SHARED
+    listed = {extra.name: extra for extra in _read_recordings(recordings)}
+    extras = listed | required
+    extras |= {name: extra for name, extra in listed.items() if _is_stored(extra, store)}
     targets = {name: _target(settings, name) for name in extras}
     damaged = [name for name, target in targets.items() if target is None]
     is_complete = not damaged
-    opened = encrypted_backups.opened(backup)
-    store = opened.files if opened else listing.parent / SHARED
     try:
-        missing = (name for name, target in targets.items() if target and not target.exists())
-        sizes = {name: extras[name].size for name in missing}
-        _require_space(folder, sum(sizes.values()) + (settings.files_spare_mb << 20))
+        lacking = [name for name, target in targets.items() if target and not target.exists()]
+        sizes = {name: extras[name].size for name in lacking if name in required}
+        spare = sum(sizes.values()) + (settings.files_spare_mb << 20)
+        if required:
+            _require_space(folder, spare)
+        room = shutil.disk_usage(folder).free - spare
+        for name in sorted(lacking, key=is_video):
+            if name not in sizes and extras[name].size <= room and _is_stored(extras[name], store):
+                sizes[name] = extras[name].size
+                room -= extras[name].size
         damaged += [
-            name
-            for name in _track(sizes)
-            if not _fetch(extras[name], store, folder / STAGED / name)
+            name for name in track(sizes) if not _fetch(extras[name], store, folder / STAGED / name)
         ]
     except OSError as error:
         raise BackupWriteError(folder.parent, error) from error
+    missing = tuple(name for name in lacking if name not in sizes)
     is_complete = is_complete and all(_is_stored(extras[name], store) for name in damaged)
-    return Staged(len(extras) - len(damaged), damaged, is_complete)
+    return Staged(len(extras) - len(damaged) - len(missing), damaged, is_complete, missing)
 
 
 def find_missing(backup: Path, original: Path) -> list[str]:
@@ -209,29 +180,38 @@ def find_missing(backup: Path, original: Path) -> list[str]:
     `backup` is what `unpacked` yields for `original`.
     """
     opened = encrypted_backups.opened(backup)
-    listing = find_list(backup if opened else original)
-    if listing is None:
-        return []
-    store = opened.files if opened else listing.parent / SHARED
-    try:
-        return [extra.name for extra in _decode_list(listing) if not _is_stored(extra, store)]
-    except OSError, DecodeError:
-        return [listing.name]
+    source = backup if opened else original
+    store = opened.files if opened else source.resolve().parent / SHARED
+    listed = _read_recordings(backups.sibling_path(source, backups.RECORDINGS))
+    # After later backups, a move's recordings may have given way to the record.
+    if (move := latest_move(source)) and not listed:
+        try:
+            listed = _read_list(move)
+        except OSError, DecodeError:
+            return [_list_path(move).name]
+    return [extra.name for extra in listed if extra.digest and not _is_stored(extra, store)]
 
 
-def find_list(backup: Path) -> Path | None:
-    """Return the file that lists the extras which go with a backup, or None if it has none."""
+def has_list(backup: Path) -> bool:
+    """Return whether any list of extras goes with a backup."""
     recordings = backups.sibling_path(backup.resolve(), backups.RECORDINGS)
-    if recordings.is_file():
-        return recordings
-    move = latest_move(backup)
-    return move and _list_path(move)
+    return recordings.is_file() or latest_move(backup) is not None
+
+
+def is_video(name: str) -> bool:
+    """Return whether a recording is video, which takes forty times the room of sound."""
+    return name.endswith(".webm")
+
+
+def _read_recordings(file: Path) -> list[Extra]:
+    """Return an encrypted backup's list of recordings, which decrypting it has verified."""
+    return _decode_list(file) if file.is_file() else []
 
 
 def install(folder: Path, settings: Settings) -> None:
     """Put staged files in place. It replaces none, and can be repeated after a power cut."""
     changed: set[Path] = set()
-    for name, file in _files_below(folder / STAGED).items():
+    for name, file in files_below(folder / STAGED).items():
         target = _target(settings, name)
         if target and not target.exists():
             target.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -268,11 +248,11 @@ def _find_files(settings: Settings) -> dict[str, Path]:
     for name, place in _places(settings).items():
         if place.is_file():
             found[name] = place
-        found |= {f"{name}/{below}": file for below, file in _files_below(place).items()}
+        found |= {f"{name}/{below}": file for below, file in files_below(place).items()}
     return found
 
 
-def _files_below(folder: Path) -> dict[str, Path]:
+def files_below(folder: Path) -> dict[str, Path]:
     """Return the regular files by relative name. A folder that can't be read is an error."""
     found = {}
     try:
@@ -284,7 +264,7 @@ def _files_below(folder: Path) -> dict[str, Path]:
             continue
         if entry.is_file():
             found[entry.name] = entry
-        found |= {f"{entry.name}/{name}": file for name, file in _files_below(entry).items()}
+        found |= {f"{entry.name}/{name}": file for name, file in files_below(entry).items()}
     return found
 
 
@@ -305,7 +285,7 @@ def _decode_list(file: Path) -> list[Extra]:
     return json.decode(file.read_text("utf-8", "replace"), type=list[Extra])
 
 
-def _track(sizes: dict[str, int]) -> Iterator[str]:
+def track(sizes: dict[str, int]) -> Iterator[str]:
     """Yield each file's name, and report progress in megabytes.
 
     Each file is a step, so that a cancelled job ends at the next one.
@@ -379,7 +359,7 @@ def _is_stored(extra: Extra, store: Path | EncryptedFiles) -> bool:
     """Return whether the store has a file of this digest and size, without reading it."""
     if isinstance(store, Path):
         return _has_size(store / extra.digest, extra.size)
-    return store.has(extra.digest, extra.size)
+    return bool(extra.digest) and store.has(extra.digest, extra.size)
 
 
 def _fetch(extra: Extra, store: Path | EncryptedFiles, target: Path) -> bool:

@@ -24,13 +24,6 @@ def move(job: Job) -> Outcome:
     return work.back_up(job, move=True)
 
 
-def remove_unencrypted(job: Job) -> Outcome:
-    """Make an encrypted backup, and then delete the unencrypted ones."""
-    from office.admin.backups import work
-
-    return work.back_up(job, remove_unencrypted=True)
-
-
 def try_restore(job: Job) -> Outcome:
     """Check that the newest backup could be restored, without changing anything."""
     from office.admin.backups import trial
@@ -41,7 +34,8 @@ def try_restore(job: Job) -> Outcome:
 HOURLY = JobKind("backups.hourly", back_up, every=timedelta(hours=1), timeout=TIMEOUT)
 BACK_UP = JobKind("backups.backing_up", back_up, attempts=2, timeout=TIMEOUT, heavy=True)
 MOVE = JobKind("backups.moving", move, attempts=2, timeout=TIMEOUT, heavy=True)
+# Only release 0.5.0 queued this. Every encrypted backup now removes the unencrypted ones.
 REMOVE_UNENCRYPTED = JobKind(
-    "backups.removing_unencrypted", remove_unencrypted, attempts=2, timeout=TIMEOUT, heavy=True
+    "backups.removing_unencrypted", back_up, attempts=2, timeout=TIMEOUT, heavy=True
 )
 TRY_RESTORE = JobKind("backups.trying", try_restore, attempts=2, timeout=TIMEOUT, heavy=True)

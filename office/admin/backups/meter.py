@@ -16,7 +16,8 @@ Stages = Mapping[str, tuple[int, int]]  # the percentages at which a step begins
 BACKUP: Stages = {
     "cli.backup_step_tables": (5, 20),
     "cli.backup_step_recheck": (20, 40),
-    "cli.backup_step_files": (40, 75),
+    "cli.backup_step_files": (40, 55),
+    "cli.backup_step_extras": (55, 80),
     "cli.backup_step_blocks": (80, 90),
     "cli.backup_step_pack": (90, 99),
 }

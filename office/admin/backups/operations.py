@@ -16,7 +16,6 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
-from msgspec import json
 from sqlalchemy.exc import DBAPIError
 
 from db.engine import read_only_engine
@@ -42,6 +41,7 @@ from hub.record.replay import VerificationError
 from hub.settings import Settings
 from office.admin.backups import extras
 from office.admin.backups.readable import readable_backups
+from office.admin.backups.recordings import RecordingCopier
 from office.admin.backups.trusted import back_up_trusted
 from office.kit.database.backup import (
     RECHECK_SECONDS,
@@ -128,13 +128,21 @@ class BackupRun:
         self._settings = settings
         self._key = None
         self._encrypted = None
+        self._recordings = None
         self._recovery = recovery_state(settings)
         if self._recovery.encrypts:
             self._key = _encryption_key(settings)
             self._encrypted = encrypted_backups.EncryptedFolder(folder, self._key)
+            self._recordings = RecordingCopier(settings, folder, self._key)
+        elif self._must_wait_for_sheet(folder):
+            raise CannotEncrypt("backups.cannot_encrypt_sheet")
         seconds = math.inf if move else recheck_seconds
         self._files = FileCopier(
-            settings, folder, seconds, self._encrypted.files if self._encrypted else None
+            settings,
+            folder,
+            seconds,
+            self._encrypted.files if self._encrypted else None,
+            self._recordings.make_room if self._recordings else None,
         )
         end = backups.DUMP if settings.database_url and not self._encrypted else ""
         self.path = folder / (backups.new_name(folder, backups.hour_now()) + end)
@@ -150,6 +158,8 @@ class BackupRun:
         """
         settings, folder = self._settings, self.path.parent
         self._installation = installations.claim_folder(settings, folder)
+        if self._recordings:
+            self._recordings.make_room(0)  # something else may have filled the disk
         engine = read_only_engine(settings.data_dir, settings.database_url)
         record = RecordLocation(engine, settings.keys_dir)
         backups.clear_abandoned(folder)
@@ -165,7 +175,15 @@ class BackupRun:
             self._files.remove_unlisted()
             extras.prune(folder)  # a failed move must not leave the disk full
         installations.note_owners(folder, {self.path.name: self._installation})
+        if self._recordings and not (self._move or self.office_misfit):
+            self._recordings.save_report()
         return heads
+
+    @property
+    def recordings_left_out(self) -> int:
+        """How many recordings did not fit or could not be copied."""
+        report = self._recordings.report if self._recordings else None
+        return len(report.no_room | report.failed) if report else 0
 
     def own_backups(self) -> list[backups.Backup]:
         """Return this installation's backups in the folder, the newest last."""
@@ -183,7 +201,8 @@ class BackupRun:
     def tidy(self, keep: int | None, *, remove_unencrypted: bool = False) -> TidyResult:
         """Pack the earlier backups and, if this one is complete, keep only the newest.
 
-        Unencrypted ones are removed only once this one is encrypted and complete.
+        A complete encrypted backup replaces the unencrypted ones. Those from before an upgrade are
+        the way back to the earlier release, so they go only with `remove_unencrypted`.
         """
         folder = self.path.parent
         key = self._folder_key()
@@ -194,7 +213,8 @@ class BackupRun:
         try:
             (folder / backups.SHARED_FILES).mkdir(mode=0o700, exist_ok=True)
             with lock_backups(folder):
-                if remove_unencrypted and self._encrypted and not self.office_misfit:
+                replaces = remove_unencrypted or folder.resolve().name != disks.UPGRADE_FOLDER
+                if replaces and self._encrypted and not self.office_misfit:
                     self._remove_unencrypted(spared)
                     keep = keep or len(self.own_backups())
                 keep = None if self.office_misfit else keep
@@ -204,6 +224,17 @@ class BackupRun:
             return TidyResult(spared, [], OSError(errno.EIO, os.strerror(errno.EIO)))
         except OSError as error:
             return TidyResult(spared, [], error)
+
+    def _must_wait_for_sheet(self, folder: Path) -> bool:
+        """Return whether a readable backup of a new installation would leave the server.
+
+        On a province's server, the province's settings decide what its disk holds.
+        """
+        settings = self._settings
+        if not self._recovery.will_encrypt or settings.on_province_server:
+            return False
+        with write_errors(folder):
+            return self._move or not disks.is_on_server(settings, folder)
 
     def _folder_key(self) -> keys.Key | None:
         """Return the key, joined with spare keys that only the backup folder still has."""
@@ -305,9 +336,9 @@ class BackupRun:
         self._add_office(part)
         if self.office_misfit is None:  # a first attempt may have left the mark
             backups.remove(backups.sibling_path(self._plain, backups.INCOMPLETE))
-            self._add_extras()
         else:
             write_sidecar(self._plain, backups.INCOMPLETE, self.office_misfit.what)
+        self._add_extras(part)
 
     def _add_keys(self) -> None:
         """Seal the keys beside the backup, and stop if it needs them and no sheet opens them."""
@@ -321,20 +352,20 @@ class BackupRun:
                 raise CannotEncrypt("backups.cannot_encrypt_sheet")
             raise BackupMismatch(folder)
 
-    def _add_extras(self) -> None:
-        """Add the extras for a move, or the recordings if encrypted backups are to hold them."""
-        settings, folder = self._settings, self.path.parent
-        chosen = disks.chosen_disk(settings)
-        includes = chosen and chosen.folder == folder and extras.are_included(settings)
-        if self._encrypted and (self._move or includes):
-            with write_errors(folder):
-                store = self._encrypted.files
-                listed = extras.back_up_encrypted(settings, self._plain, store, move=self._move)
-                if includes and extras.are_included(settings):  # unless switched off meanwhile
-                    keys.write_private(
-                        settings.data_dir / extras.INCLUDED_FILE, json.encode(listed)
-                    )
-        elif self._move:
+    def _add_extras(self, part: Path) -> None:
+        """Add a move's extras, or the recordings that fit. An incomplete backup gets neither."""
+        settings = self._settings
+        if self._encrypted and self._recordings:
+            # Its databases are stored twice: whole, and in blocks.
+            needed = 2 * sum(file.stat().st_size for file in (part, *part.glob("*")))
+            with write_errors(self.path.parent):
+                if self.office_misfit:
+                    self._recordings.make_room(needed)
+                elif self._move:
+                    extras.back_up_encrypted(settings, self._plain, self._encrypted.files)
+                else:
+                    self._recordings.add(self._plain, needed)
+        elif self._move and not self.office_misfit:
             extras.back_up(settings, self.path)
 
     def _add_office(self, part: Path) -> None:

@@ -9,12 +9,12 @@ from contextlib import suppress
 from msgspec import Struct
 from sqlalchemy import Engine
 
-from hub.auth import recovery, shared_recovery
+from hub.auth import first_run, recovery, shared_recovery
 from hub.auth.backups import Backups, last_backup
 from hub.record import backups, disks
 from hub.settings import Settings
 
-BACKUPS_PATH = "/office/admin/backups"
+BACKUPS_PATH = first_run.BACKUPS
 RECOVERY_PATH = "/office/admin/recovery"
 
 
@@ -26,8 +26,12 @@ class BackupStatus(Struct, frozen=True, kw_only=True):
     printed: bool
     keys_saved: bool  # the sheet is printed, and opens the current keys on the plugged-in disk
     encrypted: bool = False  # new backups are
-    unencrypted: int = 0  # backups on the plugged-in disk
     emptied: bool = False  # the plugged-in disk has lost its backups, or the folder of their data
+
+    @property
+    def confirmed(self) -> bool:
+        """Whether the current sheet needs nothing more: it is on paper, and encryption is on."""
+        return self.printed and self.encrypted
 
 
 def backup_status(settings: Settings, live: Engine) -> BackupStatus:
@@ -48,6 +52,5 @@ def backup_status(settings: Settings, live: Engine) -> BackupStatus:
         printed=state.is_printed,
         keys_saved=state.is_printed and saved,
         encrypted=state.encrypts,
-        unencrypted=sum(not backups.is_encrypted(backup.path) for backup in on_disk),
         emptied=bool(plugged and last.at and not is_there),
     )

@@ -16,7 +16,7 @@ from hub.auth.backups import backed_up_folders
 from hub.errors import UserError
 from hub.record import disks, installations
 from hub.web.requests import PageRequest
-from office.admin.backups.jobs import BACK_UP, HOURLY, MOVE, REMOVE_UNENCRYPTED, TRY_RESTORE
+from office.admin.backups.jobs import BACK_UP, HOURLY, MOVE, TRY_RESTORE
 from office.admin.backups.status import BACKUPS_PATH, RECOVERY_PATH, backup_status
 from office.admin.log import log_action
 from office.admin.pages import is_open_demonstration, is_sitting, refuse_on_province_server
@@ -35,7 +35,7 @@ def show_backups(request: PageRequest, error: UserError | None = None) -> Respon
     code = _recovery_state(request).code
     number = recovery.sheet_number(code) if code else ""
     if auth.settings.on_province_server:
-        return render(request, "backups/province.html", backup=status, number=number)
+        return render(request, "backups/province.html", refusal=error, backup=status, number=number)
     return render(
         request,
         "backups/backups.html",
@@ -71,11 +71,6 @@ def update_backups(request: PageRequest) -> Response:
             return _start_move(request)
         case "try":
             _start(request, TRY_RESTORE)
-        case "encrypt":
-            return _start_encrypting(request)
-        case "remove_unencrypted":
-            _require_encryption(request)
-            _start(request, REMOVE_UNENCRYPTED)
         case "include_recordings" | "omit_recordings" as act:
             _choose_recordings(request, include=act == "include_recordings")
         case "forget":
@@ -89,6 +84,8 @@ def update_backups(request: PageRequest) -> Response:
 def _choose_disk(request: PageRequest) -> Response:
     """Make the selected disk the backup disk, and start its first backup."""
     auth = request.site.auth
+    if not _recovery_state(request).encrypts:
+        return show_backups(request, UserError("backups.sheet_first"))
     detected = {disk.id: disk for disk in disks.detect_disks(auth.settings)}
     disk = detected.get(request.form.get("disk", ""))
     if disk is None:
@@ -103,45 +100,25 @@ def _choose_disk(request: PageRequest) -> Response:
     return request.redirect(first_run.guide_or(auth, request.user.roles, BACKUPS_PATH))
 
 
-def _start_encrypting(request: PageRequest) -> Response:
-    """Switch encryption on, once a recovery sheet is printed, and back up."""
-    settings = request.site.auth.settings
-    if not _recovery_state(request).is_printed:
-        return show_backups(request, UserError("backups.encrypt_no_sheet"))
-    with shared_recovery.changing(request.site.auth) as keys_dir:
-        recovery.start_encrypting(keys_dir)
-    log_action(request, shared_recovery.ENCRYPT_ACTION)
-    if disks.chosen_disk(settings):
-        _start(request, BACK_UP)
-    return request.redirect(BACKUPS_PATH)
-
-
 def _recovery_state(request: PageRequest) -> recovery.RecoveryState:
     return shared_recovery.read_state(request.site.auth.settings, request.site.auth.engine)
 
 
-def _require_encryption(request: PageRequest) -> None:
-    state = _recovery_state(request)
-    if not (state.encrypts and state.is_printed):
-        raise UserError("backups.encrypt_no_sheet")
-
-
 def _includes_recordings(request: PageRequest) -> bool:
-    from office.admin.backups import extras  # slow to load
+    from office.admin.backups import recordings  # slow to load
 
-    return extras.are_included(request.site.auth.settings)
+    return recordings.are_included(request.site.auth.settings)
 
 
 def _choose_recordings(request: PageRequest, *, include: bool) -> None:
     """Set whether encrypted backups hold the recordings."""
-    from office.admin.backups import extras
+    from office.admin.backups import recordings
 
-    file = request.site.auth.settings.data_dir / extras.INCLUDED_FILE
+    file = request.site.auth.settings.data_dir / recordings.OMITTED_FILE
     if include:
-        _require_encryption(request)
-        keys.write_private(file, b"[]")
-    else:
         file.unlink(missing_ok=True)
+    else:
+        keys.write_private(file, b"")
     log_action(request, "backups.include_recordings" if include else "backups.omit_recordings")
 
 
@@ -168,7 +145,7 @@ def _start(request: PageRequest, kind: JobKind) -> None:
 
 def _latest_jobs(request: PageRequest) -> list[JobSummary]:
     """Return the user's latest job of each kind, and the hourly job unless it succeeded."""
-    kinds = BACK_UP.name, MOVE.name, REMOVE_UNENCRYPTED.name, TRY_RESTORE.name
+    kinds = BACK_UP.name, MOVE.name, TRY_RESTORE.name
     own = jobs.c.kind.in_(kinds) & (jobs.c.owner == request.session.person)
     # Until a disk was chosen, the hourly job ended well without backing up.
     hourly = (jobs.c.periodic == HOURLY.name) & (jobs.c.state != State.DONE)
@@ -218,17 +195,26 @@ def show_sheet(request: PageRequest) -> Response:
 
 
 def confirm_sheet(request: PageRequest) -> Response:
-    """Record that the current sheet is printed, and save the keys under its code."""
+    """Check the code that was typed from the sheet, and encrypt every backup from now on."""
+    _refuse_in_open_demonstration(request)
     auth = request.site.auth
-    with shared_recovery.changing(auth) as keys_dir:
-        code = recovery.read_code(keys_dir)
-        if not code or request.form.get("number") != recovery.sheet_number(code):
-            raise UserError("backups.sheet_replaced")
-        recovery.mark_printed(keys_dir)
-    with write(auth.engine) as connection:  # a new installation encrypts from now on
+    try:
+        code = recovery.parse_code(request.form.get("code", ""))
+        with shared_recovery.changing(auth) as keys_dir:
+            if code != recovery.read_code(keys_dir):
+                raise UserError("backups.sheet_replaced")
+            recovery.mark_printed(keys_dir)
+            recovery.start_encrypting(keys_dir)
+    except UserError as error:
+        return show_backups(request, error)
+    with write(auth.engine) as connection:
         shared_recovery.log_encryption(auth.settings, connection, request.acting_user, request.now)
     _save_keys(request)
     log_action(request, "backups.confirm_sheet", recovery.sheet_number(code))
+    if disks.chosen_disk(auth.settings):
+        _start(request, BACK_UP)
+    elif not auth.settings.on_province_server:
+        return request.redirect(BACKUPS_PATH)  # the step goes on with the disk
     return request.redirect(first_run.guide_or(auth, request.user.roles, BACKUPS_PATH))
 
 

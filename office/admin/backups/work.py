@@ -45,7 +45,7 @@ NO_DAMAGE = {
 _backing_up = Lock()  # the worker's two threads would choose the same name
 
 
-def back_up(job: Job, *, move: bool = False, remove_unencrypted: bool = False) -> Outcome:
+def back_up(job: Job, *, move: bool = False) -> Outcome:
     """Back up to the chosen disk, one job at a time, and log a failure in the audit log."""
     folder = plugged_folder(job.settings)
     if not _backing_up.acquire(timeout=WAIT_SECONDS):
@@ -55,7 +55,7 @@ def back_up(job: Job, *, move: bool = False, remove_unencrypted: bool = False) -
             explain_errors(job.settings, "backups.record_damaged"),
             meter.report_progress(job, meter.MOVE if move else meter.BACKUP),
         ):
-            return _back_up(job, folder, move=move, remove_unencrypted=remove_unencrypted)
+            return _back_up(job, folder, move=move)
     except Exception:
         _record(job, folder, proven=False)
         raise
@@ -63,11 +63,11 @@ def back_up(job: Job, *, move: bool = False, remove_unencrypted: bool = False) -
         _backing_up.release()
 
 
-def _back_up(job: Job, folder: Path, *, move: bool, remove_unencrypted: bool) -> Outcome:
+def _back_up(job: Job, folder: Path, *, move: bool) -> Outcome:
     """Take the backup, tidy its folder and log the success."""
     copy = BackupRun(job.settings, folder, math.inf if job.owner else RECHECK_SECONDS, move=move)
     copy.take(_format_heads)
-    tidied = copy.tidy(KEEP, remove_unencrypted=remove_unencrypted)
+    tidied = copy.tidy(KEEP)
     if failure := copy.office_misfit or tidied.error:
         raise failure
     _record(job, folder, proven=True, facts=copy.facts(Writer.HUB))
@@ -77,6 +77,8 @@ def _back_up(job: Job, folder: Path, *, move: bool, remove_unencrypted: bool) ->
         return Outcome("backups.done_damaged", {"count": len(tidied.damaged)})
     if lost := copy.office.damaged & copy.office.needed:  # they fail no backup
         return Outcome("backups.done_without", {"count": len(lost)})
+    if left_out := copy.recordings_left_out:
+        return Outcome("backups.done_without_recordings", {"count": left_out})
     return Outcome("backups.done")
 
 

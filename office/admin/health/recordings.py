@@ -1,47 +1,49 @@
-"""Say that hourly backups hold no recordings, and warn until they are copied to the disk."""
+"""Check that the backup disk holds the recordings."""
 
-import shlex
 from collections.abc import Iterator
-from pathlib import Path
 
 from hub.auth import shared_recovery
-from hub.meeting.media.clips import MADE
 from hub.record import disks
-from office.admin.backups import extras
+from office.admin.backups import recordings
+from office.admin.backups.extras import Extra
 from office.admin.backups.status import BACKUPS_PATH
-from office.admin.health.findings import Finding, Status, ok, warning
+from office.admin.health.findings import SKIPPED, TRIAL, Finding, Status, ok, problem, warning
 from office.admin.health.installation import Installation
 
 
 def check_recordings(installation: Installation) -> Iterator[Finding]:
-    """Check that the recordings are in the encrypted backups, or copied to the backup disk."""
+    """Compare the finished recordings with what the last backup to the chosen disk took."""
     settings = installation.settings
-    folder = settings.recordings_dir
-    found = (file.relative_to(folder) for file in folder.rglob("*") if file.is_file())
-    names = [name for name in found if MADE not in name.parts]  # clips are cut again
+    try:
+        found = recordings.find_originals(settings)
+    except OSError:
+        yield problem("recordings_unreadable", folder=str(settings.recordings_dir))
+        return
     chosen = disks.chosen_disk(settings)
-    if not names:
+    if not found:
         yield Finding(Status.UNUSED, "recordings_none")
     elif installation.is_trial():
-        yield Finding(Status.UNUSED, "trial")
+        yield TRIAL
     elif settings.on_province_server:  # the council has no disk to copy them to
         yield Finding(Status.UNUSED, "recordings_province")
-    elif shared_recovery.read_state(settings, installation.live).encrypts:  # so no plain copy
-        waiting = set(extras.finished_recordings(settings))
-        waiting -= {extra.name for extra in extras.last_included(settings)}
-        is_saved = chosen and extras.are_included(settings) and not waiting
-        yield ok("recordings_included") if is_saved else warning("recordings_omitted", BACKUPS_PATH)
-    elif chosen and all(_is_copied(folder, name, Path(chosen.mount)) for name in names):
-        yield ok("recordings_copied", disk=chosen.name)
+    elif not (chosen and shared_recovery.read_state(settings, installation.live).encrypts):
+        yield warning("recordings_unsaved", BACKUPS_PATH)
+    elif not recordings.are_included(settings):
+        yield warning("recordings_omitted", BACKUPS_PATH)
+    elif not disks.find_plugged(settings, chosen):
+        yield SKIPPED
     else:
-        command = shlex.join(
-            ["cp", "-rpu", str(folder.absolute()), chosen.mount if chosen else "/media/usb"]
-        )
-        yield Finding(Status.WARNING, "recordings_unsaved", command=f"sudo {command}")
+        finished = [*filter(recordings.is_finished, found)]
+        yield _compare(finished, recordings.last_report(settings, chosen.folder))
 
 
-def _is_copied(folder: Path, name: Path, mount: Path) -> bool:
-    try:
-        return (mount / folder.name / name).stat().st_size == (folder / name).stat().st_size
-    except OSError:
-        return False
+def _compare(finished: list[Extra], report: recordings.Report) -> Finding:
+    lacking = {one.name: one.size for one in finished if one.name not in report.saved}
+    if no_room := lacking.keys() & report.no_room:
+        megabytes = sum(lacking[name] for name in no_room) // 10**6 + 1
+        return problem("recordings_no_room", BACKUPS_PATH, count=len(no_room), megabytes=megabytes)
+    if failed := lacking.keys() & report.failed:
+        return problem("recordings_failed", BACKUPS_PATH, count=len(failed), first=min(failed))
+    if lacking:
+        return warning("recordings_waiting", BACKUPS_PATH, count=len(lacking))
+    return ok("recordings_included")

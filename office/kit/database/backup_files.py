@@ -14,7 +14,7 @@ import random
 import shutil
 import sqlite3
 import time
-from collections.abc import Iterator, Mapping, Set
+from collections.abc import Callable, Iterator, Mapping, Set
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from tempfile import TemporaryFile
@@ -45,7 +45,10 @@ class TablesOutdated(Exception):
 
 
 class FileCopier:
-    """Copies the files of one backup, over all its attempts."""
+    """Copies the files of one backup, over all its attempts.
+
+    `make_room` is told how many bytes are about to be written, and may delete what matters less.
+    """
 
     def __init__(
         self,
@@ -53,7 +56,9 @@ class FileCopier:
         folder: Path,
         recheck_seconds: float,
         encrypted: EncryptedFiles | None = None,
+        make_room: Callable[[int], None] | None = None,
     ) -> None:
+        self._make_room = make_room
         self._settings = settings
         self._folder = folder
         self._target = encrypted or FolderStore(folder / backups.SHARED_FILES)
@@ -165,6 +170,8 @@ class FileCopier:
             return set()
         # Each file passes through a temporary file.
         needed = sum(sizes.values()) + max(sizes.values()) + RESERVED_BYTES
+        if self._make_room:
+            self._make_room(needed)
         if (shortfall := needed - shutil.disk_usage(self._folder).free) > 0:
             raise VerificationError(0, "office_no_room", megabytes=str(shortfall // MEGABYTE + 1))
         source = open_store(self._settings)

@@ -96,7 +96,7 @@ def test_a_stored_password_opens_with_either_placing_of_its_tones(hall, stored):
     hall.staff(CLERK)
     for typed in (SPELLINGS[0], normalize("NFD", SPELLINGS[1])):
         store_as_typed(hall, password=stored)
-        assert refused(lambda it=SPELLINGS[0].replace("Hòa", "Hóa"): log_in(hall, CLERK, it))
+        assert refused(lambda: log_in(hall, CLERK, SPELLINGS[0].replace("Hòa", "Hóa")))
         assert log_in(hall, CLERK, typed).session.person == CLERK
 
 

@@ -65,6 +65,7 @@ class Council:
         self.disk_sheet = self.paper  # a disk keeps its code until the next backup to it
         self.is_encrypted = False
         self.good = {}
+        self.plain = []
 
     def back_up(self):
         name = f"paper-{next(self.numbers)}"
@@ -72,6 +73,11 @@ class Council:
         answer = asked("backup", "--data", self.data, self.stick, "--json")
         copy = self.stick / json.loads(done(answer))["copy"]
         assert backups.is_encrypted(copy) == self.is_encrypted
+        if self.is_encrypted:  # it has replaced the plain ones that were not spared
+            gone = [old for old in self.plain if not old.exists()]
+            self.good = {old: self.good[old] for old in self.good if old not in gone}
+        else:
+            self.plain.append(copy)
         self.good[copy] = (attached(self.data), self.key.seal(name.encode()))
         self.disk_sheet = self.paper if self.is_encrypted else self.unconfirmed or self.paper
 

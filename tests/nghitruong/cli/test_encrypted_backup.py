@@ -14,7 +14,7 @@ import pytest
 from db.engine import LIVE_FILE, OFFICE_FILE, write
 from hub import settings
 from hub.auth import keys, recovery, restores
-from hub.record import backups, encrypted_backups
+from hub.record import backups, disks, encrypted_backups
 from hub.record.encryption import CHUNK_BYTES, EncryptedFiles
 from office.centre.api_keys.keys import add as add_api_key
 from office.centre.api_keys.keys import find_valid
@@ -119,15 +119,33 @@ def test_a_finder_reads_nothing_once_the_unencrypted_backups_are_gone(data, stic
     assert len(readable(stick)) == 6
     refusal = asked("backup", "--data", data, stick, "--remove-unencrypted")
     assert "Nothing was removed" in stopped(refusal)
+    (upgrade := stick.with_name(disks.UPGRADE_FOLDER)).mkdir()
+    before_upgrade = back_up(data, upgrade)
     recovery.start_encrypting(data / "keys")
     back_up(data, stick)
-    done(restore(plain, code))
-    back_up(data, stick, "--remove-unencrypted")
-    assert (readable(stick), len(backups.list_backups(stick))) == ([], 2)
+    assert (readable(stick), len(backups.list_backups(stick)), plain.exists()) == ([], 1, False)
+    back_up(data, upgrade)
+    done(restore(before_upgrade, code))
+    back_up(data, upgrade, "--remove-unencrypted")
+    assert (readable(upgrade), len(backups.list_backups(upgrade))) == ([], 2)
 
     new = stick.parent / "without-keys"
     assert "Add --keys" in stopped(asked("restore", stick, "--data", new))
     assert "confirmed the accounts" in done(restore(stick, code))
+
+
+def test_a_plain_backup_with_work_that_the_record_lacks_is_spared(
+    data, stick, code, restore, tmp_path
+):
+    first = back_up(data, stick)
+    attach(data, "later", b"later")
+    later = back_up(data, stick)
+    done(restore(first, code))
+    recovery.start_encrypting(tmp_path / "new/keys")
+    back_up(tmp_path / "new", stick)
+    assert not first.exists()
+    done(restore(later, code))
+    assert b"later" in stored(tmp_path / "new").values()
 
 
 def test_backups_share_blocks_and_outlive_their_code_and_key(
@@ -225,9 +243,10 @@ def test_a_move_brings_its_recordings_also_after_an_hourly_backup(
     (data / "recordings").mkdir()
     (data / "recordings/floor.opus").write_bytes(b"the floor")
     back_up(data, stick, "--move")
+    (data / "recordings/later.opus").write_bytes(b"after the move")
     back_up(data, stick)
     assert readable(stick) == []
-    done(restore(stick, code))
+    assert "no room: 1, the first is recordings/later.opus" in done(restore(stick, code))
     assert (tmp_path / "new/recordings/floor.opus").read_bytes() == b"the floor"
     assert (tmp_path / "new" / LIVE_FILE).exists()
     assert recovery.encrypts_backups(tmp_path / "new/keys")

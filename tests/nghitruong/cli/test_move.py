@@ -165,7 +165,7 @@ def test_a_list_leads_nowhere_but_to_the_recordings(data, stick, tmp_path):
     entries = [{"name": name, "digest": CLIP, "size": 4, "modified_ns": 0} for name in names]
     next(stick.glob("nghitruong-*.extras")).write_text(json.dumps(entries))
     pc = settings.Settings(data_dir=tmp_path / "pc", files_spare_mb=0)
-    assert extras.stage(list_backups(stick)[0].path, pc, tmp_path) == (0, names, False)
+    assert extras.stage(list_backups(stick)[0].path, pc, tmp_path) == (0, names, False, ())
 
 
 def test_a_shared_server_takes_no_path_program_or_address(data, stick, tmp_path, restore):

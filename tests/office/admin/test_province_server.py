@@ -91,7 +91,7 @@ def test_the_page_shows_the_last_backup_and_the_guide_asks_only_for_the_sheet(ba
     share(backoffice)
     guide = admin.open("/office/setup")
     assert not says(guide, "setup.step_backup")
-    assert says(guide, "setup.hint_recovery_province")
+    assert says(guide, "setup.hint_recovery")
     assert says(admin.open(BACKUPS_PATH), "backups.province_none_yet")
     record_backup(backoffice.doors.engine, "/srv/backups", backoffice.now, proven=True)
     page = admin.open(BACKUPS_PATH)

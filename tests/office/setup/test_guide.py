@@ -39,11 +39,11 @@ def test_a_skipped_step_stays_on_today_until_the_guide_ends(office, set_up_path)
     elsewhere = office.visitor("admin")
     assert next_path(elsewhere).startswith("/office/roster")
     assert elsewhere.send(f"{GUIDE}/skip", step="unknown").status_code == 400
-    assert "còn 9 bước" in mai.open("/office").text
+    assert "còn 8 bước" in mai.open("/office").text
     assert f'href="{GUIDE}"' in mai.open("/office/devices").text
     mai.open(GUIDE)
     assert mai.follow(mai.send(f"{GUIDE}/end")) == "/office"
-    assert "còn 9 bước" not in mai.page
+    assert "còn 8 bước" not in mai.page
     assert f'href="{GUIDE}"' not in mai.open("/office/devices").text
 
 

@@ -18,9 +18,6 @@ NO_TWINS = {
     "office/admin/backups: close": (
         "follows a restore: tests/office/admin/backups/test_restored_accounts.py"
     ),
-    "office/admin/backups: remove": (
-        "deletes backups: tests/office/admin/backups/test_encryption.py"
-    ),
     "/sign-in/reset": "needs the recovery code: tests/office/admin/backups/test_reset.py",
     "/office/admin/connections/zalo/disconnect": "needs Zalo: tests/office/kit/zalo/test_zalo.py",
     "/office/admin/models/{purpose}/remove": (

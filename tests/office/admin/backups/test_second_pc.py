@@ -66,11 +66,13 @@ def sign_in(tab, hub, code):
 
 
 def back_up_and_print(tab):
-    press(tab, "Dùng ổ này")
-    tab.get_by_text("Đã sao lưu và kiểm tra lại").wait_for()
     press(tab, "Tạo phiếu khôi phục")
     code = tab.inner_text(".recovery-code")
-    press(tab, "Đã in và cất phiếu khôi phục")
+    press(tab, "Đã in phiếu")
+    tab.fill("#code", code)
+    press(tab, "Xác nhận phiếu khôi phục")
+    press(tab, "Dùng ổ này")
+    tab.get_by_text("Đã sao lưu và kiểm tra lại").wait_for()
     press(tab, "Thử khôi phục")
     tab.get_by_text("1 kỳ họp, 1 tệp và các khóa").wait_for()
     press(tab, "Ngừng sao lưu ra ổ")
@@ -240,6 +242,9 @@ def test_no_typed_path_no_unplugged_disk_and_no_restore_over_data(mount, disk, t
             for typed in (str(mount), disks.path_id(tmp_path)):
                 assert admin.send(BACKUPS_PATH, disk=typed).status_code == 400
             disks.choose_disk(hub.doors.settings, mount, "council")
+            assert not disks.is_on_server(hub.doors.settings, mount)
+            assert disks.is_on_server(hub.doors.settings, tmp_path)
+            (hub.doors.settings.keys_dir / recovery.WILL_ENCRYPT_FILE).unlink(missing_ok=True)
             assert backup_status(hub.doors.settings, hub.engine).plugged
             disk.fill()
             admin.send(BACKUPS_PATH, act="back_up")

@@ -50,6 +50,12 @@ def press(house, **form):
     house.work()
 
 
+def encrypt(house):
+    admin = house.signed_in(ADMIN, Door.DESK)
+    admin.open(BACKUPS_PATH)
+    admin.send(SHEET_PATH, code=recovery.read_code(house.doors.settings.keys_dir))
+
+
 def command(house, folder, *options, **environment):
     folder.mkdir(exist_ok=True)
     done(asked("backup", "--data", house.doors.settings.data_dir, folder, *options, **environment))
@@ -57,6 +63,7 @@ def command(house, folder, *options, **environment):
 
 def test_stopping_the_disk_ends_automatic_backups_at_once(house, usb):
     assert row(house, "backups").verdict == "not_met"
+    encrypt(house)
     press(house, disk=usb.id)
     for _ in range(3):
         house.later(HOUR)
@@ -68,7 +75,7 @@ def test_stopping_the_disk_ends_automatic_backups_at_once(house, usb):
 
 
 def test_backups_that_were_deleted_do_not_count(house, usb):
-    press(house, act="encrypt")
+    encrypt(house)
     press(house, disk=usb.id)
     assert [row(house, name).verdict for name in ("backups", "encrypted_backups")] == ["met"] * 2
     for backup in backups.list_backups(disks.chosen_disk(house.doors.settings).folder):
@@ -96,12 +103,13 @@ def test_a_timer_counts_from_its_first_run_until_it_misses_one(house, tmp_path):
 
 
 def test_plain_backups_on_the_chosen_disk_count_until_they_are_removed(house, usb):
-    press(house, disk=usb.id)
-    press(house, act="encrypt")
+    disks.choose_disk(house.doors.settings, usb.mount, "council")
+    press(house, act="back_up")
+    encrypt(house)
     (finding,) = check_site(house.site, "en", ["backup_encryption"])["backup_encryption"]
     assert (finding.status, finding.code) == ("warning", "backup_some_readable")
     assert row(house, "encrypted_backups").verdict == "not_met"
-    press(house, act="remove_unencrypted")
+    house.work()
     assert row(house, "encrypted_backups").verdict == "met"
 
 
@@ -109,7 +117,7 @@ def test_a_plain_backup_in_a_second_folder_is_found(house, usb, tmp_path):
     second = tmp_path / "second"
     command(house, second)
     assert row(house, "encrypted_backups").verdict == "not_met"
-    press(house, act="encrypt")
+    encrypt(house)
     press(house, disk=usb.id)
     found = row(house, "encrypted_backups")
     assert (found.verdict, str(second) in found.description) == ("not_met", True)
@@ -122,7 +130,7 @@ def test_a_plain_backup_in_a_second_folder_is_found(house, usb, tmp_path):
     away.rename(second)
     shutil.rmtree(backups.list_backups(second)[0].path)  # its blocks stay readable
     assert row(house, "encrypted_backups").verdict == "not_met"
-    command(house, second, "--remove-unencrypted")
+    command(house, second)
     assert row(house, "encrypted_backups").verdict == "met"
     second.rename(away)
     assert row(house, "encrypted_backups").verdict == "met"
@@ -132,6 +140,7 @@ def test_the_log_names_who_asked_for_each_backup(house, usb, tmp_path):
     def last_actor():
         return house.audited(AuditAction.BACKED_UP)[0].actor
 
+    encrypt(house)
     press(house, disk=usb.id)
     assert last_actor() == ADMIN
     command(house, tmp_path / "nas", SUDO_USER="nam")
@@ -147,7 +156,7 @@ def test_a_replaced_code_reaches_every_folder_or_health_names_it(house, usb, tmp
 
     keys_dir = house.doors.settings.keys_dir
     present, away = tmp_path / "present", tmp_path / "away"
-    press(house, act="encrypt")
+    encrypt(house)
     command(house, present)
     command(house, away)
     away.rename(tmp_path / "drawer")
@@ -156,8 +165,7 @@ def test_a_replaced_code_reaches_every_folder_or_health_names_it(house, usb, tmp
     admin.open(BACKUPS_PATH)
     admin.send(RECOVERY_PATH, replace=recovery.sheet_number(old))
     new = recovery.read_code(keys_dir)
-    admin.open(SHEET_PATH)
-    admin.send(SHEET_PATH, number=recovery.sheet_number(new))
+    encrypt(house)
     assert recovery.opens_keys(present, new)
     assert not recovery.opens_keys(present, old)
     assert finding() == ("backup_sheet_away", str(away))
@@ -168,6 +176,7 @@ def test_a_replaced_code_reaches_every_folder_or_health_names_it(house, usb, tmp
 
 
 def test_a_chosen_disk_counts_for_a_day_after_the_worker_stops(house, usb):
+    encrypt(house)
     press(house, disk=usb.id)
     house.later(20 * HOUR)
     (finding,) = check_site(house.site, "en", ["backup_schedule"])["backup_schedule"]
@@ -179,9 +188,9 @@ def test_a_chosen_disk_counts_for_a_day_after_the_worker_stops(house, usb):
 
 
 def test_recordings_that_were_copied_before_encryption_are_found(house, usb):
-    press(house, act="encrypt")
+    encrypt(house)
     press(house, disk=usb.id)
-    copy = usb.mount / "recordings/1/floor.opus"  # as the health page advises without encryption
+    copy = usb.mount / "recordings/1/floor.opus"  # as the health page of release 0.5.0 advised
     copy.parent.mkdir(parents=True)
     copy.write_bytes(b"a closed sitting")
     found = row(house, "encrypted_backups")

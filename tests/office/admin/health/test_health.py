@@ -1,8 +1,6 @@
 """The checks, their page, the alerts and the support file."""
 
 import json
-import shlex
-import subprocess
 from datetime import timedelta
 from threading import Event
 from types import SimpleNamespace
@@ -147,17 +145,12 @@ def test_backups_are_judged_by_place_age_and_result(house, tmp_path):
     assert result(house, "backup") == "problem backup_failed"
 
 
-def test_recordings_are_said_to_be_in_no_backup_until_they_are_copied(house, tmp_path):
+def test_recordings_are_in_no_backup_until_backups_are_encrypted(house, tmp_path):
     settings = house.site.auth.settings
     assert result(house, "recordings") == "unused recordings_none"
     (settings.recordings_dir / "1").mkdir(parents=True)
-    (floor := settings.recordings_dir / "1/floor.opus").write_bytes(b"flo")
+    (settings.recordings_dir / "1/floor.opus").write_bytes(b"floor")
     disks.choose_disk(settings, tmp_path / "usb", "council")
-    (finding,) = check_site(house.site, "en", ["recordings"])["recordings"]
-    assert "not backed up" in finding.message("en")
-    subprocess.run(shlex.split(finding.command.removeprefix("sudo ")), check=True)
-    assert result(house, "recordings") == "ok recordings_copied"
-    floor.write_bytes(b"floor")
     assert result(house, "recordings") == "warning recordings_unsaved"
 
 
