@@ -20,7 +20,6 @@ from msgspec.structs import replace
 from sqlalchemy import Connection, Text, cast, or_, select
 
 from hub.auth.keys import Key
-from hub.meeting.sitting.names import fold
 from hub.settings import Settings
 from office.citizen_inbox.matters import Matter
 from office.consultations.tables import comments
@@ -39,6 +38,7 @@ from office.petitions.quotes import rewrite_quotes
 from office.petitions.tables import petitions
 from office.privacy.addresses import street_length
 from office.privacy.detection import flagged_kinds, segments
+from office.privacy.mentions import given_names
 from office.privacy.readers import Reader, without_person
 from office.privacy.redaction import MASK, Writer
 from office.publishing.petitions.redaction import mask_published
@@ -68,11 +68,11 @@ class Mask:
         If they gave no name, any name in their words may be theirs.
         """
         people, details = [sender.own] if sender.own != Writer() else [], set()
-        given = fold(sender.own.name).split()[-1:]
+        given = given_names(sender.own.name)
         parts = segments(sender.words)
         for (found, kind), following in pairwise(parts):
-            # A name counts if it ends in the sender's given name, or if they gave none.
-            if kind == "name" and given in ([], fold(found).split()[-1:]):
+            # A name counts if it has the sender's given name, or if they gave none.
+            if kind == "name" and (not given or given & given_names(found)):
                 people.append(Writer(name=found))
             elif kind == "address" and (street := street_length(following.text)):
                 house = re.sub(r"^\D+(?=\d)", "", found) + following.text[:street]

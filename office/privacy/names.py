@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator
 from itertools import takewhile
 
-from office.privacy.vocabulary import Clause
+from office.privacy.vocabulary import MARK, Clause
 
 LONGEST_NAME = 5
 SHORTEST_PLACE_LIST = 5  # among so many people, more than one would look like a name
@@ -59,12 +59,18 @@ def _full_name(clause: Clause, at: int) -> int:
 def _highland_name(clause: Clause, at: int) -> int:
     """Return the number of words in a highland name that starts here, or 0.
 
-    `Y Blơm Niê` and `H'Hen Niê` begin with a mark of gender, and not with the family.
+    `Y Blơm Niê` and `H'Hen Niê` begin with a mark of gender, and `Rơ Châm Long` with the family.
     """
     word, capitals = clause.word(at), _capitals(clause, at)
     if _follows_place(clause, at) or clause.word(at + 1) in ("Tế", "Te", "Dược", "Khoa", "Học"):
         return 0
-    is_marked = (word in ("Y", "H") and capitals > 2) or word[:2] in ("H'", "H’")
+    if 0 < clause.phrase_length("clans", at) < capitals:
+        return capitals
+    if at > 0 and clause.is_capitalised(at - 1) and clause.has("before_marked_places", at - 1):
+        return 0
+    if re.match(MARK, word):
+        return capitals or int(word[0].isupper())
+    is_marked = word in ("Y", "H") and (capitals > 2 or clause.has("given", at + 1))
     return capitals if is_marked and capitals > 1 else 0
 
 

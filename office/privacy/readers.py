@@ -13,6 +13,7 @@ from msgspec import Struct
 from hub.meeting.sitting.names import fold
 from office.privacy.addresses import street_length
 from office.privacy.detection import Segment, segments
+from office.privacy.mentions import given_names
 from office.privacy.redaction import MASK, Writer, mask_writer, names_of
 
 _DOOR = re.compile(r"\d.*")
@@ -80,8 +81,8 @@ def is_named(writer: Writer, text: str) -> bool:
     if writer.email and writer.email.lower() in text.lower():
         return True
     # A report may have hundreds of senders, so the slow masks run only on a likely text.
-    phrases = [*names_of(writer), writer.address.partition(",")[0]]
-    ends = [word for phrase in phrases for word in _spaced(phrase).split()[-1:]]
+    ends = [word for name in names_of(writer) for word in given_names(name)]
+    ends += _spaced(writer.address.partition(",")[0]).split()[-1:]
     ends += filter(
         None, (re.sub(r"\D", "", number)[-4:] for number in (writer.phone, writer.id_number))
     )

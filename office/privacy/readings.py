@@ -101,6 +101,9 @@ def _read_short(sentence: Sentence, at: int, end: int) -> Reading:
         return Reading.DOUBTFUL if is_unclear else Reading.WORD
     if _ends_longer_name(sentence, at) or _has_capital_after(sentence, end):
         return Reading.DOUBTFUL if _may_have_title(sentence, at) else Reading.WORD
+    if end - at > 1 and sentence.is_mark(at):
+        is_place = sentence.follows("before_place", at) or _is_listed(sentence, at)  # `ở K'Bang`
+        return Reading.DOUBTFUL if is_place else Reading.NAME
     if _are_capitalised(sentence, at, end):
         return _read_capitalised(sentence, at, end)
     return _read_pair(sentence, at) if end - at > 1 else _read_syllable(sentence, at)
@@ -191,6 +194,8 @@ def _ends_longer_name(sentence: Sentence, at: int) -> bool:
     before = at - 1
     if not sentence.is_adjacent(at) or has_title(sentence, at):
         return False
+    if sentence.is_mark(before) or sentence.follows("before_marked_places", at):
+        return sentence.is_mark(before) or sentence.is_capitalised(before)
     if not sentence.is_capitalised(at):
         is_family = _is_family(sentence, before, at + 1) and not sentence.has("families", at)
         return is_family and not sentence.has("ordinary", before - 1, 2)
@@ -210,9 +215,12 @@ def _has_middle(sentence: Sentence, at: int) -> bool:
 
 
 def _is_family(sentence: Sentence, at: int, end: int) -> bool:
-    """Return whether several words begin with `Thị`, or a family name that is seldom a word."""
+    """Return whether several words begin with `Thị`, `Y` or a family name that is seldom a word."""
     clear = "clear_families" if sentence.is_accented else "clear_unaccented_families"
-    return end - at > 1 and (sentence.has(clear, at) or sentence.word(at).lower() == "thị")
+    is_highland = sentence.word(at) in ("Y", "H") or sentence.has("clans", at)
+    is_highland = is_highland and _are_capitalised(sentence, at, end)
+    is_clear = is_highland or sentence.has(clear, at) or sentence.word(at).lower() == "thị"
+    return end - at > 1 and is_clear
 
 
 def _follows_capital(sentence: Sentence, at: int) -> bool:

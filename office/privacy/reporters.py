@@ -5,7 +5,9 @@ A reporter is a citizen who has written to the council. To mask is to replace wi
 
 import re
 
+from office.privacy.names import LONGEST_NAME
 from office.privacy.redaction import MASK, Writer, mask_writer
+from office.privacy.vocabulary import MARK
 
 # A telephone or identity number. A sum has its unit or its thousands marked, and no leading zero.
 NUMBER = re.compile(
@@ -15,6 +17,7 @@ NUMBER = re.compile(
     re.IGNORECASE,
 )
 _SELF = re.compile(r"(?i)\b(?:t[ôo]i|em|ch[áa]u|t[êe]n)(?: t[êe]n| t[ôo]i)? (?:l[àa]|t[êe]n):? ")
+_NAME_WORD = re.compile(rf"(?:{MARK})?(\w+)")
 
 
 def numbers_in(words: str) -> list[str]:
@@ -35,6 +38,12 @@ def mask_personal_data(words: str, name: str = "", phone: str = "") -> str:
 
 def name_at(words: str, start: int) -> str:
     """Return the run of capitalised words that begins at `start`."""
-    following = re.split(r"[^\w ]", words[start : start + 80])[0].split(" ")[:5]
-    end = next((at for at, entry in enumerate(following) if not entry.istitle()), None)
-    return " ".join(following[:end])
+    end = start
+    for _ in range(LONGEST_NAME):
+        word = _NAME_WORD.match(words, end + (end > start))
+        if not word or not (word[1].istitle() or (word[0] != word[1] and word[0][0].isupper())):
+            break
+        end = word.end()
+        if words[end : end + 1] != " ":
+            break
+    return words[start:end]

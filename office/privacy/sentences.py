@@ -8,12 +8,13 @@ import re
 from collections.abc import Iterator
 from itertools import pairwise
 
-from office.privacy.vocabulary import LONGEST_PHRASE, Phrase, phrases, spelling
+from office.privacy.vocabulary import APOSTROPHES, LONGEST_PHRASE, Phrase, phrases, spelling
 
 _ABBREVIATION = re.compile(r"(?i)[^\W\d]|tp|tx|tt|mrs?|ms")
 _END = re.compile(r"(?i)(?<!\b[^\W\d])(?<!\b(?:tp|tx|tt|mr|ms))(?<!\bmrs)[.!?]\s+|\n\s*\n")
-_WORD = re.compile(r"[^\W\d_]+|\d+")
-_JOINT = re.compile(r"[\s_]*|[-./'’]")
+_WORD = re.compile(rf"[^\W\d_{APOSTROPHES}]+|\d+")
+_JOINT = re.compile(rf"[\s_]*|[-./{APOSTROPHES}]")
+_AFTER_MARK = re.compile(rf" ?[{APOSTROPHES}] ?")
 _OPENING = re.compile(r"[\n.!?:;“\"(–-]")
 
 
@@ -38,7 +39,12 @@ class Sentence:
         if not 0 < at < len(self.words):
             return False
         is_abbreviated = self.gaps[at] == ". " and _ABBREVIATION.fullmatch(self.words[at - 1])
-        return bool(is_abbreviated or _JOINT.fullmatch(self.gaps[at]))
+        return bool(is_abbreviated or _JOINT.fullmatch(self.gaps[at])) or self.is_mark(at - 1)
+
+    def is_mark(self, at: int) -> bool:
+        """Return whether a word is the letter before the apostrophe in `H'Nhung` or `K' Brẻo`."""
+        is_letter = self.word(at).upper() in ("H", "K", "Y") and at + 1 < len(self.words)
+        return is_letter and bool(_AFTER_MARK.fullmatch(self.gaps[at + 1]))
 
     def is_adjacent(self, at: int) -> bool:
         """Return whether a word is joined to the one before it, on the same line."""

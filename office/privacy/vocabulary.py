@@ -7,7 +7,9 @@ from collections.abc import Iterable
 from functools import cache, lru_cache
 from pathlib import Path
 
-_WORD = re.compile(r"\w+(?:['’]\w+)?")
+APOSTROPHES = "'’`\u2018\u02bc\u00b4\u2032"  # with the signs that keyboards give for one
+MARK = rf"\b[HKhk] ?[{APOSTROPHES}] ?(?=\w)"  # begins a highland name, as in `H'Nhung`
+_WORD = re.compile(rf"(?:{MARK})?\w+(?:[{APOSTROPHES}]\w+)?")
 LONGEST_PHRASE = 3
 Phrase = tuple[tuple[str, str], ...]  # the `spelling` of each word
 
@@ -76,5 +78,5 @@ class Clause:
 
 def clauses(text: str) -> list[Clause]:
     """Split a text into clauses at its punctuation."""
-    parts = re.finditer(r"(?:M(?:rs?|s)\.|[\w\s'’:])+", text)
+    parts = re.finditer(rf"(?:M(?:rs?|s)\.|{MARK}|[\w\s'’:])+", text)
     return [Clause(list(_WORD.finditer(text, *match.span()))) for match in parts]

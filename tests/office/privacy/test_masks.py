@@ -142,3 +142,48 @@ def test_a_letter_that_was_pasted_as_a_name_does_not_stall_the_masking():
     pasted = " ".join(["Nguyễn Văn Hùng", *(f"từ{number}x" for number in range(500)), "kính đơn"])
     masked = mask_writer(Writer(name=pasted), f"Ông Nguyễn Văn Hùng viết: {pasted}", protected=True)
     assert masked.startswith("Ông […] viết: ")
+
+
+@pytest.mark.parametrize(
+    ("name", "forms"),
+    [
+        ("H'Nhung Byă", ["H'Nhung", "H’ Nhung", "H`Nhung Byă", "H\u02bcNhung", "H Nhung", "Nhung"]),
+        ("H’ Nhung Byă", ["H'Nhung", "h'nhung", "Hnhung", "H\u2018Nhung Bya", "Byă H'Nhung"]),
+        ("H'Nhung", ["H'Nhung Byă", "H\u00b4Nhung"]),
+        ("Nhung Byă", ["H'Nhung Byă", "Nhung"]),
+        ("Y Thanh Niê", ["Y Thanh", "Y Thanh Niê", "Thanh", "Y Thanh Niê Kđăm"]),
+        ("K'Brẻo", ["K’Brẻo", "K' Brẻo", "Brẻo"]),
+        ("A Lăng Bưu", ["A Lăng Bưu", "Bưu"]),
+        ("Ksor H'Bơ Khăp", ["H'Bơ", "H’Bơ Khăp", "Ksor H'Bơ", "Khăp"]),
+        ("Rơ Châm H'Phik", ["H'Phik", "Rơ Châm H’Phik", "Phik"]),
+        ("Lê Mai", ["Lê Thị Mai", "Mai", "lê thị mai", "Le Thi Mai", "Lê Thị Ngọc Mai"]),
+        ("Mai", ["Lê Thị Mai", "Lê Mai"]),
+        ("Lê Thị Mai", ["Lê Mai", "Mai"]),
+    ],
+)
+def test_highland_fuller_and_shorter_forms_of_a_name_are_masked(name, forms):
+    for form in forms:
+        typed = f"Chị {form} đã ra kiểm tra."
+        assert mask_writer(Writer(name=name), typed) == "Chị […] đã ra kiểm tra.", form
+        assert without_person(Writer(name=name), typed) == "Chị […] đã ra kiểm tra.", form
+
+
+@pytest.mark.parametrize("name", ["H'Nhung Byă", "Y Thanh Niê", "K'Brẻo", "Rơ Châm H'Phik"])
+def test_a_highland_name_needs_no_title(name):
+    short = name.removesuffix(" Byă").removesuffix(" Niê")
+    assert mask_writer(Writer(name=name), f"Cảm ơn {short} nhiều.") == "Cảm ơn […] nhiều."
+    assert mask_personal_data(f"Tôi là {name}, ở buôn Sút.") == "Tôi là […], ở buôn Sút."
+    assert mask_flagged(f"Đã gặp {name} hôm qua.") == "Đã gặp […] hôm qua."
+
+
+@pytest.mark.parametrize(
+    "name", ["H'Leo Byă", "H'Nhung Byă", "Y Thanh Niê", "Lê Mai", "Lê Hồng Hen"]
+)
+def test_other_people_and_places_stay_beside_such_a_name(name):
+    others = [
+        "Xã Ea H'Leo có ý thanh tra trạm Y tế. Ngày mai về Ea H'Leo.",
+        "Bà Nguyễn Thị Nhung, bà Trần Thị Mai, bà Lê Thị Mai Anh và chị H'Hen Mlô đã ký.",
+        "Ông Y Blơm Niê và chị H'Ngân Byă đã ký.",
+    ]
+    for text in (*PLAIN, *others):
+        assert mask_writer(Writer(name=name), text, protected=True) == text
