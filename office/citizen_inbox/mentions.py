@@ -15,7 +15,6 @@ from itertools import pairwise
 from typing import Any
 from unicodedata import normalize
 
-from msgspec import json
 from msgspec.structs import replace
 from sqlalchemy import Connection, Text, cast, or_, select
 
@@ -28,10 +27,8 @@ from office.feedback.rules import format_code
 from office.feedback.tables import cases
 from office.kit.changes import Change
 from office.kit.citizen_words import Declaration, Fate, Whose, declarations, erase_rows
-from office.kit.database.rows import primary_key_of
-from office.kit.database.tables import changed_rows
 from office.kit.jobs import enqueue
-from office.kit.redaction import redact_texts
+from office.kit.redaction import redact_matching, redact_texts
 from office.kit.text import gist
 from office.letters.sealing import OVERWRITE
 from office.letters.tables import letters, steps
@@ -115,8 +112,7 @@ def mask_matter(
         rewrite = partial(
             _masked_place if declaration.fate is Fate.PLACE else _masked_value, seal, mask
         )
-        for id in _rows_ever(connection, declaration, scope[declaration.whose]):
-            redact_texts(tx, declaration.key.table, id, declaration.names, rewrite)
+        redact_matching(tx, declaration.key, scope[declaration.whose], declaration.names, rewrite)
     codes = _codes_of(connection, scope)
     for code in codes[Whose.PETITION]:
         mask_published(tx, code, mask, mask.changed)
@@ -180,20 +176,6 @@ def _codes_of(connection: Connection, scope: _Scope) -> dict[Whose, list[str]]:
         for whose, table in tables.items()
     }
     return codes | {Whose.CASE: [*map(format_code, codes[Whose.CASE])]}
-
-
-def _rows_ever(connection: Connection, declared: Declaration, ids: Collection[Any]) -> list[int]:
-    """Return the ids of the matching rows, deleted ones too.
-
-    An undo deletes a row, but the change log keeps its words.
-    """
-    if not ids:
-        return []
-    column, key = declared.key, primary_key_of(declared.key.table)
-    found = set(connection.scalars(select(key).where(column.in_(ids))))
-    deleted = select(changed_rows.c.before).filter_by(table_name=column.table.name, after=None)
-    rows = map(json.decode, connection.scalars(deleted))
-    return sorted(found | {row[key.name] for row in rows if row.get(column.name) in ids})
 
 
 def _masked_value(seal: Key, mask: Mask, value: Any) -> Any:

@@ -8,6 +8,7 @@ JSON: the row before and after.
 """
 
 from collections.abc import Callable, Collection, Iterable
+from typing import Any
 
 import msgspec
 from sqlalchemy import Column, Connection, Table, select
@@ -68,6 +69,37 @@ def redact_texts(
     current = connection.execute(select(table).where(primary_key_of(table) == id)).first()
     if current and (replacements := replacements_for(current._asdict())):
         _overwrite(connection, table, id, replacements)
+
+
+def redact_matching(
+    tx: Change,
+    key: Column[Any],
+    values: Collection[Any],
+    names: Collection[str],
+    mask: Callable[[Any], Any],
+) -> None:
+    """Pass columns through `mask` in each row whose `key` is one of `values`, and in its revisions.
+
+    It serves any table, logged or not, so it also masks the reasons in a log of looks:
+
+        redact_matching(tx, looks.c.feedback, [case], ["reason"], mask)
+    """
+    for id in ids_ever(tx.connection, key, values):
+        redact_texts(tx, key.table, id, names, mask)
+
+
+def ids_ever(connection: Connection, key: Column[Any], values: Collection[Any]) -> list[int]:
+    """Return the ids of the rows whose `key` is one of `values`, deleted ones too.
+
+    An undo deletes a row, but the change log keeps its words.
+    """
+    if not values:
+        return []
+    id = primary_key_of(key.table)
+    found = set(connection.scalars(select(id).where(key.in_(values))))
+    deleted = select(changed_rows.c.before).filter_by(table_name=key.table.name, after=None)
+    rows = map(msgspec.json.decode, connection.scalars(deleted))
+    return sorted(found | {row[id.name] for row in rows if row.get(key.name) in values})
 
 
 def _overwrite(connection: Connection, table: Table, id: int, replacements: Values) -> None:
