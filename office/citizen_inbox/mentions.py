@@ -35,6 +35,7 @@ from office.petitions.quotes import rewrite_quotes
 from office.petitions.tables import petitions
 from office.privacy.addresses import street_length
 from office.privacy.detection import flagged_kinds, segments
+from office.privacy.generality import personal_sentences
 from office.privacy.mentions import given_names
 from office.privacy.readers import Reader, without_person
 from office.privacy.redaction import MASK, Writer
@@ -50,12 +51,19 @@ _SHORTEST_COPY = 6  # words; a shorter text may be somebody else's by chance
 
 
 class Mask:
-    """Masks some people and `details` in a text, and remembers the texts that it has read."""
+    """Masks some people and `details` in a text, and remembers the texts that it has read.
 
-    def __init__(self, people: Collection[Writer], details: Collection[str] = ()) -> None:
+    The `conditions`, such as an illness, stay in a sentence that is about nobody.
+    """
+
+    def __init__(
+        self,
+        people: Collection[Writer],
+        details: Collection[str] = (),
+        conditions: Collection[str] = (),
+    ) -> None:
         self._people = people
-        phrases = "|".join(map(re.escape, sorted(details, key=len, reverse=True)))
-        self._details = re.compile(rf"(?i)(?<!\w)(?:{phrases})(?!\w)") if details else None
+        self._details, self._conditions = _pattern_of(details), _pattern_of(conditions)
         self.results: dict[str, str] = {}
 
     @classmethod
@@ -65,7 +73,7 @@ class Mask:
         If they gave no name, any name in their words may be theirs.
         """
         people, details = [sender.own] if sender.own != Writer() else [], set()
-        given = given_names(sender.own.name)
+        given, conditions = given_names(sender.own.name), set[str]()
         parts = segments(sender.words)
         for (found, kind), following in pairwise(parts):
             # A name counts if it has the sender's given name, or if they gave none.
@@ -78,9 +86,11 @@ class Mask:
             elif kind == "number":
                 people.append(Writer(phone=found))
                 details.add(found)
+            elif kind == "health" and not re.search(r"\d", found):
+                conditions.add(found)
             elif kind not in ("", "name"):
                 details.add(found)
-        return cls(list(dict.fromkeys(people)), details)
+        return cls(list(dict.fromkeys(people)), details, conditions)
 
     @property
     def changed(self) -> dict[str, str]:
@@ -94,8 +104,23 @@ class Mask:
                 masked = without_person(person, masked)
             if self._details and self._details.search(composed := normalize("NFC", masked)):
                 masked = self._details.sub(MASK, composed)
+            if self._conditions and self._conditions.search(composed := normalize("NFC", masked)):
+                masked = _masked_if_personal(self._conditions, composed)
             self.results[original] = masked
         return self.results[original]
+
+
+def _pattern_of(phrases: Collection[str]) -> re.Pattern[str] | None:
+    """Return a pattern that finds any of the phrases, the longest first."""
+    choice = "|".join(map(re.escape, sorted(phrases, key=len, reverse=True)))
+    return re.compile(rf"(?i)(?<!\w)(?:{choice})(?!\w)") if phrases else None
+
+
+def _masked_if_personal(pattern: re.Pattern[str], text: str) -> str:
+    """Mask what a pattern finds in the sentences that may be about one person."""
+    for start, end in reversed(list(personal_sentences(text))):
+        text = text[:start] + pattern.sub(MASK, text[start:end]) + text[end:]
+    return text
 
 
 def mask_matter(

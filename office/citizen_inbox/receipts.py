@@ -15,6 +15,7 @@ from hub.settings import Settings
 from office.citizen_inbox.matters import reader_of
 from office.feedback.public import PublicCase
 from office.feedback.public_history import PublicEvent
+from office.feedback.rules import Step as CaseStep
 from office.feedback.tables import Reporter
 from office.kit.shortcuts import or_404
 from office.privacy.readers import Reader
@@ -68,14 +69,25 @@ def checked_case(reader: Reader, case: PublicCase) -> PublicCase:
 
 
 def checked_events(reader: Reader, events: Iterable[PublicEvent]) -> list[PublicEvent]:
-    """Return a case's events with their texts masked for this reader."""
-    return [replace(event, text=reader.checked(event.text)) for event in events]
+    """Return a case's events with their texts masked for this reader.
+
+    Their own remarks stay whole: a mask there would confirm a guess at another sender.
+    """
+    return [
+        event if event.step == CaseStep.ADDED else replace(event, text=reader.checked(event.text))
+        for event in events
+    ]
 
 
 def _checked_step(reader: Reader, step: Step) -> Step:
+    if step.original:
+        text = reader.answer(step.original, step.text, cleared=step.cleared)
+    else:
+        text = reader.checked(step.text, cleared=step.cleared)
     return replace(
         step,
+        original="",
         title=reader.checked(step.title, cleared=True),
-        text=reader.checked(step.text, cleared=step.cleared),
+        text=text,
         files=[replace(file, title=reader.checked(file.title)) for file in step.files],
     )

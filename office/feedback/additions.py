@@ -106,6 +106,11 @@ def split_remarks(report_text: str, added: int) -> tuple[str, list[str]]:
     return "\n".join(lines[:first_added]), lines[first_added:]
 
 
+def list_remarks(connection: Connection, case_id: int) -> list[str]:
+    """Return the remarks that the first reporter has added, oldest first."""
+    return split_remarks(_report_text(connection, case_id), count_steps(connection, case_id))[1]
+
+
 def list_unread_remarks(connection: Connection, case_id: int) -> list[str]:
     """Return the remarks that the centre has neither relayed nor withheld."""
     unread = select(func.count(steps.c.id)).filter_by(feedback=case_id, step=Step.ADDED)

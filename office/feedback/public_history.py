@@ -12,7 +12,7 @@ from msgspec import Struct
 from sqlalchemy import Connection
 
 from hub.clock import localtime
-from office.feedback import store
+from office.feedback import additions, store
 from office.feedback.public import ViewerKind, is_open_to
 from office.feedback.rules import Step
 from office.feedback.tables import FeedbackCase
@@ -30,7 +30,7 @@ class PublicEvent(Struct, frozen=True):
     step: Step
     body: str = ""
     due: date | None = None
-    text: str = ""  # for the reporter: the question, or why more time was granted
+    text: str = ""  # for the reporter: the question, their remark, or why more time was granted
 
 
 def public_history(
@@ -43,6 +43,7 @@ def public_history(
     events = [PublicEvent(case.received_on, Step.RECEIVED)]
     is_reporter = viewer == ViewerKind.REPORTER
     extension_reason = ""
+    remarks = iter(additions.list_remarks(connection, case.id) if is_reporter else ())
     for step in store.list_steps(connection, case.id):
         if step.step == Step.EXTENSION_ASKED:
             extension_reason = step.text
@@ -55,6 +56,7 @@ def public_history(
             body = step.body if names_body else ""
             for_reporter = {Step.ASKED: step.text, Step.EXTENDED: extension_reason}
             text = for_reporter.get(kind, "") if is_reporter else ""
+            text = next(remarks, "") if kind == Step.ADDED else text
             events.append(PublicEvent(localtime(step.at).date(), kind, body, step.day, text))
     publications = sum(event.step == Step.PUBLISHED for event in events)
     earlier_answers = 1 if case.reopened_on else 0

@@ -6,16 +6,19 @@ in `vocabulary.toml`.
 """
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import NamedTuple
 from unicodedata import normalize
 
 from hub.errors import UserError
 from office.kit.fingerprints import fingerprint_of
 from office.privacy.addresses import address_spans
+from office.privacy.generality import is_general
 from office.privacy.names import name_spans, without_listed_places
+from office.privacy.officials import official_spans
 from office.privacy.redaction import MASK
-from office.privacy.reporters import NUMBER
+from office.privacy.reporters import NUMBER, mask_reporter
+from office.privacy.sentences import sentence_spans
 from office.privacy.strangers import PLATE, without_people
 from office.privacy.vocabulary import Clause, clauses
 
@@ -38,20 +41,22 @@ class Segment(NamedTuple):
     kind: str = ""  # name, address, number or health (also a hardship); empty for ordinary text
 
 
-def segments(text: str) -> list[Segment]:
-    """Split a text into flagged and ordinary parts."""
+def segments(text: str, *, with_officials: bool = False) -> list[Segment]:
+    """Split a text into flagged and ordinary parts.
+
+    An official's name, work phone and workplace are flagged only `with_officials`.
+    """
     text = normalize("NFC", text)
     parsed = clauses(text)
-    names = [span for clause in parsed for span in name_spans(clause)]
-    results = [(*span, "name") for span in without_listed_places(text, names)]
-    results += [(*span, "address") for span in address_spans(text)]
-    results += [
-        (*match.span(), "number") for pattern in _NUMBERS for match in pattern.finditer(text)
-    ]
+    names = without_listed_places(text, [span for clause in parsed for span in name_spans(clause)])
+    numbers = [match.span() for pattern in _NUMBERS for match in pattern.finditer(text)]
+    found = {"name": names, "number": numbers, "address": list(address_spans(text))}
+    public = set() if with_officials else set(official_spans(text, *found.values()))
+    results = [(*span, kind) for kind in found for span in found[kind] if span not in public]
     # An illness or hardship is flagged only if the text may be about one person.
     if results or MASK in text or any(_phrases(parsed, "individuals")):
         private = (*_phrases(parsed, "conditions"), *_hardships(text, parsed))
-        results += [(*span, "health") for span in private]
+        results += [(*span, "health") for span in _not_general(text, private, results)]
     return _split(text, results)
 
 
@@ -85,7 +90,17 @@ def mask_flagged(text: str) -> str:
 
 def mask_everybody(text: str, name: str = "", phone: str = "") -> str:
     """Mask a reporter, the others whom the text names, and whatever else is flagged."""
-    return mask_flagged(without_people(text, name, phone))
+    return _masked(segments(without_people(text, name, phone), with_officials=True))
+
+
+def mask_answer(text: str) -> str:
+    """Mask the numbers and e-mail addresses in what a body wrote, except its work phones."""
+    text = mask_reporter(text)
+    if not NUMBER.search(text):
+        return text
+    return "".join(
+        NUMBER.sub(MASK, part.text) if part.kind else part.text for part in segments(text)
+    )
 
 
 def mask_addresses(text: str) -> str:
@@ -103,6 +118,16 @@ def _phrases(parsed: Iterable[Clause], name: str) -> Iterator[tuple[int, int]]:
         for at in range(len(clause.words)):
             if (length := clause.phrase_length(name, at)) and not clause.has("groups", at - 1, 2):
                 yield clause.span(at, length)
+
+
+def _not_general(
+    text: str, spans: Collection[tuple[int, int]], flagged: Collection[tuple[int, int, str]]
+) -> Iterator[tuple[int, int]]:
+    """Yield the spans, except in general sentences in which nothing else is flagged."""
+    for start, end in sentence_spans(text) if spans else ():
+        if inside := [span for span in spans if start <= span[0] < end]:
+            has_flag = any(start <= first < end for first, _, _ in flagged)
+            yield from inside if has_flag or not is_general(text, start, end) else ()
 
 
 def _hardships(text: str, parsed: Iterable[Clause]) -> Iterator[tuple[int, int]]:

@@ -7,12 +7,13 @@ about.
 
 import re
 from collections.abc import Collection, Sequence
+from unicodedata import normalize
 
 from msgspec import Struct
 
 from hub.meeting.sitting.names import fold
 from office.privacy.addresses import street_length
-from office.privacy.detection import Segment, segments
+from office.privacy.detection import Segment, mask_answer, mask_flagged, segments
 from office.privacy.mentions import given_names
 from office.privacy.redaction import MASK, Writer, mask_writer, names_of
 
@@ -46,26 +47,49 @@ class Reader(Struct, frozen=True):
             return text
         parts = segments(masked)
         foreign = {at for at, part in enumerate(parts) if part.kind and not self._owns(parts, at)}
-        # If the text shows no other person, the reader's own illness stays visible.
-        if MASK not in masked and all(parts[at].kind in ("health", "number") for at in foreign):
-            foreign = {at for at in foreign if not self._is_own_illness(parts, at)}
-        return _masked(parts, foreign)
+        own = {at for at in foreign if self._is_own_illness(parts, at, foreign)}
+        return _masked(parts, foreign - own)
 
-    def _is_own_illness(self, parts: Sequence[Segment], at: int) -> bool:
-        """Return whether a flagged illness is the reader's own.
+    def answer(self, original: str, wording: str, *, cleared: bool) -> str:
+        """Return an answer as this reader may see it, given its `wording` for the public.
 
-        Among several senders, an illness is the reader's only if its sentence names them.
+        They read the original, unless a clerk has taken out more than the check finds: that may be
+        somebody else's. `cleared` says that the wording is published.
         """
-        before = "".join(part.text for part in parts[:at])
-        sentence = _SENTENCE_END.split(before)[-1]
-        is_alone = bool(self.words) and not self.others
-        return parts[at].kind == "health" and (is_alone or is_named(self.own, sentence))
+        whole, unedited = self.checked(original), mask_answer(original)
+        if whole == normalize("NFC", original):  # nothing in it is somebody else's
+            hides_own = any(part.kind and part.text not in wording for part in segments(original))
+            if hides_own or wording == unedited:
+                return whole
+        elif wording == mask_flagged(unedited) or (wording == unedited and not cleared):
+            return whole
+        return self.checked(wording, cleared=cleared)
+
+    def _is_own_illness(self, parts: Sequence[Segment], at: int, foreign: Collection[int]) -> bool:
+        """Return whether a flagged part is the reader's own illness.
+
+        It is not if its sentence has somebody else. Otherwise it is if the sentence names the
+        reader, or if they are the only sender and nobody else was mentioned before.
+        """
+        if parts[at].kind != "health":
+            return False
+        others = {index for index in foreign if parts[index].kind in ("name", "address")}
+        shown = [MASK if index in others else part.text for index, part in enumerate(parts)]
+        before, after = "".join(shown[:at]), "".join(shown[at:])
+        opening = _SENTENCE_END.split(before)[-1]
+        if MASK in opening + _SENTENCE_END.split(after)[0]:
+            return False
+        since_other = before.rpartition(MASK)[2]
+        if self.words and not self.others:
+            return since_other == before or is_named(self.own, since_other)
+        return is_named(self.own, opening)
 
     def _owns(self, parts: Sequence[Segment], at: int) -> bool:
         """Return whether the reader gave a flagged part, as their contact or in their words."""
         own, (found, kind) = self.own, parts[at]
         if kind == "name":
             is_own = any(f" {fold(name)}".endswith(f" {fold(found)}") for name in names_of(own))
+            is_own = is_own or mask_writer(own, f"bà {found}") == f"bà {MASK}"
             return is_own or bool(re.search(rf"\b{re.escape(found)}\b", self.words))
         if kind == "number" and own.phone and _figures(found) == _figures(own.phone):
             return True

@@ -32,8 +32,13 @@ def extract_reporter_name(words: str) -> str:
 
 def mask_personal_data(words: str, name: str = "", phone: str = "") -> str:
     """Take out numbers, e-mail addresses and the reporter's name, given or told in the words."""
+    return NUMBER.sub(MASK, mask_reporter(words, name, phone))
+
+
+def mask_reporter(words: str, name: str = "", phone: str = "") -> str:
+    """Take out e-mail addresses, and the reporter's own name and number."""
     writer = Writer(name=name, phone=phone, representatives=extract_reporter_name(words))
-    return NUMBER.sub(MASK, mask_writer(writer, words))
+    return mask_writer(writer, words)
 
 
 def name_at(words: str, start: int) -> str:

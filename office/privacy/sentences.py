@@ -79,6 +79,10 @@ class Sentence:
         """Return the length of the list's longest phrase that starts here, or 0."""
         return next((size for size in range(LONGEST_PHRASE, 0, -1) if self.has(name, at, size)), 0)
 
+    def has_phrase(self, name: str, at: int) -> bool:
+        """Return whether a phrase of the list, of any length, starts here."""
+        return self.phrase_length(name, at) > 0
+
     def follows(self, name: str, at: int) -> bool:
         """Return whether a phrase of the list stands before a word, with at most a colon."""
         sizes = range(1, LONGEST_PHRASE + 1)
@@ -87,7 +91,7 @@ class Sentence:
 
     def precedes(self, name: str, end: int) -> bool:
         """Return whether a phrase of the list goes on from the words before `end`."""
-        return self.is_joined(end) and self.phrase_length(name, end) > 0
+        return self.is_joined(end) and self.has_phrase(name, end)
 
     def begins_compound(self, at: int) -> bool:
         """Return whether this word and the next form an ordinary word of two syllables."""

@@ -13,10 +13,9 @@ from msgspec import Struct
 from sqlalchemy import Connection
 
 from hub.web.requests import PageRequest
-from office.kit.fingerprints import fingerprint_of
 from office.privacy.detection import flagged_kinds
 from office.publishing.editions import EditionDraft, kind_on
-from office.publishing.outcomes.public_texts import apply_edits, free_texts, read_edits
+from office.publishing.outcomes.public_texts import apply_edits, edit_key, free_texts, read_edits
 
 # One a line, in the overview's order: a module that has a `KIND`.
 MODULES: tuple[str, ...] = (
@@ -65,7 +64,8 @@ class Offer(Struct, frozen=True, kw_only=True):
     @property
     def has_outdated_edits(self) -> bool:
         """Whether a text has changed at its source, and would go out without the clerk's edit."""
-        sources = set(map(fingerprint_of, free_texts(self.source))) if self.edits else set()
+        texts = free_texts(self.source) if self.edits else ()
+        sources = {edit_key(text, self.edits) for text in texts}
         return bool(sources and self.edits.keys() - sources)
 
 

@@ -22,6 +22,7 @@ from office.petitions.evaluation.places import places_of
 from office.petitions.evaluation.rules import DATED
 from office.petitions.rules import WITH_BODY, Confirmation, Result, State
 from office.petitions.tables import Petition, PetitionAnswer, answers, petitions
+from office.privacy.detection import mask_answer
 from office.privacy.reporters import mask_personal_data
 from office.publishing.outcomes.public_texts import apply_edits, free_texts, read_edits
 from office.publishing.outcomes.tables import proofs
@@ -131,13 +132,14 @@ class PetitionStatus:
         accepted = select(answers).filter_by(petition=petition.id, state="accepted")
         for answer in fetch_all(connection, PetitionAnswer, accepted.order_by(answers.c.id)):
             title = self._t("submissions.petition_answered", body=answer.body, code=code)
-            words = _public_wording(answer.text, edits)
+            words = apply_edits(mask_answer(answer.text), edits)
             yield Step(
                 answer.day or petition.received,
                 f"{title} ({answer.notation})" if answer.notation else title,
                 words,
                 files=list(self._files(answer, edits)),
                 cleared=words in free_texts(tuple(public)),
+                original=answer.text,
             )
 
     def _files(self, answer: PetitionAnswer, edits: Mapping[str, str]) -> Iterator[AnswerFile]:

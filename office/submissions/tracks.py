@@ -32,6 +32,7 @@ class Step(Struct, frozen=True):
     key: str = ""  # posted to `path`, which then opens for its owner
     files: Sequence[AnswerFile] = ()
     cleared: bool = False  # `text` is public, or its writer has checked it for this sender
+    original: str = ""  # the answer of which `text` is the public wording; never show it unchecked
 
 
 class Disputable(Struct, frozen=True):

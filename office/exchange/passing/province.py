@@ -40,6 +40,7 @@ from office.petitions.likeness.lineage import family, is_free
 from office.petitions.meetings.store import round_under_way
 from office.petitions.rules import Level, Result, Source, State
 from office.petitions.tables import Petition, PetitionAnswer, answers, petitions
+from office.privacy.detection import mask_answer
 from office.privacy.reporters import mask_personal_data
 
 ARRIVALS = select(
@@ -257,7 +258,7 @@ def _accepted_answer(connection: Connection, petition: Petition) -> PassedAnswer
     result = petition.result or answer.claim
     return PassedAnswer(
         body=answer.body,
-        text=mask_personal_data(answer.text),
+        text=mask_answer(answer.text),
         notation=answer.notation,
         day=answer.day,
         result=Result(result) if result else None,

@@ -27,6 +27,7 @@ from office.petitions.columns import SHAPES
 from office.petitions.rules import HAS_ANSWER, WITH_BODY, Confirmation, Result, State
 from office.petitions.store import COUNTED, OWED_BY, overdue
 from office.petitions.tables import Petition, PetitionAnswer, answers, petitions
+from office.privacy.detection import mask_answer
 from office.privacy.reporters import mask_personal_data
 from office.publishing.petitions.drafts import GIVEN
 from office.record.resolutions.store import KEPT
@@ -167,7 +168,7 @@ def _describe(language: str, petition: BriefedPetition, answer: PetitionAnswer |
 def _quote(language: str, answer: PetitionAnswer) -> str:
     """Quote an answer with its source, with personal data masked."""
     source = ", ".join(filter(None, (answer.body, answer.notation, format_value(answer.day))))
-    return text(language, "briefing.answer", source=source, answer=mask_personal_data(answer.text))
+    return text(language, "briefing.answer", source=source, answer=mask_answer(answer.text))
 
 
 def _promises(

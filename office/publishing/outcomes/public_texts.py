@@ -17,6 +17,8 @@ from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.fingerprints import fingerprint_of
 from office.privacy.detection import flagged_kinds
+from office.privacy.redaction import MASK
+from office.privacy.reporters import NUMBER
 from office.publishing import editions, tables
 from office.publishing.conclusions.public import Conclusion
 from office.publishing.outcomes.proofs import Proof
@@ -80,11 +82,20 @@ def apply_edits(value: Any, edits: Mapping[str, str]) -> Any:
     if not edits or value is None:
         return value
     if isinstance(value, str):
-        return edits.get(fingerprint_of(value), value)
+        return edits.get(edit_key(value, edits), value)
     if isinstance(value, tuple):
         return tuple(apply_edits(entry, edits) for entry in value)
     fields = {name: apply_edits(getattr(value, name), edits) for name in _FIELDS[type(value)]}
     return replace(value, **fields)
+
+
+def edit_key(source: str, edits: Mapping[str, str]) -> str:
+    """Return the fingerprint under which the edit of a text is stored.
+
+    An edit may date from when work phones were masked in its source too.
+    """
+    keys = (fingerprint_of(source), fingerprint_of(NUMBER.sub(MASK, source)))
+    return next((key for key in keys if key in edits), keys[0])
 
 
 def read_edits(connection: Connection, path: str = "") -> defaultdict[str, dict[str, str]]:

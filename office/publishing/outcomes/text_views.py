@@ -15,7 +15,7 @@ from office.kit.shortcuts import truthy_or_404
 from office.kit.tables.cells import tidy
 from office.privacy.detection import mask_flagged
 from office.privacy.redaction import MASK
-from office.publishing.outcomes.public_texts import free_texts, save_edits
+from office.publishing.outcomes.public_texts import apply_edits, free_texts, save_edits
 from office.publishing.panel import ONE
 from office.publishing.views import requested_offer
 
@@ -29,7 +29,7 @@ def edit(request: PageRequest) -> Response:
     labels = truthy_or_404(free_texts(offer.source))
     sources = {fingerprint_of(value): value for value in labels}
     texts = {
-        id: _tidy(request.form.get(id, offer.edits.get(id, source)))
+        id: _tidy(request.form.get(id, apply_edits(source, offer.edits)))
         for id, source in sources.items()
     }
     seen, back, error = fingerprint_of([sources, offer.texts]), ONE.format(**request.path), None

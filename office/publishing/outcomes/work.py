@@ -14,6 +14,7 @@ from sqlalchemy import Connection, select
 
 from office.kit.database.records import fetch_all
 from office.ledger.rules import Work
+from office.privacy.detection import mask_answer
 from office.privacy.reporters import mask_personal_data
 from office.publishing.outcomes.proofs import Proof, StandingProofs, proofs_of
 from office.tasks import rules
@@ -134,7 +135,7 @@ def build_public_tasks(connection: Connection, work: Sequence[Work]) -> tuple[Pu
             report.body,
             report.day,
             report.notation,
-            mask_personal_data(report.text),
+            mask_answer(report.text),
             proofs[report.id],
         )
         for report in latest

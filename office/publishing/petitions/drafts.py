@@ -15,6 +15,7 @@ from office.petitions.evaluation.tables import voices
 from office.petitions.rules import HAS_ANSWER, WITH_BODY
 from office.petitions.store import OWN
 from office.petitions.tables import answers, meetings, petitions
+from office.privacy.detection import mask_answer
 from office.privacy.reporters import mask_personal_data
 from office.publishing.outcomes.proofs import proofs_of
 from office.publishing.outcomes.work import PublishedStatement, PublishedTask, build_public_tasks
@@ -66,7 +67,7 @@ def _answers(connection: Connection) -> dict[int, list[PublishedStatement]]:
     result, chosen = defaultdict(list), proofs_of(connection, None, answers)
     for row in connection.execute(GIVEN):
         statement = PublishedStatement(
-            row.body, row.day, row.notation, mask_personal_data(row.text), chosen[row.id]
+            row.body, row.day, row.notation, mask_answer(row.text), chosen[row.id]
         )
         result[row.petition].append(statement)
     return result

@@ -11,6 +11,7 @@ from sqlalchemy import select
 
 from office.kit.changes import Change
 from office.kit.fingerprints import fingerprint_of
+from office.privacy.detection import mask_answer
 from office.privacy.reporters import mask_personal_data
 from office.publishing import editions, tables
 from office.publishing.outcomes.public_texts import apply_edits, free_texts, read_edits, save_edits
@@ -26,7 +27,11 @@ def mask_published(
     `changed` has the register's texts before and after the mask, so that the clerk's edits follow.
     """
     connection, path = tx.connection, path_of(code)
-    sources = {_source(before): _source(after) for before, after in changed.items()}
+    sources = {
+        fingerprint_of(public(before)): fingerprint_of(public(after))
+        for before, after in changed.items()
+        for public in (mask_personal_data, mask_answer)
+    }
     edits = read_edits(connection, path)[path]
     save_edits(connection, path, {sources.get(id, id): mask(text) for id, text in edits.items()})
 
@@ -46,8 +51,3 @@ def mask_published(
             replacement = masked if row.version == current else replacement
     if replacement:
         editions.publish(tx, PETITIONS, code, draft_of(replacement))
-
-
-def _source(text: str) -> str:
-    """Return the fingerprint under which an edit of a register's text is stored."""
-    return fingerprint_of(mask_personal_data(text))

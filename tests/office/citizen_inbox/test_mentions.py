@@ -101,7 +101,7 @@ def test_a_receipt_shows_no_other_senders_details(citizen, street, codes):
 
 @pytest.mark.slow
 def test_receipts_follow_the_public_wording(citizen, street, codes):
-    signed = "Cầu đã sửa. Giám đốc Lê Văn Tám ký."
+    signed = "Cầu đã sửa. Ông Lê Văn Tám ký."
     accept(street, signed)
     assert "Lê Văn Tám" not in look_up(citizen.guest, codes[1])
     publish(street)
