@@ -145,7 +145,8 @@ class RecordingCopier:
     def _copy_all(self, record_bytes: int) -> None:
         """Copy the finished recordings in order, and note in the report why any is left out."""
         finished = {one.name: one for one in self._originals if is_finished(one)}
-        no_room, failed = set(), set()
+        no_room: set[str] = set()
+        failed: set[str] = set()
         deadline = time.monotonic() + COPY_SECONDS
         for name in extras.track({name: one.size for name, one in finished.items()}):
             if finished[name] in self._stored or time.monotonic() > deadline:
