@@ -48,6 +48,7 @@ from hub.meeting.verifiable.key_ceremony import (
     SealingRejected,
 )
 from hub.meeting.votes.losses import EventsLost, LossAccepted
+from hub.record.may_leave import only_listed
 from hub.record.replay import Step
 
 OF_ITEMS = (ItemStarted, ItemFinished, ItemReopened, ItemMoved, ItemDropped, ItemChanged)
@@ -86,6 +87,11 @@ class Act(NamedTuple):
 
     stamp: Stamp
     event: Event
+
+    @property
+    def listed(self) -> Act:
+        """The act with only those of its texts that may leave the office."""
+        return Act(self.stamp, only_listed(self.event))
 
     @property
     def reason(self) -> str:

@@ -10,7 +10,6 @@ from hub.meeting.agenda.agenda import ItemFinished, ItemStarted
 from hub.meeting.agenda.next_items import left_open
 from hub.meeting.agenda.progress import decided_ahead
 from hub.meeting.people import Person
-from hub.meeting.sitting.notices import MESSAGE_KIND
 from hub.meeting.state.meeting import Item, Meeting, Session
 from hub.meeting.state.notice_state import Notice
 from hub.meeting.votes.effective_results import results_of
@@ -19,6 +18,7 @@ from hub.record.act_export import visible_acts
 from hub.record.attendance_export import sitting_record
 from hub.record.chronicle import Chronicle
 from hub.record.election_export import elections
+from hub.record.may_leave import only_listed
 from hub.record.moments import milliseconds
 from hub.record.proof import VerifiedSession
 from hub.record.public import Reader
@@ -44,7 +44,7 @@ def export(
     """Return everything of a session that may be told, to those who work with it or to all."""
     meeting, reader = proven.meeting, Reader(proven.meeting, chronicle, public=public)
     speeches = floor_export.speeches(chronicle, reader)
-    return Export(
+    result = Export(
         schema="nghitruong-export/1",
         mark=text(language, f"cli.export_mark_{meeting.mark}") if meeting.mark else "",
         demonstration=meeting.demonstration,
@@ -63,10 +63,11 @@ def export(
         speeches=speeches,
         **floor_export.sums(meeting, reader),
         votes=_votes(meeting, reader),
-        notices=_notices(chronicle, reader),
+        notices=tuple(_notice(notice, reader) for notice in chronicle.notices.values()),
         **question_export.of_session(meeting, reader),
         elections=elections(meeting, chronicle, reader),
     )
+    return only_listed(result) if public else result
 
 
 def as_bytes(result: Export) -> bytes:
@@ -189,22 +190,11 @@ def _votes(meeting: Meeting, reader: Reader) -> tuple[VoteRecord, ...]:
     return tuple(vote_record(vote, reader, frozenset(seen), results) for vote in seen.values())
 
 
-def _notices(chronicle: Chronicle, reader: Reader) -> tuple[NoticeRecord, ...]:
-    notices = chronicle.notices.values()
-    return tuple(_notice(notice, reader) for notice in notices if _sees_notice(notice, reader))
-
-
-def _sees_notice(notice: Notice, reader: Reader) -> bool:
-    """Say whether a notice may be told of: to the public only what was sent to everybody."""
-    to_all = notice.kind == MESSAGE_KIND and not notice.to and notice.group is None
-    return not reader.public or (to_all and reader.may_know(notice.at))
-
-
 def _notice(notice: Notice, reader: Reader) -> NoticeRecord:
     return NoticeRecord(
         id=notice.id,
         kind=notice.kind,
-        sender=notice.sender if not reader.public else "",
+        sender=notice.sender,
         text=notice.text,
         at=reader.moment(notice.at),
         to=notice.to,

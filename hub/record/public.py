@@ -62,8 +62,9 @@ class Reader:
         return day_of(self._meeting.hours.of(at))
 
     def acts(self, acts: Iterable[Act]) -> list[Act]:
-        """Return those of the acts that may be told of."""
-        return [action for action in acts if self._told(action)]
+        """Return those of the acts that may be told of, with the texts that may be."""
+        told = [action for action in acts if self._told(action)]
+        return [action.listed for action in told] if self.public else told
 
     def reason(self, action: Act) -> str:
         """Return why something was done, unless that was put down in private."""

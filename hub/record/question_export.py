@@ -11,6 +11,7 @@ from hub.meeting.questioning.question_stages import ASKS, stage_of, turns_by_que
 from hub.meeting.questioning.written_answers import words_of
 from hub.meeting.state.meeting import Meeting, Request
 from hub.meeting.state.question_state import GroupStage, Promise, Question, QuestionStage, Wording
+from hub.record.may_leave import only_listed
 from hub.record.public import Reader
 from hub.record.question_shapes import (
     IssueGroupRecord,
@@ -36,11 +37,12 @@ class QuestionLists(TypedDict):
 
 def of_session(meeting: Meeting, reader: Reader) -> QuestionLists:
     """Return the groups of issues, the questions and the promises this reader may know."""
-    return QuestionLists(
+    lists = QuestionLists(
         issue_groups=groups(reader.known, reader),
         questions=questions(meeting, reader),
         promises=promises(reader.known, reader),
     )
+    return only_listed(lists) if reader.public else lists
 
 
 def followed_up(meeting: Meeting, reader: Reader, language: str, today: date) -> Questions:

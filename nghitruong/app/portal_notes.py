@@ -87,9 +87,10 @@ class PortalNotes:
         drop_withdrawn(self._office, number, meeting)
 
     def _catch_up(self) -> bool:
-        from office.publishing.sessions import journal_notes
+        from office.publishing.sessions import earlier_minutes, journal_notes
         from office.publishing.weeks import sittings
 
+        earlier_minutes.queue_mending(self._office)
         journal_notes.queue_catch_up(self._office)
         sittings.queue_catch_up(self._office)
         return True

@@ -9,7 +9,7 @@ the register. A request asks that a note change to agree with the paper, once th
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from functools import cached_property
+from functools import cached_property, partial
 
 import msgspec
 from msgspec.structs import replace
@@ -35,7 +35,7 @@ from office.paperwork.drafts import RecordField
 from office.paperwork.recipients import named_bodies
 from office.paperwork.review import Review
 from office.paperwork.signers import Places, choose_signers, meeting_signers
-from office.paperwork.store import get_edition, store_text, stored_text
+from office.paperwork.store import get_edition, rewritten_blocks, store_text, stored_text
 from office.paperwork.submitting import Typeset, submit_typeset
 from office.paperwork.word import origin_name
 from office.paperwork.word_body import current_body, decode_body, encode_body
@@ -60,6 +60,7 @@ from office.proceedings.wording import (
     say,
 )
 from office.record.account import Account, to_local_time
+from office.record.personal_reasons import without_reasons
 from office.record.transcripts.queries import speech_texts
 from office.supervision.teams import is_assembly_team
 
@@ -154,9 +155,11 @@ class MeetingPaperDraft:
     @cached_property
     def body(self) -> list[Block]:
         """Its body as it is printed: from the uploaded Word file, or else from its lines."""
-        if self.upload is None:
-            return body_of(self._written)
-        return self.upload.blocks if self.locked else current_body(self.upload, self.proposed)
+        if self.locked:
+            return self.upload.blocks if self.upload else body_of(self._written)
+        body = current_body(self.upload, self.proposed) if self.upload else body_of(self._written)
+        screen = partial(without_reasons, reasons=self.account.personal_reasons)
+        return list(rewritten_blocks(body, screen))
 
     @property
     def _written(self) -> list[Line]:

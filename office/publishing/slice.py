@@ -15,6 +15,7 @@ from office.publishing.resolutions.bulk import PUBLISH_ACTS, WITHDRAW_ACTS
 from office.publishing.resolutions.replaced_texts import publish_replaced
 from office.publishing.sessions import paper_section
 from office.publishing.sessions import views as session
+from office.publishing.sessions.earlier_minutes import MEND
 from office.publishing.sessions.jobs import PREPARE
 from office.publishing.sessions.journal_notes import CATCH_UP
 from office.publishing.sessions.meeting_papers import SHARE_PAPER, file_paper
@@ -57,7 +58,7 @@ SLICE = Slice(
         Section(Slot.PAPER, "publishing/paper_section.html", "publication", paper_section.load),
         Section(Slot.MEETING, "publishing/body_access.html", "access", session.meeting_access),
     ],
-    jobs=[PREPARE, CATCH_UP, AUDIT, SHARE_PAPER, PUBLISH_ACTS, WITHDRAW_ACTS],
+    jobs=[PREPARE, CATCH_UP, MEND, AUDIT, SHARE_PAPER, PUBLISH_ACTS, WITHDRAW_ACTS],
     today=lambda request: [*today(request), *notifications.today(request)],
     made_secret=secrecy.on_made_secret,
     changed=changed,

@@ -28,6 +28,7 @@ from hub.meeting.votes.descriptions import Description
 from hub.record.shapes import Export, ItemRecord, PersonRecord, SittingRecord
 from hub.record.vote_shapes import VoteRecord
 from office.official.document import Paragraph, Table
+from office.record.personal_reasons import Reasons
 
 Counted = Paragraph | Table  # of the counting committee's record
 
@@ -182,7 +183,7 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
     outages: dict[int, str] = {}  # by `VoteInterrupted`: the last moment recorded before it
     losses: dict[int, Loss] = {}  # by `EventsLost`
     unboxed: frozenset[str] = frozenset()  # the votes whose secret ballots a loss took
-    takeovers: dict[int, str] = {}  # the reasons for those `handovers` that were taken, by event
+    personal_reasons: Reasons = {}  # only their traces, to clear stored texts of them
     notes: tuple[Note, ...] = ()
     link_guests: tuple[str, ...] = ()  # the typed names of all who were let into the call
 

@@ -23,6 +23,7 @@ from hub.meeting.sitting.summaries import SummarySent
 from hub.meeting.state.call_state import GuestStage
 from hub.meeting.state.loss_state import Loss
 from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.question_state import QuestionStage
 from hub.meeting.votes.adopted_amendments import adopted_amendments
 from hub.meeting.votes.dependencies import lost_ground
 from hub.meeting.votes.descriptions import describe
@@ -32,8 +33,10 @@ from hub.meeting.votes.vote_end import VoteInterrupted
 from hub.meeting.votes.vote_results import ResultDeclared
 from hub.meeting.votes.vote_subjects import amendment_outcome, of_amendment, vote_about
 from hub.meeting.votes.votes import sheet_of
+from hub.record.act_export import visible_acts
 from hub.record.chronicle import Chronicle
 from hub.record.export import export
+from hub.record.may_leave import only_listed
 from hub.record.proof import VerifiedSession
 from hub.record.public import Reader
 from hub.record.replay import Step
@@ -50,6 +53,7 @@ from office.record.account import (
 )
 from office.record.count_records import counted_in, sheets_in
 from office.record.mandates import RollKeeper
+from office.record.personal_reasons import Reasons, note_reasons
 
 BALLOTS = frozenset(
     {"BallotCast", "SecretBallotGiven", "ReadyTold", "CredentialEnrolled", "BallotSpoiled"}
@@ -71,7 +75,8 @@ class AccountBuilder:
         self._seen: list[tuple[int, Happening]] = []
         self._summaries: dict[tuple[str, str], SummaryRecord] = {}
         self._chairs: dict[str, str] = {}
-        self._handovers: dict[int, PresidingHandedOver] = {}
+        self._handovers: dict[int, str] = {}
+        self._personal_reasons: Reasons = {}
         self._outages: dict[int, int] = {}
         self._declared_in: dict[str, Meeting] = {}
 
@@ -80,12 +85,13 @@ class AccountBuilder:
         self.chronicle.see(step)
         self._rolls.see(step)
         event, number = step.event, step.stamp.number
+        note_reasons(self._personal_reasons, event, step.after)
         if type(event).__name__ not in BALLOTS:
             self._seen.append((step.stamp.at, happening_of(step)))
         if isinstance(event, SittingOpened):
             self._chairs[event.sitting] = step.after.rooms[HALL].presiding or ""
         elif isinstance(event, PresidingHandedOver) and event.room == HALL and self._chairs:
-            self._handovers[number] = event
+            self._handovers[number] = event.to
         elif isinstance(event, ResultDeclared):
             self._declared_in[event.vote] = step.after
         elif isinstance(event, VoteInterrupted):
@@ -165,12 +171,8 @@ class AccountBuilder:
                 summary for summary in self._summaries.values() if summary.number in visible_events
             ),
             chairs=self._chairs,
-            handovers={number: event.to for number, event in self._handovers.items()},
-            takeovers={
-                number: event.reason
-                for number, event in self._handovers.items()
-                if event.reason and number in visible_events
-            },
+            handovers=self._handovers,
+            personal_reasons=self._personal_reasons,
             outages={
                 number: reader.moment(since)
                 for number, since in self._outages.items()
@@ -224,7 +226,10 @@ class AccountBuilder:
         whole = export(proven, self.chronicle, public=False)
         if not reader.public:
             return whole
-        return _open_export(whole, export(proven, self.chronicle, public=True), reader)
+        desk = Reader(proven.meeting, self.chronicle, public=False)
+        sealings = visible_acts((action.listed for action in self.chronicle.sealings), desk)
+        public = replace(export(proven, self.chronicle, public=True), sealings=sealings)
+        return only_listed(_open_export(whole, public, reader))
 
     def _events_on(self, items: frozenset[str]) -> frozenset[int]:
         """Return the numbers of the events that concern these agenda items."""
@@ -284,28 +289,39 @@ def with_children(meeting: Meeting, items: frozenset[str]) -> frozenset[str]:
 
 
 def _open_export(whole: Export, public: Export, reader: Reader) -> Export:
-    """Return the public export, completed with the names and reasons that minutes need."""
+    """Return the public export, completed with the names, times and words that minutes need."""
     attendance = {sitting.id: sitting.attendance for sitting in whole.sittings}
     votes, meeting = {vote.id: vote for vote in whole.votes}, reader.known
     heard = {question.id: question for question in public.questions}
     questions = meeting.questioning.questions
+    withdrawn = {
+        question.id
+        for question in whole.questions
+        if question.stage is QuestionStage.WITHDRAWN and question.id not in heard
+    }
     return replace(
         public,
         people=whole.people,
-        sealings=whole.sealings,
         sittings=tuple(
             replace(sitting, attendance=attendance[sitting.id]) for sitting in public.sittings
         ),
         votes=tuple(
             replace(votes[vote.id], item=vote.item, reason=vote.reason) for vote in public.votes
         ),
-        requests=tuple(request for request in whole.requests if request.id in meeting.requests),
+        requests=tuple(
+            request
+            for request in whole.requests
+            if request.id in meeting.requests
+            and request.id not in withdrawn
+            and meeting.requests[request.id].question not in withdrawn
+        ),
         questions=tuple(
             replace(
                 heard.get(question.id, question), text=words_of(meeting, questions[question.id])
             )
             for question in whole.questions
-            if question.id in heard or (not question.asked and question.id in questions)
+            if question.id in heard
+            or (not question.asked and question.id in questions and question.id not in withdrawn)
         ),
     )
 

@@ -5,11 +5,14 @@ A sheet is a ballot on persons, such as an election.
 
 from collections.abc import Iterator
 
+from msgspec.structs import replace
+
 from hub.catalogue import LANGUAGES
 from hub.meeting.kinds import VoteStage
 from hub.meeting.personnel.sheet_results import as_told
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Vote
+from hub.record.may_leave import only_listed
 from hub.record.shapes import Export
 from hub.record.vote_export import SECRET
 from office.official.document import DOTS, Paragraph, Table
@@ -59,7 +62,8 @@ def _sheet_words(meeting: Meeting, vote: Vote, language: str) -> SheetWords:
 def _filled_blocks(meeting: Meeting, vote: Vote, language: str) -> Iterator[Counted]:
     """Yield a counting record's blocks, without its blank lines and its closing sentence."""
     if vote.sheet:
-        blocks = CountingRecord(meeting, vote, language, counts=False).blocks()
+        listed = replace(vote, sheet=only_listed(vote.sheet))
+        blocks = CountingRecord(meeting, listed, language, counts=False).blocks()
     else:
         blocks = minutes_of(meeting, vote, language, counts=False)
     for block in blocks[:-1]:  # the closing sentence is about signing

@@ -171,6 +171,7 @@ def _minutes(connection: Connection, account: Account, session: Session) -> Minu
         tuple(line.text for line in lines),
         signed=bool(minutes.course.issued),
         questions=tuple(id for kind, _, id in keys if kind == "question"),
+        screened=True,
     )
 
 

@@ -1,8 +1,8 @@
 """Copies what is public out of a session's record, field by field.
 
-The record is read without its closed parts, but still holds what only minutes may tell: reasons for
-absence, written questions, the staff, the groups' discussions and annulled votes. What is not named
-here is not published.
+The record is read without its closed parts, but still holds what only minutes may tell: written
+questions, the staff, the groups' discussions and annulled votes. What is not named here is not
+published.
 
 An `Account` is that record with its indexes, and a happening is one event in it. `frozen` has a
 vote's numbers of delegates as they were fixed for it. A `sheet` is the ballot of an election or

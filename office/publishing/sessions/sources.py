@@ -35,6 +35,8 @@ def check(reading: Reading, stored: Sequence[Edition[Session]]) -> Iterator[Sess
     changes, withdrawn = key_changes(connection), questions_taken_back(connection)
     for edition in stored:
         session = speeches.applied_to(edition)
+        if session.minutes and not session.minutes.screened:
+            session = replace(session, minutes=None)
         session = without_overturned(session, results.get(session.id, ()))
         session = _with_present_promises(dossiers.applied_to(session), wordings)
         quoted = session.minutes.questions if session.minutes else ()

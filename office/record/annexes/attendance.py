@@ -1,4 +1,4 @@
-"""Who attended which sitting, and why not."""
+"""Who attended which sitting. Only the whole record has the reasons."""
 
 from collections.abc import Iterator
 
@@ -49,7 +49,7 @@ def attendance(context: AnnexContext) -> AnnexContents | None:
         for person in people
         if person in of_sitting
     )
-    data = context.data("diem-danh", "attendance", "sitting name group attended at reason", rows)
+    data = context.data("diem-danh", "attendance", "sitting name group attended at remarks", rows)
     title = context.translate("annexes.attendance")
     return AnnexContents("attendance", "diem-danh", title, sections, (data,), (figures,))
 
@@ -90,7 +90,7 @@ def _delegate_table(
         )
         rows.append((str(number), context.name(person), *signs, "; ".join(remarks)))
     places = map(str, range(1, len(entries) + 1))
-    heads = (*context.heads("number name"), *places, *context.heads("reason"))
+    heads = (*context.heads("number name"), *places, *context.heads("remarks"))
     return Table(heads, tuple(rows), (12, 52, *[10] * len(entries), 45))
 
 

@@ -26,6 +26,7 @@ from office.record.archive.record import JournalWithBoxes, record_in, write_json
 from office.record.archive.secrecy import secrets_of
 from office.record.drafting import Wording, draft
 from office.record.loader import account_in
+from office.record.minutes.earlier_papers import FILES_WITH_REASONS, read_papers
 from office.record.minutes.files import final_lines
 
 SCHEMA, METADATA, SUMS = "nghitruong-archive/1", "metadata.json", "SHA256SUMS"
@@ -58,6 +59,10 @@ def write_archive(
     """
     secrets, account = secrets_of(office, wanted[0]), account_in(settings, office, *wanted)
     record, writer = record_in(settings, account), ArchiveWriter(settings, office, account, folder)
+    if account.part is Part.OPEN:
+        read_papers(office, settings, account)
+        with office.connect() as connection:
+            writer.with_reasons = frozenset(connection.scalars(FILES_WITH_REASONS))
     steps = _steps(writer, record)
     for done, step in enumerate(steps):
         progress(done, len(steps))
@@ -70,7 +75,7 @@ def write_archive(
 def _steps(writer: ArchiveWriter, record: JournalWithBoxes) -> list[Callable[[], None]]:
     """Return the steps that write the archive, in order."""
     versions, recorded = documents.issued_versions(writer), recordings.recorded_files(writer)
-    spoken = recordings.spoken_in(writer)
+    spoken, is_whole = recordings.spoken_in(writer), writer.account.part is Part.WHOLE
     return [
         partial(write_record, writer.folder, record),
         partial(papers.add_minutes, writer),
@@ -85,7 +90,7 @@ def _steps(writer: ArchiveWriter, record: JournalWithBoxes) -> list[Callable[[],
         *(partial(recordings.add_recording, writer, *entry) for entry in recorded.items()),
         partial(recordings.add_transcripts, writer, spoken),
         partial(_add_debate, writer, spoken),
-        *([] if record.withheld else [partial(write_rows, writer, versions, spoken)]),
+        *([partial(write_rows, writer, versions, spoken)] if is_whole else []),
         partial(_write_metadata, writer, record),
         partial(write_front, writer, record, spoken, recorded),
         partial(_seal, writer.folder),
@@ -116,7 +121,7 @@ def _write_metadata(writer: ArchiveWriter, record: JournalWithBoxes) -> None:
         "head": account.export.head,
     }
     facts |= {"whole": account.part is Part.WHOLE, "withheld": len(record.withheld)}
-    facts |= {"notices": list(notices(account, record, writer.language)), "records": listed}
+    facts |= {"notices": list(notices(writer, record)), "records": listed}
     write_json(writer.folder / METADATA, facts)
     write_json(writer.folder / "session.json", account.export)
 
@@ -139,7 +144,7 @@ def _summary(writer: ArchiveWriter, record: JournalWithBoxes) -> Summary:
         withheld=len(record.withheld),
         files=sum(path.is_file() for path in writer.folder.rglob("*")),
         drafts=sum(
-            holding.group in signed and holding.status != "issued" for holding in writer.holdings
+            holding.group in signed and holding.status == "draft" for holding in writer.holdings
         ),
-        notices=tuple(notices(account, record, writer.language)),
+        notices=tuple(notices(writer, record)),
     )

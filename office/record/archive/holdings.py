@@ -60,6 +60,8 @@ class ArchiveWriter:
     folder: Path
     holdings: list[ArchivedPaper] = field(default_factory=list)
     digests: dict[str, str] = field(default_factory=dict)  # of the written files, by path
+    with_reasons: frozenset[str] = frozenset()  # the digests of files that state personal reasons
+    left_out: set[str] = field(default_factory=set)  # the titles of the papers with such files
 
     @property
     def language(self) -> str:
@@ -68,6 +70,12 @@ class ArchiveWriter:
     def may_include(self, item: str) -> bool:
         """Return whether an item is known and not secret. An empty id means the whole session."""
         return not item or (item in self.account.items and item not in self.account.secret)
+
+    def leaves_out(self, title: str, *files: str | None) -> bool:
+        """Return whether a paper stays out because it states personal reasons, and note it."""
+        if found := not self.with_reasons.isdisjoint(files):
+            self.left_out.add(title)
+        return found
 
     def room_for(self, path: str, size: int) -> Path:
         """Return where to write a file, or refuse if the disk has no room for it."""

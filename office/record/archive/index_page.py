@@ -18,7 +18,7 @@ from hub.meeting.kinds import Stage, VoteStage
 from hub.web.bundle import bundle_dir
 from hub.web.whitespace import ExplicitWhitespace
 from office.kit.formats import format_number
-from office.record.account import Account, Part
+from office.record.account import Part
 from office.record.archive.holdings import ArchiveWriter, Group
 from office.record.archive.record import JournalWithBoxes
 from office.record.archive.recordings import Spoken
@@ -30,16 +30,21 @@ VIEWER = "viewer"
 FOR_SCRIPTS = re.compile(r"archive\.page_\w+")
 
 
-def notices(account: Account, record: JournalWithBoxes, language: str) -> Iterator[str]:
+def notices(writer: ArchiveWriter, record: JournalWithBoxes) -> Iterator[str]:
     """Yield the warnings for every reader, such as that events are withheld."""
+    account, language = writer.account, writer.language
     if account.export.mark:
         yield account.export.mark
     if account.part is Part.WHOLE:
         yield text(language, "archive.is_whole")
+    else:
+        yield text(language, "archive.is_ordinary")
     if record.withheld:
         yield text(
             language, "archive.is_withheld", count=format_number(language, len(record.withheld))
         )
+    if writer.left_out:
+        yield text(language, "archive.papers_left_out", papers="; ".join(sorted(writer.left_out)))
     if account.export.session.stage is not Stage.CLOSED:
         yield text(language, "archive.is_unfinished")
 
@@ -80,7 +85,7 @@ def _values(writer: ArchiveWriter, record: JournalWithBoxes) -> dict[str, object
     """Return the values for the templates of `index.html` and `README.txt`."""
     account, language, votes = writer.account, writer.language, record.meeting.votes.values()
     declared = (vote for vote in votes if vote.stage is VoteStage.DECLARED and not vote.box)
-    results = sum(int(vote.id) not in record.withheld for vote in declared)
+    results = sum(map(record.gives, declared))
     groups = {
         group: [papers for papers in writer.holdings if papers.group is group] for group in Group
     }
@@ -90,6 +95,6 @@ def _values(writer: ArchiveWriter, record: JournalWithBoxes) -> dict[str, object
         "session": account.export.session,
         "head": account.export.head.digest,
         "counted": {"events": format_number(language, len(record.rows)), "results": results},
-        "notices": list(notices(account, record, language)),
+        "notices": list(notices(writer, record)),
         "groups": {group: papers for group, papers in groups.items() if papers},
     }

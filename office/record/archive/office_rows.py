@@ -1,7 +1,8 @@
 """Exports the office's rows behind an archive's papers as `office.json`, and imports them.
 
-These are the database rows from which an office can be restored. A rendition is an uploaded file as
-converted to PDF and pages for reading. A speech is `spoken` if the archive has its transcript.
+These are the database rows from which an office can be restored. They are copied whole, so only the
+whole archive has them. A rendition is an uploaded file as converted to PDF and pages for reading. A
+speech is `spoken` if the archive has its transcript.
 """
 
 import json
@@ -23,12 +24,12 @@ from office.kit.database.rows import Values
 from office.kit.files.content import save_file
 from office.kit.search.index import index
 from office.outgoing.tables import deliveries, outgoing, signers
-from office.record.account import Part
 from office.record.annexes.tables import extracts
 from office.record.archive.holdings import ArchiveWriter
 from office.record.archive.record import write_json
 from office.record.archive.verify import hashes
-from office.record.minutes.tables import editions
+from office.record.minutes.earlier_papers import note_as_unread
+from office.record.minutes.tables import editions, with_reasons
 from office.record.resolutions.tables import relations, resolutions, texts
 from office.record.transcripts.tables import passages, transcripts
 
@@ -37,7 +38,7 @@ Rows = list[Values]  # as they are written to the file, and inserted again
 # Each table follows those it refers to. Ids are kept, so the office must be empty.
 OF_DOCUMENTS = (paper_items, documents, recipients, versions)
 LOGGED = (*OF_DOCUMENTS, outgoing, signers, deliveries, resolutions, relations)
-UNLOGGED = (extracts, editions, texts, transcripts, passages)
+UNLOGGED = (extracts, editions, with_reasons, texts, transcripts, passages)
 
 
 def write_rows(
@@ -103,13 +104,12 @@ def _papers(connection: Connection, writer: ArchiveWriter, digests: set[str]) ->
     adopted = [
         row for row in adopted if row["paper"] in _ids(papers) and writer.may_include(row["item"])
     ]
-    if writer.account.part is Part.OPEN:  # its edits may reveal a closed sitting
-        adopted = [row for row in adopted if not row["closed"]]
     return {
         outgoing: papers,
         signers: _rows(connection, signers.c.outgoing, _ids(papers)),
         deliveries: _rows(connection, deliveries.c.outgoing, _ids(papers)),
         editions: _rows(connection, editions.c.paper, _ids(papers)),
+        with_reasons: _rows(connection, with_reasons.c.paper, _ids(papers)),
         resolutions: adopted,
         texts: _rows(connection, texts.c.id, _ids(adopted)),
         relations: _rows(connection, relations.c.resolution, _ids(adopted)),
@@ -141,6 +141,8 @@ def read_rows(archive: Path, settings: Settings, office: Engine) -> None:
         for table in (*LOGGED, *UNLOGGED):
             for row in tables.get(table.name, ()):
                 _insert(tx, table, _convert_row(table, row))
+        if with_reasons.name not in tables:
+            note_as_unread(tx.connection)
 
 
 def _convert_row(table: Table, row: Values) -> Values:

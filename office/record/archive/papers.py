@@ -25,7 +25,7 @@ from office.record.account import Part
 from office.record.annexes.files import PRESS, annex_contents, annex_files
 from office.record.archive.akoma import act_xml
 from office.record.archive.holdings import ArchivedPaper, ArchiveWriter, Group, slug
-from office.record.minutes.files import NAME, minutes_files, name_of
+from office.record.minutes.files import NAME, abridged_files, minutes_files, name_of
 from office.record.minutes.paper import add_page_mark, official_of
 from office.record.minutes.queries import load_history, minutes_of
 from office.record.resolutions.adopted import AdoptedResolution, adopted_in
@@ -40,16 +40,23 @@ def add_minutes(writer: ArchiveWriter) -> None:
     if account.host:  # a body's issued minutes are among the other papers
         return
     same = account if account.part is Part.OPEN else None
-    files = minutes_files(writer.settings, writer.office, account.session, same)
     with writer.office.connect() as connection:
         kept = {
             name_of(row.subject): row for row in load_history(connection, account.session).standing
         }
+    left_out = [row for row in kept.values() if writer.leaves_out(row.title, row.pdf)]
+    if left_out:
+        files = abridged_files(writer.settings, writer.office, account)
+    else:
+        files = minutes_files(writer.settings, writer.office, account.session, same)
     for stem, paths in _put_all(writer, Group.MINUTES, files.items()):
         if paper := kept.get(stem):  # copied again, since that compares them with their digests
             _copy_files(writer, f"{Group.MINUTES}/{stem}", paper)
         title = text(writer.language, "archive.minutes_of", session=account.export.session.name)
         holding = _describe_paper(writer, Group.MINUTES, paths, title, paper)
+        if left_out and all(row.state == State.ISSUED for row in left_out):
+            holding.status = "generated"
+            holding.remarks = text(writer.language, "minutes.mark_abridged").capitalize()
         holding.text = _plain_text(read_blocks(files[f"{stem}.docx"]))
         writer.holdings.append(holding)
 
@@ -142,6 +149,7 @@ def add_others(writer: ArchiveWriter) -> None:
             paper.state == State.ISSUED
             and paper.pdf
             and not paper.subject.startswith(OF_THE_RECORD)
+            and not writer.leaves_out(paper.title, paper.pdf)
         ):
             paths = _copy_files(
                 writer, f"{Group.DOCUMENTS}/{paper.id}-{slug(paper.notation)}", paper
@@ -190,7 +198,9 @@ def _describe_paper(
         with writer.office.connect() as connection:
             holding.signers = tuple(map(tuple, connection.execute(signed.order_by(signers.c.id))))
         assert paper.day is not None, "an issued paper has its day"
-        holding.abstract, holding.status, holding.remarks = paper.title, "issued", paper.note
+        holding.abstract, holding.status = paper.title, "issued"
+        if writer.account.part is Part.WHOLE:  # a clerk's note in the register may say anything
+            holding.remarks = paper.note
         holding.number, holding.notation = paper.number, paper.notation
         holding.date, holding.recipients = paper.day.isoformat(), tuple(paper.recipients)
     if paths[0].endswith(".pdf"):

@@ -33,13 +33,17 @@ JOURNAL, COUNTS = "journal.jsonl", "counts.json"
 class JournalWithBoxes(NamedTuple):
     """A session's events and ballot boxes, up to the head of its account.
 
-    `withheld` has the numbers of the events of which only a hash is written.
+    `withheld` has the events whose body is replaced by its hash: by number, their extracts if any.
     """
 
     rows: list[journal.Row]
     boxes: Mapping[str, Box]
     meeting: Meeting
-    withheld: frozenset[int] = frozenset()
+    withheld: Mapping[int, str] = {}
+
+    def gives(self, vote: Vote) -> bool:
+        """Return whether a vote's events are written, so that it can be recounted."""
+        return self.withheld.get(int(vote.id)) != ""
 
 
 def record_in(settings: Settings, account: Account) -> JournalWithBoxes:
@@ -73,12 +77,12 @@ def meeting_after(rows: list[journal.Row]) -> Meeting:
 
 def write_record(folder: Path, record: JournalWithBoxes) -> None:
     """Write `journal.jsonl` and `counts.json` into a folder."""
-    lines = (_line(row, withheld=row.number in record.withheld) for row in record.rows)
+    lines = (_line(row, record.withheld.get(row.number)) for row in record.rows)
     (folder / JOURNAL).write_bytes(b"".join(msgspec.json.encode(line) + b"\n" for line in lines))
     votes = {
         vote.id: _counts(vote, record.boxes.get(vote.id, EMPTY))
         for vote in record.meeting.votes.values()
-        if vote.is_counted and int(vote.id) not in record.withheld
+        if vote.is_counted and record.gives(vote)
     }
     counts: dict[str, object] = {"head": record.rows[-1].digest.hex(), "votes": votes}
     if host := record.meeting.host:  # the plan, which has their rules, may be withheld
@@ -91,12 +95,14 @@ def write_json(file: Path, content: object) -> None:
     file.write_bytes(msgspec.json.format(msgspec.json.encode(content), indent=1) + b"\n")
 
 
-def _line(row: journal.Row, *, withheld: bool) -> dict[str, object]:
-    """Return an event as a line of the file. A withheld one has a hash in place of its body."""
+def _line(row: journal.Row, extract: str | None) -> dict[str, object]:
+    """Return an event as a line of the file. Unless `extract` is None, its body is withheld."""
     head = {"number": row.number, "at": row.at, "actor": row.actor, "command": row.command_id}
     body = {"body": row.body.decode(), "salt": row.salt.hex()}
     seal = {"sealed": sha256(row.salt + row.body).hexdigest()}
-    return {**head, "name": row.name, **(seal if withheld else body), "digest": row.digest.hex()}
+    seal |= {"extract": extract} if extract else {}
+    content = body if extract is None else seal
+    return {**head, "name": row.name, **content, "digest": row.digest.hex()}
 
 
 def _counts(vote: Vote, box: Box) -> dict[str, object]:

@@ -19,7 +19,7 @@ from hub.settings import Settings
 from office.kit.database.engine import open_office
 from office.record.archive import verify
 from office.record.archive.folder import METADATA, SCHEMA
-from office.record.archive.office_rows import read_rows
+from office.record.archive.office_rows import OFFICE, read_rows
 from office.record.archive.record import meeting_after, read_record
 
 
@@ -56,8 +56,8 @@ def _verify_archive(archive: Path) -> int:
     facts = json.loads((archive / METADATA).read_bytes())
     if facts["schema"] != SCHEMA:
         raise UserError("archive.other_version")
-    if withheld:
-        raise UserError("archive.not_restorable", count=withheld.total())
+    if withheld or not (archive / OFFICE).is_file():
+        raise UserError("archive.not_restorable")
     return int(facts["session"])
 
 

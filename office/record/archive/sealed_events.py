@@ -1,27 +1,34 @@
 """Decides which events an archive gives only as a hash, so that the chain can still be checked.
 
 The chain is the journal, in which each event's digest covers the one before. Only the open archive
-withholds events: those behind closed doors, on secret items, or of votes whose ballots nobody may
-see. A veil is a period behind closed doors.
+withholds events. It gives one only if `hub/record/may_leave.py` lists all of its texts, and never
+one behind closed doors, on a secret item, or of a vote whose ballots nobody may see. A veil is a
+period behind closed doors.
 """
 
 import json
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
+import msgspec
+
 from hub.meeting.agenda.agenda_tree import new_item_id
+from hub.meeting.base import Event
 from hub.meeting.kinds import Form, VoteStage
+from hub.meeting.registry import decode_event
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Vote
+from hub.meeting.votes.vote_start import VotePrepared
+from hub.record.may_leave import may_leave, only_listed
 from office.record.account import Account, Part
+from office.record.archive.verify import EXTRACTED
 
 if TYPE_CHECKING:
     from db.journal import Row
 
 # Written before anybody knows whether the matter will be dealt with in the open.
 PREPARATIONS = frozenset(
-    {"SessionPlanned", "AgendaChangeProposed", "AgendaChangeWithdrawn", "SeriesPrepared"}
-    | {"SeriesDropped", "GroupProposed", "GroupChanged", "MessageSent", "CallMade"}
+    {"SessionPlanned", "SeriesPrepared", "SeriesDropped", "GroupProposed", "GroupChanged"}
     | {"EventsLost"}  # it names votes of any item
 )
 # The events that begin a matter, whose id is their number, and the field that names it later.
@@ -40,15 +47,31 @@ CITING = frozenset(
 )
 
 
-def withheld_in(account: Account, meeting: Meeting, rows: Iterable[Row]) -> frozenset[int]:
-    """Return the numbers of the events whose contents the archive withholds.
+def withheld_in(account: Account, meeting: Meeting, rows: Iterable[Row]) -> dict[int, str]:
+    """Return by number the events whose contents the archive withholds, each with its extract.
 
-    A vote is given whole or not at all, or it could not be recounted.
+    A vote is given whole or not at all, or it could not be recounted. So an event that its recount
+    needs has an extract, which is the JSON of what may leave. The others have an empty text.
     """
     if account.part is Part.WHOLE:
-        return frozenset()
-    event_filter = _EventFilter(account, meeting)
-    return frozenset(row.number for row in rows if event_filter.withholds(row))
+        return {}
+    event_filter, withheld = _EventFilter(account, meeting), {}
+    for row in rows:
+        if event_filter.withholds(row):
+            withheld[row.number] = ""
+        elif not may_leave(event := decode_event(row.body)):
+            withheld[row.number] = _extract(event) if row.name in EXTRACTED else ""
+    return withheld
+
+
+def _extract(event: Event) -> str:
+    """Return the JSON of an event's listed parts. Ranks by age stand for birth dates."""
+    listed = msgspec.to_builtins(only_listed(event), str_keys=True)
+    if isinstance(event, VotePrepared) and event.sheet:  # the older candidate may win a tie
+        dates = sorted({line.born for line in event.sheet.lines})
+        for line, stated in zip(event.sheet.lines, listed["sheet"]["lines"], strict=True):
+            stated["born"] = line.born and f"{dates.index(line.born):04}"
+    return msgspec.json.encode(listed).decode()
 
 
 def _is_unseen(vote: Vote) -> bool:
@@ -90,16 +113,15 @@ class _EventFilter:
         vote = self.meeting.votes.get(body.get("vote") or "")
         if vote and row.name not in CITING:
             closed = any(veil.held(vote.id) for veil in self.veils)
-            undisclosed = self.hides_anything and vote.id not in self.disclosed["vote"]
-            return closed or _is_unseen(vote) or undisclosed
-        return self.hides_anything and not self._is_open(row, body)
+            return closed or _is_unseen(vote) or vote.id not in self.disclosed["vote"]
+        return not self._is_open(row, body)
 
     def _is_open(self, row: Row, body: dict[str, Any]) -> bool:
         """Return whether an event happened in public, and names nothing that is hidden."""
         happening = self.account.by_number.get(row.number)
         return (
             happening is not None
-            and row.name not in PREPARATIONS
+            and not (self.hides_anything and row.name in PREPARATIONS)
             and not any(veil.covers(row.number) for veil in self.veils)
             and self.hidden.isdisjoint((happening.item, body.get("item")))
             and all(body[key] in ids for key, ids in self.disclosed.items() if body.get(key))

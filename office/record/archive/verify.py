@@ -27,6 +27,9 @@ HEAD = "gõ sai mã, hoặc nhật ký bị cắt hay viết lại / wrong diges
 FILE = "bị sửa, thiếu hoặc thêm vào / changed, missing or added"
 COUNCIL = ({"rules": {"quorum": "two_thirds"}},)
 
+# A recount needs these events. If one is withheld, it has an extract, which no digest covers.
+EXTRACTED = ("VotePrepared", "CorrectionEntered")
+
 
 class Misfit(Exception):
     """A check has failed. The text says which."""
@@ -243,6 +246,7 @@ class Journal:
         self.votes: dict[str, Vote] = {}
         self.read: Counter[str] = Counter()
         self.withheld: Counter[str] = Counter()
+        self.extracts: list[int] = []
         self.bodies = list(bodies)  # as stated, unless the journal shows its plan
 
     def take(self, row: Any) -> None:
@@ -256,8 +260,11 @@ class Journal:
         link = begins + b"".join(struct.pack(">I", len(text)) + text for text in texts) + sealed
         require((row["number"], row["digest"]) == (number, sha256(link).hexdigest()), CHAIN)
         (self.read if shown else self.withheld)[name] += 1
-        if shown:
-            self.happen(name, {**json.loads(row["body"]), "actor": row["actor"], "id": str(number)})
+        if not shown and "extract" in row:
+            require(name in EXTRACTED, UNREADABLE)
+            self.extracts.append(number)
+        if body := row["body"] if shown else row.get("extract"):
+            self.happen(name, {**json.loads(body), "actor": row["actor"], "id": str(number)})
         self.at = row["at"]
         self.digests.append(row["digest"])
 
@@ -327,6 +334,8 @@ def report(journal: Journal, heads: list[str]) -> str:
     lines += [f"Kết quả tính lại đều khớp / results recounted: {read}"]
     if journal.withheld:
         lines += [f"Sự kiện không có nội dung / events withheld: {sum(journal.withheld.values())}"]
+    if extracts := ", ".join(map(str, journal.extracts)):
+        lines += [f"Bản trích ngoài chuỗi / extracts outside the chain: {extracts}"]
     if (kept := sum(named[name] for name in results) - read) or journal.withheld:
         lines += [f"Kết quả không tính lại được / results not recounted: {kept}"]
     lines += [f"Mã nhật ký / head: {journal.digests[-1]}"]

@@ -113,12 +113,10 @@ def visible_handovers(account: Account) -> list[int]:
 
 
 def handover_line(account: Account, wording: Wording, number: int) -> DraftLine:
-    """Return the line that says who presides from an event on, and why if they took over."""
+    """Return the line that says who presides from an event on."""
     step = account.by_number[number]
     name = account.polite_name(account.handovers[number], wording.language)
     text = wording.block("handed_over", name=name, hour=wording.hour(step.at))
-    if reason := account.takeovers.get(number):
-        text += f" {wording.word('record.taken_over', reason=sentence(reason))}"
     return DraftLine(key=f"chair:{number}", text=text, events=(number,), item=step.item)
 
 

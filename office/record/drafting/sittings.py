@@ -14,7 +14,7 @@ from hub.record.shapes import AttendanceRecord, SittingRecord
 from office.kit.text import capfirst
 from office.official.document import Style
 from office.record.account import Account, Part, substitutes_at, to_local_time
-from office.record.drafting.lines import DraftLine, Wording, as_clause, join_clauses, sentence
+from office.record.drafting.lines import DraftLine, Wording, join_clauses, sentence
 from office.record.drafting.losses import loss_lines
 from office.record.drafting.repeats import handover_line, handovers_during, visible_handovers
 
@@ -130,11 +130,11 @@ def _attendance(
 def _attendee(
     account: Account, wording: Wording, sitting: SittingRecord, entry: AttendanceRecord
 ) -> str:
-    """Return a person's name, with whom they stood in for and the reason that was entered."""
+    """Return a person's name, with whom they stood in for. Minutes never say why."""
     name = account.polite_name(entry.person, wording.language)
     if whom := account.represented_by(entry.person, sitting.id):
-        name = wording.word("record.stands_in", name=name, whom=whom)
-    return f"{name} ({as_clause(entry.reason)})" if entry.reason.strip() else name
+        return wording.word("record.stands_in", name=name, whom=whom)
+    return name
 
 
 def _mandate_changes(

@@ -4,8 +4,10 @@ A line is one paragraph. A correction is a separate paper that changes minutes a
 issued. A paper's subject is the key of what it is about, such as `minutes:3:correction:1`.
 """
 
+from msgspec.structs import replace
 from sqlalchemy import Engine
 
+from hub.catalogue import text
 from hub.clock import machine_time
 from hub.settings import Settings
 from office.kit.files.content import read_stored_file
@@ -40,12 +42,20 @@ def minutes_files(
         course = load_history(connection, session)
     papers = course.issued or course.standing
     if not papers or any(edition.withheld for edition in papers):
-        return _draft(settings, office, account or account_in(settings, office, session))
+        account = account or account_in(settings, office, session)
+        mark = text(settings.language, "minutes.mark_draft")
+        return _unsigned(settings, office, account, f"{NAME}-du-thao", mark)
     return {
         f"{name_of(edition.subject)}.{kind}": read_stored_file(settings, getattr(edition, kind))
         for edition in papers
         for kind in MAKERS
     }
+
+
+def abridged_files(settings: Settings, office: Engine, account: Account) -> dict[str, bytes]:
+    """Return the files of an unsigned copy, in place of minutes that state personal reasons."""
+    mark = text(settings.language, "minutes.mark_abridged")
+    return _unsigned(settings, office, account, f"{NAME}-luoc", mark)
 
 
 def name_of(subject: str) -> str:
@@ -54,14 +64,15 @@ def name_of(subject: str) -> str:
     return f"{NAME}-dinh-chinh-{correction}" if correction else NAME
 
 
-def _draft(settings: Settings, office: Engine, account: Account) -> dict[str, bytes]:
-    """Return the files of the current draft with its annexes, marked as a draft."""
+def _unsigned(
+    settings: Settings, office: Engine, account: Account, name: str, mark: str
+) -> dict[str, bytes]:
+    """Return the files of the lines in effect and the annexes, with a mark on each page."""
     language, now = settings.language, machine_time()
     with office.connect() as connection:
         minutes = minutes_of(connection, account, language)
         recipients = load_settings(connection, language).recipients
-    official = paper.add_page_mark(
-        minutes, paper.official_of(minutes, minutes.valid, recipients, now)
-    )
+    official = paper.official_of(minutes, minutes.valid, recipients, now)
+    official = replace(official, mark=" · ".join(filter(None, (mark, official.mark))))
     official = paper.with_annexes(record_export(office, account, official, now), account, language)
-    return {f"{NAME}-du-thao.{kind}": make(official) for kind, make in MAKERS.items()}
+    return {f"{name}.{kind}": make(official) for kind, make in MAKERS.items()}

@@ -19,7 +19,7 @@ from office.outgoing.tables import OutgoingPaper, outgoing
 from office.paperwork.secrecy import IS_WITHHELD
 from office.record.account import Account, Part
 from office.record.drafting import Wording, draft
-from office.record.minutes.rules import Entry, ManualEdit, apply_edits, of_closed_sittings
+from office.record.minutes.rules import Entry, ManualEdit, apply_edits, of_closed_sittings, screened
 from office.record.minutes.tables import blocks, customs, editions, edits
 from office.record.transcripts.queries import speech_texts
 
@@ -119,7 +119,10 @@ def load_history(connection: Connection, session: int) -> PaperHistory:
 
 
 def minutes_of(connection: Connection, account: Account, language: str) -> Minutes:
-    """Load the minutes: the issued or drafted lines, with the pending edits applied."""
+    """Load the minutes: the issued or drafted lines, with the pending edits applied.
+
+    No line states a personal reason, whatever was stored.
+    """
     closed = account.part is Part.WHOLE
     course = PaperHistory(account.session) if closed else load_history(connection, account.session)
     layer = Part.WHOLE if closed else course.layer
@@ -134,6 +137,7 @@ def minutes_of(connection: Connection, account: Account, language: str) -> Minut
         entries = submitted_entries(connection, course.under_way.id)
     else:
         entries = apply_edits(base, _load_edits(connection, account, layer))
+    base, entries = (screened(some, account.personal_reasons) for some in (base, entries))
     return Minutes(account, language, course, layer, base, entries)
 
 

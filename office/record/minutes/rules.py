@@ -20,6 +20,7 @@ from office.official.inline_styles import normalize_runs
 from office.paperwork.rewording import keeps_counts
 from office.record.account import Account
 from office.record.drafting import DraftLine
+from office.record.personal_reasons import Reasons, without_reasons
 
 VERDICT = re.compile(r"(không |chưa |)(?:được )?(thông qua|trúng cử)|(kết quả[^.;]* hủy)")
 UNWRITABLE = re.compile("[\x00-\x08\x0e-\x1b\ud800-\udfff\ufffe\uffff]")  # in a DOCX
@@ -185,6 +186,29 @@ def _changed(entry: Entry, edit: ManualEdit | None) -> Entry:
     line = replace(was, text=edit.text, style=edit.style, bold=edit.bold)
     line = replace(line, runs=edit.runs, inset=edit.inset)
     return Entry(line, was.text, edit, counted=entry.counted or (was if was.figures else None))
+
+
+def screened(entries: Iterable[Entry], reasons: Reasons) -> list[Entry]:
+    """Return the lines without these reasons. One that held any loses its formatting."""
+
+    def line_without(line: DraftLine) -> DraftLine:
+        words = without_reasons(line.text, reasons)
+        return line if words == line.text else replace(line, text=words, runs=(), inset=None)
+
+    def edit_without(edit: ManualEdit) -> ManualEdit:
+        was, now = (without_reasons(words, reasons) for words in (edit.original, edit.text))
+        return replace(edit, original=was, text=now)
+
+    return [
+        replace(
+            entry,
+            line=line_without(entry.line),
+            source=without_reasons(entry.source, reasons),
+            hand=entry.hand and edit_without(entry.hand),
+            counted=entry.counted and line_without(entry.counted),
+        )
+        for entry in entries
+    ]
 
 
 def of_closed_sittings(account: Account, lines: Iterable[DraftLine]) -> Iterator[DraftLine]:

@@ -11,6 +11,7 @@ from office.kit.slice import Area, Entry, Page, Period, Slice
 from office.paperwork.word import MOST_FIELDS
 from office.record.minutes import next_session, settings_views, submission, views, word_views
 from office.record.minutes.access import CLOSED, OPEN, SECRETARY
+from office.record.minutes.earlier_papers import check_signing
 from office.record.minutes.queries import load_history
 from office.record.minutes.secrecy import forget
 from office.record.minutes.signature_checks import signing_notes
@@ -80,6 +81,7 @@ SLICE = Slice(
     ],
     jobs=[submission.SUBMIT],
     paper_page=views.paper_page,
+    before_signing=check_signing,
     signing_notes=signing_notes,
     today=today,
     made_secret=forget,

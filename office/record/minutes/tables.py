@@ -73,6 +73,14 @@ editions = Table(
     Column("withheld", Boolean, nullable=False, default=False),  # unused: see `paperwork_withheld`
 )
 
+# Papers from when minutes stated personal reasons. A row goes if its paper is found to state none.
+with_reasons = Table(
+    "minutes_with_reasons",
+    office,
+    Column("paper", ForeignKey(outgoing.c.id), primary_key=True, autoincrement=False),
+    Column("checked", Boolean, nullable=False),
+)
+
 # What a DOCX held when it went out: keys and marks, no words. Not logged.
 handouts = Table(
     "minutes_handout",

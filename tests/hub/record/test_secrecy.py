@@ -13,6 +13,7 @@ from hub.meeting.kinds import AttendanceKind, Choice, Form
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.notices import CallSecretary, SendMessage
+from hub.meeting.sitting.rooms import TakePresiding
 from hub.meeting.sitting.sittings import CloseSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.speaking.written_opinions import SendInWriting
@@ -200,11 +201,12 @@ def test_the_public_learns_no_reason_of_absence_no_call_and_no_opinion(sitting: 
     sitting.ask(CHAIR, SendMessage(text="Riêng Tổ một", group="G1"))
     sitting.ask(CHAIR, SendMessage(text="Riêng hai người", to=("A2", "A3")))
     sitting.ask(CHAIR, SendMessage(text="Mời toàn thể vào họp"))
+    sitting.ask("A2", TakePresiding(reason="Chủ tọa đi cấp cứu"))
     ours, theirs = file_of(sitting).decode(), file_of(sitting, public=True).decode()
     kept = ("Ý kiến viết riêng", "Tôi thấy mệt", "Riêng Tổ một", "Riêng hai", "Nằm viện")
+    kept += ("Mời toàn thể vào họp", "Chủ tọa đi cấp cứu")
     assert all(text in ours for text in kept)
     assert not any(text in theirs for text in kept)
-    assert "Mời toàn thể vào họp" in theirs
     people = {person.id for person in exported(sitting, public=True).people}
     assert people == {f"A{n}" for n in range(1, 86)}
 
@@ -254,7 +256,7 @@ def test_what_happened_in_private_is_in_no_public_export(sitting: Recorded) -> N
     assert [speech.person for speech in told.speeches] == ["I1"]
     assert told.votes == ()
     last = told.agenda[-1]
-    assert (last.title, last.minutes, last.reason) == ("Bế mạc", 15, "Công khai")
+    assert (last.title, last.minutes, last.reason) == ("Bế mạc", 15, "")
     assert [act.event for act in last.history] == ["ItemChanged"]
     assert told.agenda[0].used_ms == 100
     assert told.agenda[1].used_ms is None

@@ -153,7 +153,7 @@ def test_a_missing_libsodium_is_named_and_other_sessions_need_none(held, monkeyp
 @pytest.mark.usefixtures("bundled")
 def test_an_archive_has_no_ballots_and_its_restored_session_says_so(held, tmp_path):
     out, data = tmp_path / "archive", tmp_path / "data"
-    assert asked("archive", "1", "--data", held.hub.data, "--out", out).returncode == 0
+    assert asked("archive", "1", "--data", held.hub.data, "--out", out, "--whole").returncode == 0
     said = verify.report(verify.read_journal(out, []), [])
     assert ("results recounted: 1" in said, "not recounted: 2" in said) == (True, True)
     files = b"".join(one.read_bytes() for one in out.rglob("*.json*"))

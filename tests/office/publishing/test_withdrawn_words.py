@@ -34,7 +34,12 @@ def test_only_signed_minutes_keep_what_was_withdrawn(backoffice, kind):
             stored = editions.one(connection, "sessions", "1", now, public.Session, 0)
             quoted = tuple(meeting.questioning.questions)
             both = [
-                replace(stored, content=replace(stored.content, minutes=Minutes(("",), it, quoted)))
+                replace(
+                    stored,
+                    content=replace(
+                        stored.content, minutes=Minutes(("",), it, quoted, screened=True)
+                    ),
+                )
                 for it in (False, True)
             ]
             checked = list(sources.check(Reading(connection, now), both))

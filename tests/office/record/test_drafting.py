@@ -74,7 +74,8 @@ def test_votes_stand_with_counts_percentages_and_outcome() -> None:
 def test_attendance_names_the_absent_with_their_reasons() -> None:
     told = worded(account_of(everything()))
     assert "có mặt 70/85 đại biểu, đủ số đại biểu" in told
-    assert "Vắng có lý do (15): Nguyễn Văn A71 (Nằm viện điều trị); " in told
+    assert "Vắng có lý do (15): Nguyễn Văn A71; Nguyễn Văn A72; " in told
+    assert "Nằm viện" not in told
 
 
 @pytest.mark.parametrize("part", Part)

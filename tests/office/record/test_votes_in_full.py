@@ -179,10 +179,8 @@ def test_a_crash_and_a_take_over_stand_between_the_opening_and_the_result(record
     assert [text for _, text in after[:2]] == [
         "Từ khoảng 07 giờ 53 phút, việc biểu quyết bị gián đoạn do sự cố hệ thống. "
         "Biểu quyết tiếp tục lúc 07 giờ 55 phút.",
-        "Từ 07 giờ 55 phút, Nguyễn Văn A2 điều hành phiên họp. "
-        "Lý do nhận quyền chủ tọa: Máy của Chủ tọa hỏng.",
+        "Từ 07 giờ 55 phút, Nguyễn Văn A2 điều hành phiên họp.",
     ]
-    assert "Lý do" not in after[-1][1]
 
 
 def test_a_vote_that_was_closed_after_a_crash_says_so(record):
@@ -196,4 +194,4 @@ def test_the_reason_for_a_take_over_in_private_stays_there(record):
     record.ask(CHAIR, CLOSE)
     record.ask("A2", TakePresiding(reason="Chủ tọa bị ốm"), REOPEN)
     assert "bị ốm" not in repr(account_of(record))
-    assert "bị ốm" in "".join(texts(account_of(record, Part.WHOLE)).values())
+    assert account_of(record, Part.WHOLE).export.presiding[-1].reason == "Chủ tọa bị ốm"

@@ -120,5 +120,6 @@ def test_the_real_session_ends_in_a_signed_archive(office: Secretariat, tmp_path
     others_accept(minutes, authority, 5)
     others_accept(resolution, authority, 4)
     tampering_is_named(archive, authority)
-    done(asked("restore", archive, "--data", tmp_path / "fresh"))
+    done(asked("archive", "1", "--data", data, "--out", tmp_path / "whole", "--whole", **VI))
+    done(asked("restore", tmp_path / "whole", "--data", tmp_path / "fresh"))
     assert heads(tmp_path / "fresh") == [head]

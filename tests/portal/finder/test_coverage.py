@@ -54,7 +54,9 @@ def test_minutes_and_the_portals_own_pages_are_found(public, backoffice) -> None
     published(backoffice)
     with public.street.change() as tx:
         old = editions.one(tx.connection, SESSIONS, "1", tx.now, Session)
-        new = replace(old.content, minutes=Minutes(("Chủ tọa rung chuông khai mạc.",), True))
+        new = replace(
+            old.content, minutes=Minutes(("Chủ tọa rung chuông khai mạc.",), True, screened=True)
+        )
         editions.publish(tx, SESSIONS, "1", EditionDraft(title=old.title, day=old.day, content=new))
     citizen = public.guest()
     assert hits(citizen, q="rung chuong") == ["/sessions/1/minutes"]

@@ -21,7 +21,7 @@ def test_hours_are_expected_until_an_item_has_no_length(reader) -> None:
 @pytest.mark.slow
 def test_published_minutes_say_that_they_are_not_signed(reader) -> None:
     assert reader.status("/sessions/1/minutes") == 404
-    reader.publish(minutes=Minutes(("Khai mạc <i>",), signed=False))
+    reader.publish(minutes=Minutes(("Khai mạc <i>",), signed=False, screened=True))
     assert "Biên bản tạm, chưa ký" in reader.read("/sessions/1")
     assert "Khai mạc <i>" in reader.read("/sessions/1/minutes")
 

@@ -16,7 +16,7 @@ from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, people, plan
 
-REASON = "=Nằm viện"
+REASON, FORMULA = "Nằm viện", "=Lê Công Thức"
 SEATS = tuple(
     Seat(id=who, label=who, x=at % 15 * 40, y=at // 15 * 50) for at, who in enumerate(DELEGATES)
 )
@@ -24,6 +24,7 @@ SEATS = tuple(
 
 def seated():
     placed = tuple(replace(one, seat=one.id) if one.mandate else one for one in people())
+    placed = tuple(replace(one, name=FORMULA) if one.id == "A80" else one for one in placed)
     return plan(people=placed, seats=SeatPlan(width=600, height=300, seats=SEATS))
 
 

@@ -80,7 +80,7 @@ def test_speaking_times_are_summed_with_the_longest_first():
 
 def test_the_press_gets_no_choice_no_reason_and_no_written_words(account):
     whole = subjects(account).values()
-    assert "Nằm viện" in told([one.sections for one in whole])
+    assert "Nằm viện" not in told([one.sections for one in whole])
     assert not any(word in told([one.press for one in whole]) for word in ("Nằm viện", "Nguyễn"))
     asking = golden_account(FOLDER / "v3-questioning.jsonl", Part.OPEN)
     questioning = subjects(asking)["questioning"]

@@ -24,7 +24,7 @@ from office.outgoing.tables import outgoing
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.office.documents.papers import papers_in
 from tests.office.official.papers import pages_of
-from tests.office.record.annexes.council import REASON, script, seated
+from tests.office.record.annexes.council import FORMULA, REASON, script, seated
 from tests.office.record.resolutions.council import found, settled
 from tests.office.secretariat import ONE
 from tests.office.signing.signed import row_of, signed_and_issued
@@ -56,9 +56,10 @@ def test_the_chair_reads_and_downloads_annexes_and_extracts_until_one_is_secret(
         return chair.browser.get(next(links[name] for name in links if re.match(pattern, name)))
 
     assert get("so-do").content.startswith(b"\x89PNG")
-    assert f"'{REASON}" in get("diem-danh.csv").text
-    cells = openpyxl.load_workbook(io.BytesIO(get("diem-danh.xlsx").content)).active["F"]
-    assert {cell.data_type for cell in cells if cell.value == REASON} == {"s"}
+    table = get("diem-danh.csv").text
+    assert (f"'{FORMULA}" in table, REASON in table) == (True, False)
+    cells = openpyxl.load_workbook(io.BytesIO(get("diem-danh.xlsx").content)).active["B"]
+    assert {cell.data_type for cell in cells if cell.value == FORMULA} == {"s"}
     assert "Nguyễn Văn A7 1" in pages_of(get("phat-bieu.pdf").content)[0]
     extract = " ".join(one.text for one in read_blocks(get("trich.*docx").content))
     assert "From the draft minutes" in extract

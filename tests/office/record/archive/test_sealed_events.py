@@ -1,19 +1,25 @@
 """What an archive's journal withholds, and that the rest can still be checked."""
 
 import json
+from hashlib import sha256
 from pathlib import Path
 
 import pytest
+from msgspec.structs import replace
 
 from hub.errors import UserError
 from hub.meeting.personnel.elections import Nominate, PlanElection
+from hub.meeting.personnel.sheets import Sheet, SheetKind, SheetLine, SheetPart
+from hub.meeting.registry import decode_event
 from hub.meeting.sitting.closed import DecidePrivacy
+from hub.meeting.sitting.notices import CallSecretary, SendMessage
 from hub.meeting.state.election_state import Post
 from hub.meeting.votes.vote_results import AnnulVote
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from office.record.account import Part
 from office.record.archive import verify
 from office.record.archive.record import record_of, write_record
+from office.record.archive.sealed_events import _extract
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.record.records import Recorded, everything
 from tests.office.record.accounts import account_of
@@ -34,8 +40,42 @@ def archived(record: Recorded, folder: Path, part: Part = Part.OPEN) -> tuple[st
     return told, verify.read_journal(folder, [record.rows[-1].digest.hex()])
 
 
-def test_of_an_open_session_nothing_is_withheld(tmp_path: Path) -> None:
-    assert not archived(everything(), tmp_path)[1].withheld
+def test_of_an_open_session_only_personal_words_are_withheld(tmp_path: Path) -> None:
+    record = everything()
+    record.ask("A5", CallSecretary(text="Tôi thấy mệt"))
+    record.ask(CHAIR, SendMessage(text="Mời lên gặp riêng", to=("A5",)))
+    private = ("Nằm viện", "Máy tính bảng hỏng", "Tôi thấy mệt", "gặp riêng")
+    told, found = archived(record, tmp_path)
+    assert [words for words in private if words in told] == []
+    assert set(found.withheld) == {
+        "AttendanceRecorded",
+        "CorrectionEntered",
+        "CallMade",
+        "MessageSent",
+    }
+    assert found.read["AttendanceRecorded"]  # of those present, without a reason
+    assert sum(vote.recounted for vote in found.votes.values()) == 5
+    assert f"extracts outside the chain: {found.extracts[0]}" in verify.report(found, [])
+    told, found = archived(record, tmp_path, Part.WHOLE)
+    assert (all(words in told for words in private), found.withheld) == (True, {})
+
+
+def test_an_extract_cannot_change_a_result_or_stand_for_a_ballot(tmp_path: Path) -> None:
+    archived(everything(), tmp_path)
+    file = tmp_path / "journal.jsonl"
+    lines = list(map(json.loads, file.read_bytes().splitlines()))
+    corrected = next(line for line in lines if "extract" in line)
+    ballot = next(line for line in lines if line["name"] == "BallotCast")
+    sealed = sha256(bytes.fromhex(ballot["salt"]) + ballot["body"].encode()).hexdigest()
+    bare = {key: value for key, value in ballot.items() if key not in ("body", "salt")}
+    for forged in (
+        corrected | {"extract": corrected["extract"].replace("abstain", "for")},
+        bare | {"sealed": sealed, "extract": ballot["body"]},
+    ):
+        changed = (forged if line["number"] == forged["number"] else line for line in lines)
+        file.write_text("\n".join(map(json.dumps, changed)), encoding="utf-8")
+        with pytest.raises(verify.Misfit):
+            verify.read_journal(tmp_path, [])
 
 
 def test_what_is_prepared_in_public_for_a_closed_sitting_is_withheld(tmp_path: Path) -> None:
@@ -83,3 +123,19 @@ def test_no_archive_is_made_during_a_vote(tmp_path: Path) -> None:
     record.voting()
     with pytest.raises(UserError, match="vote_under_way"):
         archived(record, tmp_path)
+
+
+def test_the_older_candidate_wins_a_tie_without_birth_dates() -> None:
+    lines = tuple(
+        SheetLine(name=name, part="ct", born=born)
+        for name, born in (("An", "1975-03-01"), ("Bình", "1968-12-30"))
+    )
+    parts = (SheetPart(id="ct", name="Chủ tịch", seats=1),)
+    record = sitting()
+    record.ask(CLERK, PrepareVote(title="Bầu"))
+    sheet = Sheet(kind=SheetKind.ELECTION, lines=lines, parts=parts, tie="older")
+    extract = _extract(replace(decode_event(record.rows[-1].body), sheet=sheet))
+    vote = verify.Vote(json.loads(extract), None)
+    vote.base = 85
+    assert [vote.standing([50, 50], line) for line in (0, 1)] == ["outvoted", "elected"]
+    assert not any(line.born in extract for line in lines)

@@ -27,12 +27,15 @@ from hub.meeting.rules.thresholds import CONSEQUENCES, MAJORITY_OF_TOTAL
 from hub.meeting.state.vote_state import Frozen, Vote
 from hub.record.boxes import Box
 from hub.record.replay import replay
+from office.record.account import Part
 from office.record.archive import verify
 from office.record.archive.record import JournalWithBoxes, read_record, write_record
+from office.record.archive.sealed_events import withheld_in
 from tests.hub.golden.journals import FOLDER, lines_of
 from tests.hub.record import test_hands_afar as afar
 from tests.hub.record.records import Recorded, everything, saying, written
 from tests.hub.record.test_sheets import Rated
+from tests.office.record.test_drafting import golden_account
 
 GOLDEN = sorted(one for one in FOLDER.glob("*.jsonl") if ".seen" not in one.name)
 RECORDS = {"all": everything(), "rated": Rated(), "afar": afar.recorded()}
@@ -83,6 +86,13 @@ def test_every_golden_journal_is_recounted(path: Path, tmp_path: Path) -> None:
     assert {name: one.stage == "declared" for name, one in found.votes.items()} == {
         name: one.stage == "declared" for name, one in last.after.votes.items()
     }
+    account = golden_account(path, Part.OPEN)
+    withheld = withheld_in(account, last.after, rows)
+    write_record(tmp_path, JournalWithBoxes(rows, boxes, last.after, withheld))
+    ordinary = verify.read_journal(tmp_path, [rows[-1].digest.hex()]).votes
+    named = {name for name, one in account.votes.items() if one.result and one.choices}
+    assert all(ordinary[name].recounted for name in named)
+    assert all(one.recounted == found.votes[name].recounted for name, one in ordinary.items())
 
 
 @pytest.mark.parametrize("name", RECORDS)
