@@ -25,7 +25,7 @@ from office.outgoing.tables import outgoing
 from office.publishing.editions import State as EditionState
 from office.publishing.tables import edition_files, editions
 from office.record.life.draft_items import WITHDRAWN_DRAFTS_PAPERS
-from office.record.minutes.earlier_papers import FILES_WITH_REASONS
+from office.record.minutes.earlier_papers import VERSIONS_WITH_REASONS
 
 # The versions that are the signed file of an outgoing paper, with that paper's id.
 SIGNED_VERSIONS = (
@@ -44,13 +44,12 @@ _SECRET = select(documents.c.id).join(
 _OF_DRAFTS = WITHDRAWN_DRAFTS_PAPERS.with_only_columns(
     WITHDRAWN_DRAFTS_PAPERS.selected_columns.document
 )
-_WITH_REASONS = select(renditions.c.id).where(renditions.c.source.in_(FILES_WITH_REASONS))
 # The condition on a version and its document that the public may no longer read it.
 IS_TAKEN_BACK = or_(
     versions.c.state == State.WITHDRAWN,
     ~documents.c.to_all,
     versions.c.id.in_(_ANNULLED),
-    versions.c.rendition.in_(_WITH_REASONS.correlate(None)),
+    versions.c.id.in_(VERSIONS_WITH_REASONS),
     documents.c.id.in_(_OF_DRAFTS),
     documents.c.id.in_(_SECRET.correlate(None)),
 )

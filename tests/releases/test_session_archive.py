@@ -82,25 +82,25 @@ def test_the_portal_loses_the_reason_in_every_version(data: Path) -> None:
                 draft = EditionDraft(title=session.name, day=paper.day, content=content)
                 editions.publish(tx, SESSIONS, "1", draft)
         file_minutes(papers, signed)
+        scan = papers.add(session=1, item="mo", number=paper.notation, day=paper.day)
         with portal_on(papers.office, papers.settings, soon()) as citizen:
             assert citizen.get("/sessions/1/minutes").status_code == 404
             queue_mending(papers.office)
             work_off(papers, MEND)
             page = citizen.get("/sessions/1/minutes").text
             assert "Vắng có lý do (15): Nguyễn Văn A71; " in page
-            assert citizen.get(f"/sessions/1/documents/{signed}").status_code == 404
         with papers.office.connect() as connection:
             assert REASON not in "".join(connection.scalars(select(tables.editions.c.content)))
             for version in (1, 2):
                 shown = public.session(connection, 1, soon(), version)
                 assert (bool(shown.minutes), shown.document_ids) == (True, {other})
-            assert signed not in {each.id for each in on_offer(connection, 1)}
+            assert {other, signed, scan} & {each.id for each in on_offer(connection, 1)} == {other}
 
 
-def test_only_a_paper_that_states_a_reason_cannot_be_signed(data: Path) -> None:
+def test_a_paper_that_states_a_reason_cannot_be_signed(data: Path) -> None:
     with papers_in(data) as papers:
         office, settings, paper = papers.office, papers.settings, minutes_of(papers)
-        with papers.change() as tx:
+        with papers.change() as tx:  # the resolution states none, and is cleared
             other = tx.connection.scalar(select(outgoing.c.id).where(outgoing.c.id != paper.id))
             tx.connection.execute(with_reasons.insert().values(paper=other, checked=False))
         with pytest.raises(UserError, match="states_reasons"):

@@ -43,7 +43,8 @@ def add_document(writer: ArchiveWriter, version: VersionDetails) -> None:
 
     The open archive leaves out an original that has hidden content.
     """
-    if writer.leaves_out(version.title, version.source):
+    if version.id in writer.private_versions:
+        writer.left_out.add(version.title)
         return
     place = writer.account.places.get(version.item)
     stem = f"{place or 0:03}-{version.document}-v{version.number}-{slug(version.title)}"

@@ -26,7 +26,7 @@ from office.record.archive.record import JournalWithBoxes, record_in, write_json
 from office.record.archive.secrecy import secrets_of
 from office.record.drafting import Wording, draft
 from office.record.loader import account_in
-from office.record.minutes.earlier_papers import FILES_WITH_REASONS, read_papers
+from office.record.minutes.earlier_papers import VERSIONS_WITH_REASONS, WITH_REASONS, read_papers
 from office.record.minutes.files import final_lines
 
 SCHEMA, METADATA, SUMS = "nghitruong-archive/1", "metadata.json", "SHA256SUMS"
@@ -62,7 +62,8 @@ def write_archive(
     if account.part is Part.OPEN:
         read_papers(office, settings, account)
         with office.connect() as connection:
-            writer.with_reasons = frozenset(connection.scalars(FILES_WITH_REASONS))
+            writer.private_papers = frozenset(connection.scalars(WITH_REASONS))
+            writer.private_versions = frozenset(connection.scalars(VERSIONS_WITH_REASONS))
     steps = _steps(writer, record)
     for done, step in enumerate(steps):
         progress(done, len(steps))

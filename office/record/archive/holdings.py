@@ -60,8 +60,10 @@ class ArchiveWriter:
     folder: Path
     holdings: list[ArchivedPaper] = field(default_factory=list)
     digests: dict[str, str] = field(default_factory=dict)  # of the written files, by path
-    with_reasons: frozenset[str] = frozenset()  # the digests of files that state personal reasons
-    left_out: set[str] = field(default_factory=set)  # the titles of the papers with such files
+    # The ids of the papers and versions that state personal reasons, and the titles left out.
+    private_papers: frozenset[int] = frozenset()
+    private_versions: frozenset[int] = frozenset()
+    left_out: set[str] = field(default_factory=set)
 
     @property
     def language(self) -> str:
@@ -70,12 +72,6 @@ class ArchiveWriter:
     def may_include(self, item: str) -> bool:
         """Return whether an item is known and not secret. An empty id means the whole session."""
         return not item or (item in self.account.items and item not in self.account.secret)
-
-    def leaves_out(self, title: str, *files: str | None) -> bool:
-        """Return whether a paper stays out because it states personal reasons, and note it."""
-        if found := not self.with_reasons.isdisjoint(files):
-            self.left_out.add(title)
-        return found
 
     def room_for(self, path: str, size: int) -> Path:
         """Return where to write a file, or refuse if the disk has no room for it."""

@@ -44,7 +44,8 @@ def add_minutes(writer: ArchiveWriter) -> None:
         kept = {
             name_of(row.subject): row for row in load_history(connection, account.session).standing
         }
-    left_out = [row for row in kept.values() if writer.leaves_out(row.title, row.pdf)]
+    left_out = [row for row in kept.values() if row.id in writer.private_papers]
+    writer.left_out.update(row.title for row in left_out)
     if left_out:
         files = abridged_files(writer.settings, writer.office, account)
     else:
@@ -149,8 +150,10 @@ def add_others(writer: ArchiveWriter) -> None:
             paper.state == State.ISSUED
             and paper.pdf
             and not paper.subject.startswith(OF_THE_RECORD)
-            and not writer.leaves_out(paper.title, paper.pdf)
         ):
+            if paper.id in writer.private_papers:
+                writer.left_out.add(paper.title)
+                continue
             paths = _copy_files(
                 writer, f"{Group.DOCUMENTS}/{paper.id}-{slug(paper.notation)}", paper
             )

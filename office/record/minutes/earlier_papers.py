@@ -4,11 +4,13 @@ Such a paper never changes. It cannot be signed any more, and it is kept off the
 the ordinary archive. A paper that has not been read yet counts as one.
 """
 
-from sqlalchemy import ColumnElement, Connection, Engine, false, or_, select, union
+from sqlalchemy import ColumnElement, Connection, Engine, false, or_, select
 
 from db.engine import write
 from hub.errors import UserError
 from hub.settings import Settings
+from office.documents.access import SHELF
+from office.documents.tables import documents, renditions, versions
 from office.kit.files.content import read_stored_file
 from office.official.files import read_draft
 from office.official.prose import words_of
@@ -23,12 +25,15 @@ from office.record.personal_reasons import states_any
 SUBJECTS = ("minutes:%", "extract:%", "proceedings:%:minutes%", "proceedings:%:hearing%")
 WITH_REASONS = select(with_reasons.c.paper)
 UNREAD = WITH_REASONS.filter_by(checked=False)
-FILES_WITH_REASONS = union(
-    *(
-        select(file).where(outgoing.c.id.in_(WITH_REASONS), file.is_not(None)).correlate(None)
-        for file in outgoing.c["pdf", "docx"]
-    )
+# A document is such a paper if it has its file, or its number and day, as another scan does.
+_IS_FILED = or_(
+    renditions.c.source == outgoing.c.pdf,
+    renditions.c.source == outgoing.c.docx,
+    (documents.c.number == outgoing.c.notation) & (documents.c.day == outgoing.c.day),
 )
+VERSIONS_WITH_REASONS = (
+    select(versions.c.id).select_from(SHELF.join(outgoing.join(with_reasons), _IS_FILED))
+).correlate(None)
 
 
 def note_as_unread(connection: Connection) -> None:

@@ -260,7 +260,7 @@ def test_what_happened_in_private_is_in_no_public_export(sitting: Recorded) -> N
     assert [act.event for act in last.history] == ["ItemChanged"]
     assert told.agenda[0].used_ms == 100
     assert told.agenda[1].used_ms is None
-    assert "Họp công khai trở lại" in theirs
+    assert "Họp công khai trở lại" not in theirs
     [stretch] = told.sittings[0].private
     assert stretch.until is not None
 
