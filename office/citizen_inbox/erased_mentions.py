@@ -26,6 +26,7 @@ from office.citizen_inbox.matters import (
     submission_and_reporter,
 )
 from office.citizen_inbox.mentions import Mask, mask_matter, texts_of
+from office.citizen_inbox.quotations import quotations_of
 from office.citizen_inbox.trail import Trail, follow_case, follow_submission
 from office.feedback.rules import Step
 from office.feedback.tables import Reporter, cases, steps
@@ -62,15 +63,21 @@ def erasing_sender(tx: Change, settings: Settings, kind: str, id: int) -> list[s
     sender = _merge_senders(
         [*stored, *(_writer_of(connection, settings, letter) for letter in own_letters)]
     )
-    is_known = sender != Reader()
+    is_known, matter = sender != Reader(), _whole_matter(connection, kind, id)
+    quotations = quotations_of(connection, settings, matter, submission, reporter, sender.words)
     if reporter and reporter.decides and not sender.words:
         sender = replace(sender, words=_centres_wordings(connection, reporter.feedback))
-    mask, matter = Mask.of_sender(sender), _whole_matter(connection, kind, id)
+    mask = Mask.of_sender(sender)
+    mask.quotations = quotations
     erasable = [letter.id for letter in own_letters if not is_kept(connection, letter)]
-    mask_matter(tx, settings, matter, mask, erasable)
+    of_files = mask_matter(tx, settings, matter, mask, erasable)
     remaining_texts = texts_of(connection, settings, matter, erasable)
     outcome = {
         "citizen_inbox.masked_mentions": mask.changed,
+        "citizen_inbox.erased_quotations": any(
+            quote in quotations for quote in quotations.sentences
+        ),
+        **dict.fromkeys(of_files, True),
         "citizen_inbox.kept_papers": matter.petitions or matter.cases or mask.changed,
         "citizen_inbox.kept_unmatched": flagged_kinds(remaining_texts),
         "citizen_inbox.kept_elsewhere": _is_named_anywhere(connection, sender.own),

@@ -9,6 +9,7 @@ matter, `whose` says what that key refers to, and `fate` what an erasure does to
 """
 
 import re
+from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator, Mapping
 from functools import partial
 from itertools import pairwise
@@ -16,22 +17,36 @@ from typing import Any
 from unicodedata import normalize
 
 from msgspec.structs import replace
-from sqlalchemy import Connection, Text, cast, or_, select
+from sqlalchemy import Connection, Executable, Text, cast, or_, select, union
 
 from hub.auth.keys import Key
 from hub.meeting.sitting.names import fold
 from hub.settings import Settings
+from office.citizen_inbox.file_names import attached_to, mask_file_names
 from office.citizen_inbox.matters import Matter
+from office.citizen_inbox.quotations import Quotations
+from office.citizen_inbox.tables import items
+from office.citizen_inbox.unissued_papers import (
+    NOT_IN_BOOK,
+    erase_editions,
+    mask_drafts,
+    papers_of,
+    subjects_about,
+)
 from office.consultations.tables import comments
 from office.feedback.rules import format_code
-from office.feedback.tables import cases
-from office.kit.changes import Change
+from office.feedback.tables import cases, reporters
+from office.kit.changes import Change, created_at
 from office.kit.citizen_words import Declaration, Fate, Whose, declarations, erase_rows
 from office.kit.jobs import enqueue
-from office.kit.redaction import redact_matching, redact_texts
+from office.kit.jobs.args import FilesArgs
+from office.kit.lists.stored_exports import delete_exports
+from office.kit.notices.tables import notice
+from office.kit.redaction import ids_ever, redact_matching, redact_texts
 from office.kit.text import gist
 from office.letters.sealing import OVERWRITE
-from office.letters.tables import letters, steps
+from office.letters.tables import letters
+from office.outgoing.tables import outgoing
 from office.petitions.quotes import rewrite_quotes
 from office.petitions.tables import petitions
 from office.privacy.addresses import street_length
@@ -40,7 +55,9 @@ from office.privacy.readers import Reader, without_person
 from office.privacy.redaction import MASK, Writer
 from office.publishing.petitions.redaction import mask_published
 from office.submissions import store
+from office.submissions.retention import FINISH
 from office.submissions.subjects import REPORTER, SUBMISSION, name_of
+from office.submissions.tables import submissions
 from office.tasks.tables import tasks
 
 type _Scope = Mapping[Whose, Collection[Any]]
@@ -57,6 +74,7 @@ class Mask:
         phrases = "|".join(map(re.escape, sorted(details, key=len, reverse=True)))
         self._details = re.compile(rf"(?i)(?<!\w)(?:{phrases})(?!\w)") if details else None
         self.results: dict[str, str] = {}
+        self.quotations = Quotations()  # sentences that go as a whole
 
     @classmethod
     def of_sender(cls, sender: Reader) -> Mask:
@@ -89,7 +107,7 @@ class Mask:
 
     def __call__(self, original: str) -> str:
         if original not in self.results:
-            masked = original
+            masked = self.quotations.remove_from(original)
             for person in self._people:
                 masked = without_person(person, masked)
             if self._details and self._details.search(composed := normalize("NFC", masked)):
@@ -100,11 +118,18 @@ class Mask:
 
 def mask_matter(
     tx: Change, settings: Settings, matter: Matter, mask: Mask, letter_ids: Collection[int] = ()
-) -> None:
-    """Pass a matter's texts through a mask, with their history, notices and published copies."""
+) -> list[str]:
+    """Pass a matter's texts through a mask, with their history, notices and published copies.
+
+    Exports and papers without a number cannot be masked, so they are deleted. Return the catalogue
+    keys that say what became of files.
+    """
     connection, seal = tx.connection, store.key_of(settings)
     scope = _scope_of(connection, matter, letter_ids)
     rewrite_quotes(connection, matter.petitions, mask)  # while their old wording is still known
+    mask_drafts(connection, subjects_about(connection, matter.petitions, scope[Whose.TASK]), mask)
+    rows = _rows_of(connection, scope)
+    outcome = {"citizen_inbox.masked_file_names": mask_file_names(tx, rows, mask)}
     declared = declarations(Fate.MASKED, Fate.PLACE)
     for declaration in declared:
         if declaration.whose not in scope:
@@ -120,12 +145,25 @@ def mask_matter(
     for declaration in declared:
         if declaration.whose is Whose.CODE:
             _mask_notices(tx, declaration, all_codes, mask)
+    _mask_notices_of_papers(tx, scope[Whose.PAPER], mask)
     if changed := mask.changed:
         for declaration in declared:
             if declaration.whose is Whose.ANYBODY:
                 _mask_copies(tx, declaration, changed)
         erase_rows(connection, Whose.PETITION, matter.petitions)  # what was computed from them
         enqueue(connection, OVERWRITE)
+    copies = [original for original, _ in _long_enough(mask.changed)]
+    since = _begun_at(connection, matter)
+    editions = erase_editions(tx, settings, scope[Whose.EDITION], mask, copies, since)
+    exports, digests = delete_exports(connection, rows, mask)
+    if exports or digests:
+        enqueue(connection, FINISH, FilesArgs(tuple(sorted(digests))))
+    outcome |= {
+        "citizen_inbox.erased_editions": editions,
+        "citizen_inbox.erased_exports": bool(exports),
+        "citizen_inbox.kept_files": bool(scope[Whose.FILE]),
+    }
+    return [key for key, applies in outcome.items() if applies]
 
 
 def texts_of(
@@ -150,22 +188,50 @@ def _scope_of(connection: Connection, matter: Matter, letter_ids: Collection[int
     subjects = {f"petition:{id}" for id in matter.petitions} | {f"case:{id}" for id in matter.cases}
     subjects |= {name_of(SUBMISSION, id) for id in matter.submissions}
     subjects |= {name_of(REPORTER, id) for id in matter.reporters}
-    linked = {
+    linked: dict[Whose, Executable] = {
         Whose.TASK: select(tasks.c.id).where(tasks.c.subject.in_(subjects)),
         Whose.ANSWER: select(comments.c.answer).where(
             comments.c.submission.in_(matter.submissions)
         ),
-        Whose.WRITER: select(letters.c.writer).where(letters.c.id.in_(letter_ids)),
-        Whose.PAPER: select(steps.c.paper).where(steps.c.letter.in_(letter_ids)),
+        Whose.WRITER: union(
+            select(letters.c.writer).where(letters.c.id.in_(letter_ids)),
+            select(items.c.writer).where(items.c.id.in_(matter.submissions)),
+            select(submissions.c.sender).where(submissions.c.id.in_(matter.submissions)),
+            select(reporters.c.sender).where(reporters.c.id.in_(matter.reporters)),
+        ),
     }
-    return {
+    rejoined = ids_ever(connection, petitions.c.parent, matter.petitions)
+    scope: dict[Whose, Collection[Any]] = {
         Whose.SUBMISSION: matter.submissions,
-        Whose.PETITION: matter.petitions,
+        Whose.PETITION: {*matter.petitions, *rejoined},
         Whose.CASE: matter.cases,
         Whose.LETTER: letter_ids,
         Whose.SUBJECT: subjects,
         **{whose: set(filter(None, connection.scalars(query))) for whose, query in linked.items()},
     }
+    about = subjects_about(connection, matter.petitions, scope[Whose.TASK])
+    scope[Whose.PAPER] = papers_of(connection, about, letter_ids)
+    unnumbered = select(outgoing.c.id).where(outgoing.c.id.in_(scope[Whose.PAPER]), NOT_IN_BOOK)
+    scope[Whose.EDITION] = connection.scalars(unnumbered).all()
+    scope[Whose.FILE] = attached_to(connection, _rows_of(connection, scope))
+    return scope
+
+
+def _rows_of(connection: Connection, scope: _Scope) -> dict[str, set[int]]:
+    """Return the ids of a matter's rows, deleted ones too, by the name of their table."""
+    rows = defaultdict[str, set[int]](set)
+    for declared in declarations(Fate.MASKED):
+        if values := scope.get(declared.whose):
+            rows[declared.key.table.name].update(ids_ever(connection, declared.key, values))
+    return dict(rows)
+
+
+def _begun_at(connection: Connection, matter: Matter) -> int:
+    """Return when the first part of a matter arrived. Nothing older can quote it."""
+    times = [created_at(connection, petitions, id) for id in matter.petitions]
+    times += (created_at(connection, cases, id) for id in matter.cases)
+    sent = select(submissions.c.at).where(submissions.c.id.in_(matter.submissions))
+    return min([*times, *connection.scalars(sent)], default=0)
 
 
 def _codes_of(connection: Connection, scope: _Scope) -> dict[Whose, list[str]]:
@@ -179,9 +245,9 @@ def _codes_of(connection: Connection, scope: _Scope) -> dict[Whose, list[str]]:
 
 
 def _masked_value(seal: Key, mask: Mask, value: Any) -> Any:
-    """Mask a text, or the text of a sealed `Content`."""
-    if isinstance(value, str):
-        return mask(value)
+    """Mask a text, a list of texts, or the text of a sealed `Content`."""
+    if isinstance(value, str | list):
+        return _in_each_text(mask, value)
     if not seal.can_unseal(value):
         return value
     content = store.unseal(seal, value)
@@ -191,6 +257,8 @@ def _masked_value(seal: Key, mask: Mask, value: Any) -> Any:
 
 def _masked_place(_seal: Key, mask: Mask, place: str) -> str:
     """Mask a place, unless it is a bare place name, which often reads like a person's."""
+    if place in mask.quotations.sentences:
+        return MASK
     return mask(place) if flagged_kinds([f"xã {place}"]) else place
 
 
@@ -209,10 +277,23 @@ def _mask_notices(tx: Change, declared: Declaration, codes: Collection[str], mas
             redact_texts(tx, table, id, declared.names, masked)
 
 
+def _mask_notices_of_papers(tx: Change, papers: Collection[int], mask: Mask) -> None:
+    """Mask the titles and reasons in the notices about these papers, which quote no code."""
+    pages = select(outgoing.c.link).where(outgoing.c.id.in_(papers))
+    links = [f"/office/{page}/{id}" for id in papers for page in ("signing", "outgoing")]
+    links += tx.connection.scalars(pages)
+    redact_matching(tx, notice.c.link, links, ["facts"], partial(_in_each_text, mask))
+
+
+def _long_enough(changed: Mapping[str, str]) -> list[tuple[str, str]]:
+    """Return the masked texts of which a copy is no chance, with their masks, the longest first."""
+    pairs = [pair for pair in changed.items() if len(pair[0].split()) >= _SHORTEST_COPY]
+    return sorted(pairs, key=lambda pair: -len(pair[0]))
+
+
 def _mask_copies(tx: Change, declared: Declaration, changed: Mapping[str, str]) -> None:
     """Replace the exact copies of the texts that were masked."""
-    pairs = [pair for pair in changed.items() if len(pair[0].split()) >= _SHORTEST_COPY]
-    pairs.sort(key=lambda pair: -len(pair[0]))
+    pairs = _long_enough(changed)
 
     def replaced(text: str) -> str:
         for original, left in pairs:

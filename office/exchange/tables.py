@@ -30,6 +30,7 @@ from sqlalchemy import (
 from db.tables import office
 from office.incoming.tables import incoming
 from office.kit import citizen_words
+from office.kit.citizen_words import Whose
 from office.kit.database.records import Record
 from office.kit.files.tables import files
 from office.outgoing.tables import outgoing
@@ -346,3 +347,6 @@ totals = Table(
 # A package is a record of what was sent to another body, or received from one.
 citizen_words.exempt(inbox, "subject", "content")
 citizen_words.exempt(outbox, "envelope")
+citizen_words.exempt(outbox, "topic", "files")  # like the envelope, they are the package
+citizen_words.exempt(enclosures, "name")
+citizen_words.masked(copies.c.paper, Whose.PAPER, "reason", "recall_reason", "update_reason")

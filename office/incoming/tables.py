@@ -18,6 +18,7 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit import citizen_words
 from office.kit.database.records import Record
 from office.kit.derived_columns import words_column
 from office.kit.imports.draft import identity_of
@@ -122,3 +123,7 @@ checks = Table(
 def overdue(today: date) -> ColumnElement[bool]:
     """Match the papers that are not dealt with, and whose present deadline has passed."""
     return incoming.c.state.in_((State.NEW, State.ASSIGNED)) & (incoming.c.due < today)
+
+
+# The law keeps this register. It is not searched either, since it may enter a denunciation.
+citizen_words.exempt(incoming, "sender", "title", "note", "instruction", "outcome")

@@ -33,6 +33,8 @@ class Whose(Enum):
     LETTER = auto()
     WRITER = auto()
     PAPER = auto()  # an entry of the outgoing register
+    EDITION = auto()  # a paper too, but only while it has no number
+    FILE = auto()  # an attachment of any row of the matter
     ANSWER = auto()  # to comments on a draft
     SUBJECT = auto()  # such as `petition:12` or `reporter:3`
     CODE = auto()  # the key column is a notice's facts, which have the matter's code

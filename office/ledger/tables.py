@@ -135,3 +135,4 @@ watched = Table(
 
 citizen_words.masked(words.c.task, Whose.TASK, "remark", places=("place",))
 citizen_words.exempt(questions, "text")  # the journal keeps what a delegate has asked
+citizen_words.exempt(promises, "text")  # and what was answered

@@ -74,7 +74,8 @@ def erase_files(tx: Change, settings: Settings, letter: Letter, prefix: str) -> 
 
 
 def _erase_scans(tx: Change, files: Sequence[StoredScan]) -> None:
-    """Delete the scans' rows, and queue the job that erases the stored files."""
+    """Delete the scans' rows and their names in the log, and queue the erasure of their files."""
+    redact_rows(tx, scans.c.id, [file.id for file in files], name=b"")
     for file in files:
         tx.delete(scans, file.id)
     enqueue(tx.connection, FINISH_ERASING, ErasedFiles(tuple(file.file for file in files)))

@@ -291,8 +291,8 @@ class Look(Record, frozen=True):
     reason: str
 
 
-citizen_words.masked(letters.c.id, Whose.LETTER, "summary")
-citizen_words.masked(steps.c.letter, Whose.LETTER, "text")
+citizen_words.masked(letters.c.id, Whose.LETTER, "summary", places=("body",))
+citizen_words.masked(steps.c.letter, Whose.LETTER, "text", places=("body",))
 citizen_words.masked(looks.c.writer, Whose.WRITER, "reason")
 # The law keeps these for a letter that was signed or acted on. Otherwise see `personal_data.py`.
 citizen_words.exempt(writers, "sealed", "marks", "originals")

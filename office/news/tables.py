@@ -80,4 +80,4 @@ photos = Table(
     sqlite_autoincrement=True,
 )
 
-citizen_words.copied(drafts, "title", "summary", "body")
+citizen_words.copied(drafts, "title", "summary", "body", "remark")

@@ -182,5 +182,5 @@ starts = Table(
 
 citizen_words.masked(outgoing.c.id, Whose.PAPER, "reason", "note")
 citizen_words.masked(deliveries.c.outgoing, Whose.PAPER, "remark")
-citizen_words.exempt(outgoing, "title", "recipients")  # they are part of the issued paper
-citizen_words.exempt(deliveries, "name")
+citizen_words.masked(outgoing.c.id, Whose.EDITION, "title", "recipients")
+citizen_words.exempt(deliveries, "name")  # it is part of the issued paper

@@ -237,3 +237,4 @@ citizen_words.masked(petitions.c.id, Whose.PETITION, "text", places=("place",))
 citizen_words.masked(
     answers.c.petition, Whose.PETITION, "text", "claim_reason", "verdict", "notation"
 )
+citizen_words.copied(meetings, "note")

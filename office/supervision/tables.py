@@ -9,6 +9,7 @@ from datetime import date
 from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text, UniqueConstraint
 
 from db.tables import office
+from office.kit import citizen_words
 from office.kit.council.workspace_sql import workspace_column
 from office.kit.database.records import Record
 from office.kit.derived_columns import text_columns
@@ -147,3 +148,6 @@ class SupervisionPaper(Record, frozen=True):
     outgoing: int | None
     notation: str
     day: date | None
+
+
+citizen_words.copied(papers, "text")

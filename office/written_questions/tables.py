@@ -8,6 +8,7 @@ of events.
 from sqlalchemy import Column, Date, ForeignKey, Integer, Table, Text, UniqueConstraint
 
 from db.tables import office
+from office.kit import citizen_words
 from office.kit.derived_columns import text_column, text_columns
 from office.kit.doubles import listed_once
 from office.tasks.tables import reports, tasks
@@ -53,3 +54,7 @@ answers = Table(
     *text_columns("ruling", "ruling_text"),
     sqlite_autoincrement=True,
 )
+
+
+citizen_words.copied(questions, "topic", "text", "remark")
+citizen_words.copied(answers, "text", "objection", "ruling_text")

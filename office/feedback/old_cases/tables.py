@@ -6,6 +6,8 @@ from sqlalchemy import Column, Date, ForeignKey, Integer, Table
 
 from db.tables import office
 from office.feedback.tables import cases
+from office.kit import citizen_words
+from office.kit.citizen_words import Whose
 from office.kit.database.records import Record
 from office.kit.derived_columns import text_column, text_columns, words_column
 
@@ -39,3 +41,6 @@ class CaseOrigin(Record, frozen=True):
     faults: str
     line: int
     received_on: date
+
+
+citizen_words.masked(origins.c.feedback, Whose.CASE, "reference", "file")

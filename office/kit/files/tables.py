@@ -6,7 +6,10 @@ from sqlalchemy import JSON, BigInteger, Boolean, Column, ForeignKey, Index, Int
 
 from db.tables import office
 from office.kit import citizen_words
+from office.kit.citizen_words import Whose
 from office.kit.database.records import Record
+
+DISMISSED = 0  # as `used_at`: nobody wants the file back, so the next clean-up deletes it
 
 # A file is kept as long as any foreign key points to its digest.
 files = Table(
@@ -112,4 +115,5 @@ class AttachedFile(StoredAttachment, frozen=True):
     erased: bool | None
 
 
-citizen_words.exempt(attachments, "name")  # the files of a petition or an answer are records
+citizen_words.masked(attachments.c.id, Whose.FILE, "name")
+citizen_words.exempt(uploads, "name", "args")  # see `citizen_inbox/file_names.py`

@@ -30,4 +30,4 @@ layouts = Table(
     Column("used_at", BigInteger, nullable=False),
 )
 
-citizen_words.exempt(drafts, "packed")  # a copy of the clerk's own file, which expires
+citizen_words.exempt(drafts, "name", "packed")  # a copy of the clerk's own file, which expires

@@ -3,7 +3,7 @@
 import re
 from datetime import timedelta
 
-from sqlalchemy import ColumnElement, func, select
+from sqlalchemy import ColumnElement, Connection, func, select
 from starlette.responses import Response
 
 from db.engine import write
@@ -13,6 +13,7 @@ from hub.catalogue import text
 from hub.errors import NotFound
 from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_all, fetch_first
+from office.kit.files.tables import DISMISSED, files
 from office.kit.jobs import Job, JobKind, queue
 from office.kit.jobs.display import PATH, describe
 from office.kit.jobs.tables import ACTIVE, State, StoredJob, jobs
@@ -81,9 +82,17 @@ def update_job(request: PageRequest) -> Response:
             case "resume":
                 queue.resume(connection, job.id)
             case "dismiss":
-                connection.execute(jobs.delete().filter_by(id=job.id, due_at=None))
+                _dismiss(connection, job)
     back = request.form.get("back", "")
     return request.redirect(back if back.startswith("/office/") else PATH)
+
+
+def _dismiss(connection: Connection, job: StoredJob) -> None:
+    """Delete a job that has ended, and give up the file that it made."""
+    deleted = connection.execute(jobs.delete().filter_by(id=job.id, due_at=None)).rowcount
+    if deleted and job.outcome and job.outcome.get("is_file"):
+        made = files.update().filter_by(digest=job.outcome["values"].get("digest"))
+        connection.execute(made.values(used_at=DISMISSED))
 
 
 def delete_old_jobs(job: Job) -> None:

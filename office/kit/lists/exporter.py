@@ -39,6 +39,7 @@ class ExportArgs(Struct, frozen=True):
     format: str
     language: str
     note: str
+    table: str = ""  # of the rows, by which an erasure finds the export
     count: str = ""  # for the job's title
     year: int = 0  # of a register
     hidden: tuple[int, ...] = ()  # rows of a register that are printed without their words
@@ -79,6 +80,7 @@ class Exporter:
             ids = chosen_ids(connection, request, self.listing, visible)
         args = ExportArgs(
             ids=tuple(ids),
+            table=self.listing.table.name,
             count=format_number(language, len(ids)),
             format="DOCX" if request.form.get("export") == "docx" else "XLSX",
             language=language,

@@ -3,6 +3,7 @@
 from sqlalchemy import Boolean, Column, Integer, Table, Text
 
 from db.tables import office
+from office.kit import citizen_words
 from office.kit.database.records import Record
 
 saved_views = Table(
@@ -29,3 +30,6 @@ class SavedView(Record, frozen=True):
     shared: bool
     name: str
     query: str
+
+
+citizen_words.copied(saved_views, "name", "query")

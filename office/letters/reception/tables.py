@@ -179,6 +179,6 @@ recordings = Table(
 )
 
 # The law keeps the register of visits. A visitor has no code with which to ask for erasure.
-citizen_words.exempt(visits, "subject", "said", "papers", "point", "result")
-citizen_words.exempt(entries, "subject", "result", "reason")
+citizen_words.exempt(visits, "subject", "said", "papers", "point", "result", "body")
+citizen_words.exempt(entries, "subject", "result", "reason", "body")
 citizen_words.exempt(recordings, "name")

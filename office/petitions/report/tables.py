@@ -3,6 +3,7 @@
 from sqlalchemy import Column, Integer, Table, Text
 
 from db.tables import office
+from office.kit import citizen_words
 
 PASSAGES = ("opening", "assessment", "proposals", "recipients")
 
@@ -14,3 +15,6 @@ wordings = Table(
     *(Column(name, Text, nullable=False) for name in PASSAGES),
     sqlite_autoincrement=True,
 )
+
+
+citizen_words.copied(wordings, "opening", "assessment", "proposals")

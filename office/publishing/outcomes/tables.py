@@ -7,6 +7,7 @@ from sqlalchemy import Column, ForeignKey, Integer, Table, Text
 
 from db.tables import office
 from office.kit import citizen_words
+from office.kit.citizen_words import Whose
 from office.kit.files.tables import files
 
 # A resolution's whole text after an amendment. Both keys are those of `Issued`.
@@ -53,3 +54,4 @@ public_texts = Table(
 
 citizen_words.exempt(public_texts, "text")  # see `publishing/petitions/redaction.py`
 citizen_words.copied(proofs, "title")
+citizen_words.masked(proofs.c.attachment, Whose.FILE, "title")

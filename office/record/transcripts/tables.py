@@ -20,6 +20,7 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit import citizen_words
 from office.kit.database.records import Record
 
 
@@ -117,3 +118,6 @@ class ReplacedPlace(Record, frozen=True):
     new_words: list[dict[str, Any]]
     confirmed_by: str | None
     confirmed_at: int | None
+
+
+citizen_words.exempt(passages, "text", "words")  # what was said in the hall is a record

@@ -22,6 +22,7 @@ from sqlalchemy import (
 )
 
 from db.tables import office
+from office.kit import citizen_words
 from office.kit.database.records import Record
 from office.kit.derived_columns import text_columns
 from office.kit.files.tables import files
@@ -142,3 +143,7 @@ PRESENT_STATE = case(
     ((visits.c.state == State.OPEN) & _AFTER_CLOSING.correlate(visits), State.CANCELLED.value),
     else_=visits.c.state,
 )
+
+
+citizen_words.copied(visits, "host_view", "findings")
+citizen_words.copied(entries, "text")
