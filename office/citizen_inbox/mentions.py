@@ -20,7 +20,6 @@ from msgspec.structs import replace
 from sqlalchemy import Connection, Executable, Text, cast, or_, select, union
 
 from hub.auth.keys import Key
-from hub.meeting.sitting.names import fold
 from hub.settings import Settings
 from office.citizen_inbox.file_names import attached_to, mask_file_names
 from office.citizen_inbox.matters import Matter
@@ -51,6 +50,7 @@ from office.petitions.quotes import rewrite_quotes
 from office.petitions.tables import petitions
 from office.privacy.addresses import street_length
 from office.privacy.detection import flagged_kinds, segments
+from office.privacy.mentions import given_names
 from office.privacy.readers import Reader, without_person
 from office.privacy.redaction import MASK, Writer
 from office.publishing.petitions.redaction import mask_published
@@ -83,11 +83,11 @@ class Mask:
         If they gave no name, any name in their words may be theirs.
         """
         people, details = [sender.own] if sender.own != Writer() else [], set()
-        given = fold(sender.own.name).split()[-1:]
+        given = given_names(sender.own.name)
         parts = segments(sender.words)
         for (found, kind), following in pairwise(parts):
-            # A name counts if it ends in the sender's given name, or if they gave none.
-            if kind == "name" and given in ([], fold(found).split()[-1:]):
+            # A name counts if it has the sender's given name, or if they gave none.
+            if kind == "name" and (not given or given & given_names(found)):
                 people.append(Writer(name=found))
             elif kind == "address" and (street := street_length(following.text)):
                 house = re.sub(r"^\D+(?=\d)", "", found) + following.text[:street]
