@@ -67,12 +67,20 @@ class FeedbackLine(CaseLine, frozen=True):
     place: str
 
 
+class TaskLine(CaseLine, frozen=True):
+    restricted: bool  # not everybody in the office may read its source
+
+
 class DocumentLine(CaseLine, frozen=True):
     session: int
     item: str
 
 
-LINES: dict[Work, type[CaseLine]] = {Work.FEEDBACK: FeedbackLine, Work.DOCUMENTS: DocumentLine}
+LINES: dict[Work, type[CaseLine]] = {
+    Work.FEEDBACK: FeedbackLine,
+    Work.TASKS: TaskLine,
+    Work.DOCUMENTS: DocumentLine,
+}
 
 
 class WorkSummary(NamedTuple):
@@ -105,7 +113,10 @@ def summarize_publicly(language: str, work: Work, line: CaseLine) -> WorkSummary
 
 
 def summarize_work(language: str, work: Work, line: CaseLine, *, titled: bool) -> WorkSummary:
-    """Summarize a case for a list. Unless `titled`, an incoming paper has no title or link."""
+    """Summarize a case for a list.
+
+    Unless `titled`, an incoming paper has no title or link, and a restricted task no title.
+    """
     code, title, state, id = line.code, line.title, line.state, line.id
     title = title if len(title) <= LONGEST_TITLE else f"{title[:LONGEST_TITLE]}…"
     match work:
@@ -123,7 +134,9 @@ def summarize_work(language: str, work: Work, line: CaseLine, *, titled: bool) -
             title = text(language, f"letters.kind_{title}")
             news, path = f"letters.state_{state}", f"{letters.PATH}/{id}"
         case Work.TASKS:
-            title = title or text(language, "centre.private_task")
+            assert isinstance(line, TaskLine)  # see `LINES`
+            is_shown = title and (titled or not line.restricted)
+            title = title if is_shown else text(language, "centre.private_task")
             state = HANDED_IN if line.stopped_on else state
             news, path = f"tasks.status_{state}", f"{tasks.PATH}/{id}"
         case Work.INCOMING:

@@ -20,6 +20,7 @@ from office.centre.sql_days import DayNumber
 from office.centre.steps import step_of
 from office.centre.work_kinds import Shape, shape_of
 from office.kit.database.records import fetch_all
+from office.tasks.source_readers import is_restricted
 
 
 def days_late(shape: Shape, today: date) -> ColumnElement[int]:
@@ -67,3 +68,5 @@ def _columns(work: Work, today: date) -> Iterator[ColumnElement[Any]]:
     yield from (days_late(shape, today).label("days_late"), step_of(work, today).label("step"))
     yield case((shape.overdue, days_overdue(shape, today)), else_=0).label("days_overdue")
     yield from MORE.get(work, ())
+    if work is Work.TASKS:
+        yield is_restricted().label("restricted")

@@ -4,12 +4,16 @@ from functools import partial
 
 from office.documents.access import REJECTED_FILES
 from office.kit.hooks import Section, Slot
+from office.kit.rights import Policy
 from office.kit.roles import QUESTION_TIME_ROLES, RECORD_KEEPERS
 from office.kit.slice import SESSION, Page, Slice
 from office.questioning_plan import papers, requests, secrecy, views
 from office.tasks.rejected_files import rejected_files
+from office.tasks.requests import PREFIX
+from office.tasks.source_readers import SOURCE_READERS, SourceReaders
 
 PATH = f"{SESSION}/questioning"
+_READERS = SourceReaders(f"{PREFIX}topics:", Policy(all=QUESTION_TIME_ROLES))
 
 SLICE = Slice(
     pages=[
@@ -19,7 +23,10 @@ SLICE = Slice(
         Page(f"{PATH}/resolution/file", RECORD_KEEPERS, post=views.file_draft),
     ],
     sections=[Section(Slot.QUESTIONING, "questioning_plan/parts.html", "part", views.section)],
-    hooks=[REJECTED_FILES.implement(partial(rejected_files, requests.REPORTS))],
+    hooks=[
+        REJECTED_FILES.implement(partial(rejected_files, requests.REPORTS)),
+        SOURCE_READERS.implement(lambda: _READERS),
+    ],
     papers=papers.LOADERS,
     jobs=[requests.FOLLOW, secrecy.ERASE],
     today=views.today,

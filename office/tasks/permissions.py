@@ -10,7 +10,7 @@ from datetime import date
 from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import ColumnElement, Connection, Select, select
+from sqlalchemy import ColumnElement, Connection, Select, or_, select
 
 from hub.auth.posts import DELEGATION_POSTS, HEADS
 from hub.meeting.sitting.lapses import JOBS
@@ -25,6 +25,7 @@ from office.kit.rights.groups import COMMITTEES, DELEGATION_STAFF, LEADERS, OFFI
 from office.kit.rights.tables import post
 from office.kit.shortcuts import or_404
 from office.tasks.rules import ExtensionState, Status
+from office.tasks.source_readers import barred_sources
 from office.tasks.store import find_task
 from office.tasks.tables import Task, extensions, helpers, tasks
 
@@ -141,6 +142,23 @@ def assigned_to(actor: Actor) -> ColumnElement[bool]:
 @cached_sql
 def readable(actor: Actor) -> ColumnElement[bool]:
     """Return the condition that somebody may read a task on the council's pages.
+
+    Whoever may not read its source reads the task only if they owe it, or must decide on it.
+    """
+    if not (barred := barred_sources(actor)):
+        return _readable_by_meeting(actor)
+    headed = [held.unit for held in actor.posts if held.role in HEADS]
+    giver_stays = select(post.c.id).where(
+        post.c.person == tasks.c.owner, post.c.unit == tasks.c.owner_unit, post.c.last_day.is_(None)
+    )
+    inherited = tasks.c.owner_unit.in_(headed) & ~giver_stays.exists()
+    concerned = assigned_to(actor) | permitted(actor, DECIDE, tasks) | inherited
+    hidden = select(tasks.c.id).where(or_(*barred), concerned.is_not(True))
+    return _readable_by_meeting(actor) & tasks.c.id.not_in(hidden.correlate(None))
+
+
+def _readable_by_meeting(actor: Actor) -> ColumnElement[bool]:
+    """Return the condition that somebody may read a task, whatever its source says.
 
     A task from a meeting that is hidden from them is readable only if they owe it, or must decide
     on it.

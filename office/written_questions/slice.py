@@ -4,6 +4,8 @@ from hub.web.access import SEAT_DOOR
 from office.kit.hooks import Section, Slot
 from office.kit.roles import DELEGATES
 from office.kit.slice import Area, Entry, Page, Slice
+from office.tasks.requests import PREFIX
+from office.tasks.source_readers import SOURCE_READERS, SourceReaders
 from office.written_questions import agenda, holdings, hooks, papers, reporting, views
 from office.written_questions.queries import KEEP, READ
 from office.written_questions.rules import LETTER, OWN_PATH, PATH, RULING
@@ -41,6 +43,7 @@ SLICE = Slice(
             keywords="written_questions.keywords",
         )
     ],
+    hooks=[SOURCE_READERS.implement(lambda: SourceReaders(f"{PREFIX}question:", READ))],
     today=today,
     holdings=[holdings.HOLDING],
     manual="questioning",

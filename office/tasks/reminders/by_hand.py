@@ -17,6 +17,8 @@ from office.assignments.reminders import send_reminder
 from office.kit.database.records import fetch_all
 from office.kit.lists.page import parse_ids
 from office.kit.rendering import render
+from office.kit.rights import actor_of
+from office.tasks.permissions import readable
 from office.tasks.reminders.reminders import REMINDERS, R, T
 from office.tasks.reminders.tables import reminded
 from office.tasks.store import PATH as TASKS
@@ -57,7 +59,8 @@ def page(request: PageRequest) -> Response:
     ids = parse_ids(request.query.get("tasks", "").split("-"))[:MOST]
     today = select(R.reached).where(R.task == T.id, R.body == T.body, R.day == request.today)
     reached = today.order_by(R.id.desc()).limit(1).scalar_subquery().label("reached")
-    query = select(T.id, T.code, T.title, T.body, T.due, reached).where(T.id.in_(ids))
+    query = select(T.id, T.code, T.title, T.body, T.due, reached)
+    query = query.where(T.id.in_(ids), readable(actor_of(request)))
     bodies = defaultdict[str, list[_RemindedTask]](list)
     with request.site.office.connect() as connection:
         for task in fetch_all(connection, _RemindedTask, query.order_by(T.body_order, T.due, T.id)):

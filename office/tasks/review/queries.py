@@ -14,7 +14,7 @@ from hub.catalogue import text
 from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_all
 from office.kit.hooks import Dependent
-from office.kit.rights import actor_of, permitted
+from office.kit.rights import actor_of
 from office.kit.slice import SigningNote
 from office.kit.tables.cells import format_value
 from office.kit.text import gist
@@ -25,7 +25,7 @@ from office.record.resolutions.effect import KINDS, Effects
 from office.record.resolutions.tables import resolutions
 from office.tasks.giving.sources import passages_of
 from office.tasks.links import list_link
-from office.tasks.permissions import READ, decidable, decides
+from office.tasks.permissions import decidable, decides, readable
 from office.tasks.review.marks import changes_of
 from office.tasks.review.operations import propose
 from office.tasks.review.sources import Sources, SourceState
@@ -72,7 +72,7 @@ def open_tasks(request: PageRequest, subjects: Collection[str]) -> Iterator[Depe
     own = tasks.c.subject.in_(subjects) | or_(false(), *articles)
     query = (
         select(tasks, decidable(actor, request.today).label("decides"))
-        .where(own, IS_OPEN, permitted(actor, READ, tasks))
+        .where(own, IS_OPEN, readable(actor))
         .order_by(tasks.c.id)
     )
     with request.site.office.connect() as connection:

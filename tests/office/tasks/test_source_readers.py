@@ -1,0 +1,45 @@
+"""A task shows its source's words only to those who may read the source, or must act on it."""
+
+import pytest
+
+from office.centre.links import LIST
+from office.incoming import book
+from office.kit.hooks import Origin
+from office.kit.rights.bodies import Body
+from office.tasks.requests import request_origin
+from office.tasks.store import PATH, WORK
+from tests.hub.auth.hall import HA
+
+pytestmark = [pytest.mark.slow, pytest.mark.both_databases]
+
+
+def from_document(shop, assignee: str) -> Origin:
+    paper = {"arrived": shop.today, "sender": "Sở", "title": "Về kho", "assignee": assignee}
+    blank = ("notation", "urgency", "secrecy", "note", "handler", "instruction", "outcome")
+    with shop.change() as tx:
+        id = book.enter(tx, dict.fromkeys(blank, "") | paper | {"dated": None}, "thuky")
+    return Origin(source="document", subject=f"document:{id}", source_title="Văn bản đến")
+
+
+def test_a_committee_member_reads_only_the_tasks_whose_source_they_may_read(shop):
+    (member,) = shop.house.committee(HA)
+    barred = [
+        shop.give("zzkin hỏi", origin=request_origin("question:9:0", "Chất vấn", "")),
+        shop.give("zzkin nhóm", origin=request_origin("topics:report:9:a", "Nhóm vấn đề", "")),
+        shop.give("zzkin đến", origin=from_document(shop, "")),
+    ]
+    own = request_origin("question:8:0", "Chất vấn", "")
+    shown = [
+        shop.give("zzmo giao ban"),
+        shop.give("zzmo được giao", origin=from_document(shop, HA)),
+        shop.give("zzmo phải làm", origin=own, lead=Body("Ban", 3)),
+    ]
+    assert [member.open(f"{PATH}/{id}").status_code for id in barred] == [404] * 3
+    assert [member.open(f"{PATH}/{id}").status_code for id in shown] == [200] * 3
+    lists = (PATH, f"{PATH}/board?whose=all", f"{PATH}/remind?tasks=1-2-3-4")
+    for path in (*lists, "/office/search?q=Sở Y tế"):
+        page = member.open(path).text
+        assert ("zzkin" in page, "zzmo" in page) == (False, True), path
+    assert shop.house.clerk.open(PATH).text.count("zzkin") >= 3
+    assert "zzkin hỏi" in shop.official().open(f"{WORK}/{barred[0]}").text
+    assert "zzkin hỏi" in shop.house.clerk.open(f"{LIST}?work=tasks&klass=received").text
