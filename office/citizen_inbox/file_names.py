@@ -52,14 +52,6 @@ def mask_file_names(tx: Change, rows: RowIds, mask: Callable[[str], str]) -> boo
 
 
 def _masked_name(name: str, mask: Callable[[str], str]) -> str:
-    """Mask a file's name, also where it joins its words, as `don_KieuThiTham2.pdf` does."""
+    """Mask a file's name, and keep its extension."""
     stem, extension, *_ = _EXTENSION.split(name, maxsplit=1)
-    stem = mask(stem)
-    parted = "".join(
-        f" {letter}"
-        if (before.islower() and letter.isupper()) or (before.isalpha() and letter.isdigit())
-        else letter
-        for before, letter in zip(f" {stem}", stem, strict=False)
-    )
-    spaced = " ".join(re.split(r"[\s_.+-]+", parted))
-    return (stem if mask(spaced) == spaced else mask(spaced)) + (extension or "")
+    return mask(stem) + (extension or "")

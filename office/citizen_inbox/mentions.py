@@ -281,7 +281,7 @@ def _mask_notices_of_papers(tx: Change, papers: Collection[int], mask: Mask) -> 
     """Mask the titles and reasons in the notices about these papers, which quote no code."""
     pages = select(outgoing.c.link).where(outgoing.c.id.in_(papers))
     links = [f"/office/{page}/{id}" for id in papers for page in ("signing", "outgoing")]
-    links += tx.connection.scalars(pages)
+    links += filter(None, tx.connection.scalars(pages))
     redact_matching(tx, notice.c.link, links, ["facts"], partial(_in_each_text, mask))
 
 

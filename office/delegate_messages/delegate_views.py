@@ -3,6 +3,8 @@
 A protected message is set aside as a possible denunciation.
 """
 
+from functools import partial
+
 from sqlalchemy import case
 from starlette.responses import Response
 
@@ -65,10 +67,12 @@ def petition(request: PageRequest) -> Response:
         operations.take_up_as_petition(tx, request.site.auth.settings, current, **form.data)
         return current.id
 
-    if request.form and form.accepted():
-        return request.redirect(f"{OWN_PATH}/{run_idempotent(request, take_up)}?saved")
     with request.site.office.connect() as connection:
         message = access.open_message(request, access.get_own(connection, request))
+    if request.form:
+        form.mask(partial(operations.without_sender, seal, message.stored))
+    if request.form and form.accepted():
+        return request.redirect(f"{OWN_PATH}/{run_idempotent(request, take_up)}?saved")
     if not request.form:
         if message.stored.state not in CAN_BE_TAKEN_UP:  # reached with the back key
             return request.redirect(f"{OWN_PATH}/{message.stored.id}")

@@ -4,6 +4,8 @@ To take it up is to make it a petition, or a question for a session. `PlanForm` 
 while no session can receive it.
 """
 
+from collections.abc import Callable
+
 from office.kit.forms import (
     ChoiceField,
     Field,
@@ -14,6 +16,7 @@ from office.kit.forms import (
     NumberField,
     TextField,
 )
+from office.privacy.forms import ScreenedForm
 
 LONGEST = 5000
 ANSWER_DAYS = range(5, 91)
@@ -23,17 +26,27 @@ class AnswerForm(Form):
     text = LongTextField("delegate_messages.field_answer", required=True, longest=LONGEST)
 
 
-class PetitionForm(Form):
+class TakingUpForm(ScreenedForm):
+    """Takes a voter's words into a permanent record."""
+
+    def mask(self, without_sender: Callable[[str], str]) -> None:
+        """Mask the voter in the texts, so that only other flagged parts need the tick."""
+        for field in self.screened_fields():
+            field.data = without_sender(field.data or "")
+
+
+class PetitionForm(TakingUpForm):
     text = LongTextField("delegate_messages.field_petition", required=True, longest=LONGEST)
     place = TextField("delegate_messages.field_place", width=6)
 
 
-class PlanForm(Form):
+class PlanForm(TakingUpForm):
     topic = TextField("delegate_messages.field_topic", required=True, width=6)
     text = LongTextField("delegate_messages.field_question", required=True, longest=LONGEST)
 
 
 class QuestionForm(PlanForm):
+    unscreened = ("to",)
     to = NameField("delegate_messages.field_to", width=6)
 
 

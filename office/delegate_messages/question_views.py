@@ -4,6 +4,7 @@ The message is from a voter. A question form is a written question that is hande
 for a respondent (an office holder). Until then the question is a planned draft.
 """
 
+from functools import partial
 from typing import Any
 
 from sqlalchemy import Connection
@@ -49,6 +50,7 @@ def question(request: PageRequest) -> Response:
     form = form_class(request.user.language, request.form or None, proposed)
     if session and isinstance(form, QuestionForm):
         form.to.choices = _respondents(session.meeting, request.session.person)
+    form.mask(partial(operations.without_sender, access.seal_of(request), message))
     if request.form and form.accepted():
         try:
             _take_up(request, message, session, form.data)
@@ -75,10 +77,7 @@ def _take_up(
 
     The draft comes first, so that nothing is lost if the session refuses the form.
     """
-    seal = access.seal_of(request)
-    topic, text = (
-        operations.without_sender(seal, message, data[name]) for name in ("topic", "text")
-    )
+    topic, text = data["topic"], data["text"]
 
     def plan(tx: Change) -> bool:
         current = access.get_own(tx.connection, request)

@@ -17,12 +17,14 @@ from office.petitions.columns import LEVELS
 from office.petitions.directory import Directory
 from office.petitions.importing.forms import LONGEST
 from office.petitions.permissions import KEEP
+from office.petitions.personal_data import CheckedForm
 from office.petitions.rules import HAS_ANSWER, WITH_BODY, Source
 from office.petitions.store import get_petition
 from office.petitions.tables import Petition
 
 
-class PetitionForm(Form):
+class PetitionForm(CheckedForm):
+    unscreened = ("round", "field", "body")  # they name a session, a policy area and an agency
     text = LongTextField("petitions.text", required=True, longest=LONGEST)
     place = TextField("petitions.place", longest=300)
     received = DateField("petitions.received", required=True)

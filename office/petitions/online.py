@@ -10,8 +10,8 @@ from office.kit.forms import Form, LongTextField, TextField
 from office.petitions import store
 from office.petitions.directory import Directory
 from office.petitions.meetings.store import session_of, usual_round
+from office.petitions.personal_data import require_checked
 from office.petitions.rules import Source
-from office.privacy.detection import require_confirmation
 
 
 class OnlinePetitionForm(Form):
@@ -39,7 +39,7 @@ def enter(tx: Change, form: OnlinePetitionForm, received: date) -> int:
 
     If the texts seem to hold personal data, the clerk must have ticked the confirmation.
     """
-    require_confirmation(form.texts, form.request.form)
+    require_checked(form.texts, form.request.form)
     return store.add(
         tx,
         text=form.text.data,

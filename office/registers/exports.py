@@ -47,7 +47,7 @@ class Printer[RecordT: Record](Exporter):
             withheld = tuple(connection.scalars(select(table.c.id).where(visible, hidden)))
         args = ExportArgs(
             ids=tuple(reversed(ids)),
-            table=table.name,
+            table=str(table.name),
             format="XLSX" if request.form.get("export") == "xlsx" else "PDF",
             language=request.user.language,
             note=" · ".join(filter(None, (*self._notes(request, selection), paper_mark(request)))),

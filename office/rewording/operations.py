@@ -15,7 +15,7 @@ from office.kit.jobs import enqueue
 from office.kit.redaction import redact_texts
 from office.letters.identity import Identities
 from office.letters.sealing import OVERWRITE
-from office.privacy.detection import segments
+from office.petitions.personal_data import unchecked
 from office.privacy.gaps import telling_spans
 from office.privacy.redaction import doubtful_spans, mask_writer, names_of
 from office.rewording import store
@@ -94,7 +94,7 @@ def _reword_public(
     if telling_spans(typed):
         raise UserError("rewording.still_telling")
     before = "\n".join([old, *store.withheld_sentences(settings, entry)])
-    if any(part.kind and part.text not in before for part in segments(typed)):
+    if unchecked([typed], before):
         raise UserError("rewording.personal")
     _replace(tx, entry, old, typed)
 

@@ -74,7 +74,8 @@ def decide(tx: Change, settings: Settings, group: Group, decision: Decision) -> 
     if decision.person not in ("", group.first.person):
         notify(tx.connection, decision.person, "voter_questions.passed", tx.now, link=OWN_PATH)
     seal = store.key_of(settings)
-    words = {"wording": _sealed(seal, group.wording), "reply": _sealed(seal, group.reply)}
+    wording = queries.without_senders(seal, group.rows, group.wording)
+    words = {"wording": _sealed(seal, wording), "reply": _sealed(seal, group.reply)}
     shared = {"number": group.first.number, "changed_at": tx.now, **structs.asdict(decision)}
     for question in group.rows:
         tx.update(questions, question.id, **shared)

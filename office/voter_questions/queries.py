@@ -4,7 +4,7 @@ The questions come from voters. A submission is what a citizen sent through the 
 sealed (encrypted). Its track is the procedure that handles it. `seal` is the key that decrypts it.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date
 from itertools import groupby
 from typing import NamedTuple
@@ -118,11 +118,18 @@ def group_of(connection: Connection, seal: Key, session: int, question: int) -> 
     return next(iter(groups(connection, seal, session, questions.c.id == question)), None)
 
 
+def without_senders(seal: Key, rows: Iterable[QueuedQuestion], wording: str) -> str:
+    """Mask the voters who sent these questions, and all personal numbers, in a wording."""
+    for row in rows:
+        sent = unseal(seal, row.content)
+        wording = mask_personal_data(wording, sent.name, sent.phone)
+    return wording
+
+
 def _group(seal: Key, rows: list[QueuedQuestion]) -> Group:
     """Build a group from its questions, decrypting its wording and its reply."""
     first = rows[0]
     wording = unseal(seal, first.wording).text
     if not wording:
-        sent = unseal(seal, first.content)
-        wording = mask_personal_data(sent.text, sent.name, sent.phone)
+        wording = without_senders(seal, [first], unseal(seal, first.content).text)
     return Group(rows, wording, unseal(seal, first.reply).text)

@@ -80,7 +80,7 @@ class Exporter:
             ids = chosen_ids(connection, request, self.listing, visible)
         args = ExportArgs(
             ids=tuple(ids),
-            table=self.listing.table.name,
+            table=str(self.listing.table.name),
             count=format_number(language, len(ids)),
             format="DOCX" if request.form.get("export") == "docx" else "XLSX",
             language=language,

@@ -19,7 +19,7 @@ from office.kit.imports.readers import FormReader, reject
 from office.kit.imports.surroundings import exclude_state_headings, follow_headings, line_of
 from office.kit.tables.blocks import Block
 from office.kit.tables.cells import abbreviate_value, as_date, format_value
-from office.kit.tables.findings import literal_choice
+from office.kit.tables.findings import choices, literal_choice
 from office.kit.tables.review import KEEP, SKIP, UNDECIDED
 from office.kit.tables.rows import Row
 from office.kit.tables.words import is_dateline, normalize_text, search_words, split_marker
@@ -31,8 +31,10 @@ from office.petitions.importing.forms import STATUSES
 from office.petitions.importing.sections import Sections, is_heading
 from office.petitions.importing.spellings import Spellings
 from office.petitions.importing.statuses import settle_statuses
+from office.petitions.personal_data import unchecked
 from office.petitions.rules import Result
 from office.places.rules import Commune, Gazetteer
+from office.privacy.detection import mask_flagged, segments
 
 Cells = dict[str, Any]  # a row's parsed values, by field
 MOST_OFFERED = 12
@@ -129,6 +131,7 @@ class PetitionReader(FormReader, frozen=True, dict=True):
             return None
         values["received"] = values["received"] or self._likely_day(values, signed)
         values["place"] = self._place(row, values)
+        values["text"] = _checked_text(row, values["text"])
         row.fill("round", title)
         row.fill("received", format_value(values["received"]))
         values |= {"identity": traits.identity, "forced": bool(double)}
@@ -225,6 +228,15 @@ class PetitionReader(FormReader, frozen=True, dict=True):
         return list(dict.fromkeys(self.places.on(commune, day) for commune in former))[
             :MOST_OFFERED
         ]
+
+
+def _checked_text(row: Row, words: str) -> str:
+    """Return a row's text with its flagged personal data masked, unless the clerk confirms it."""
+    if not unchecked([words]):
+        return words
+    flagged = abbreviate_value("; ".join(part.text for part in segments(words) if part.kind))
+    answer = row.put_question("personal", "text", choices("masked", "as_written"), found=flagged)
+    return words if answer == "as_written" else mask_flagged(words)
 
 
 def _commune_title(commune: Commune, values: Cells) -> str:

@@ -24,6 +24,7 @@ from office.petitions.likeness.jobs import OPEN_PAIRS, count_new, count_open
 from office.petitions.likeness.rules import MOST_PARTS, proposed_parts
 from office.petitions.likeness.tables import pairs
 from office.petitions.permissions import KEEP, READ
+from office.petitions.personal_data import require_checked, unchecked
 
 PILE = f"{store.PATH}/duplicates"
 PAIR = store.PATH + "/{id}/compare/{other}"
@@ -101,6 +102,7 @@ def split_page(request: PageRequest, error: UserError | None = None) -> Response
     more = "more" in request.form or not request.form
     texts = [*texts, *[""] * (more or len(texts) < 2)][:MOST_PARTS]
     context = {"row": row, "family": family, "rejoins": rejoins, "free": lineage.is_free(row)}
+    context["flagged"] = unchecked(_typed_parts(request), row.text)
     return _render_page(
         request, "likeness/split.html", error, texts=texts, most=MOST_PARTS, **context
     )
@@ -111,13 +113,12 @@ def split(request: PageRequest) -> Response:
     petition = parse_id(request.path["id"])
 
     def work(tx: Change) -> str:
-        require(actor_of(request), KEEP, store.load_petition(tx.connection, petition))
+        row = require(actor_of(request), KEEP, store.load_petition(tx.connection, petition))
         if "rejoin" in request.form:
             return operations.rejoin(tx, petition)
-        texts = (
-            " ".join(part.replace("\0", "").split()) for part in request.form_lists.get("part", ())
-        )
-        lineage.split(tx, petition, list(filter(None, texts)))
+        texts = _typed_parts(request)
+        require_checked(texts, request.form, row.text)
+        lineage.split(tx, petition, texts)
         return "split"
 
     if "more" in request.form:
@@ -130,6 +131,12 @@ def split(request: PageRequest) -> Response:
         return request.redirect(f"{request.user.path}?did={outcome}&done={submission_key(request)}")
     except UserError as error:
         return split_page(request, error)
+
+
+def _typed_parts(request: PageRequest) -> list[str]:
+    """Return the filled parts of the form that splits a petition, each on one line."""
+    typed = request.form_lists.get("part", ())
+    return [*filter(None, (" ".join(part.replace("\0", "").split()) for part in typed))]
 
 
 def _render_page(

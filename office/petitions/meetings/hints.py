@@ -18,6 +18,7 @@ from office.kit.search.sources import joined
 from office.kit.tables.names import is_person
 from office.kit.text import gist
 from office.petitions.likeness.suggestions import suggest
+from office.petitions.personal_data import unchecked
 from office.petitions.rules import has_number
 from office.petitions.tables import VoterMeeting
 from office.petitions.triage import cues
@@ -84,4 +85,4 @@ def caution_of(text: str) -> str:
     ):
         return "meetings.caution_denunciation"
     named = any(entry.istitle() and is_person(entry) for entry in _SPEAKER.findall(text))
-    return "meetings.caution_personal" if named or has_number(text) else ""
+    return "meetings.caution_personal" if named or has_number(text) or unchecked([text]) else ""

@@ -17,6 +17,7 @@ from office.kit.fingerprints import fingerprint_of
 from office.outgoing.operations import UNISSUED
 from office.outgoing.tables import outgoing
 from office.petitions.merged import merged_into
+from office.petitions.personal_data import unchecked
 from office.petitions.rules import WITH_BODY, Level, State
 from office.petitions.sending.tables import Transfer, lines, transfers
 from office.petitions.store import OWED_BY, OWN, overdue
@@ -118,6 +119,14 @@ def waiting_for(kind: Kind, body: str, today: date, *, central: bool) -> Select[
     """Select the petitions that wait for a letter of this kind to one body."""
     query = select(petitions).filter_by(body=body).order_by(P.number)
     return query.where(CENTRAL if central else ~CENTRAL, waiting(kind, today))
+
+
+def flagged_texts(kind: Kind, rows: Sequence[Petition]) -> list[str]:
+    """Return the texts that need a tick before a letter takes them to their body.
+
+    A line that was typed at a meeting has had no tick yet. An urging letter sends nothing new.
+    """
+    return unchecked(row.text for row in rows) if kind is Kind.TRANSFER else []
 
 
 def marks(connection: Connection, rows: Sequence[Petition]) -> dict[int, str]:

@@ -27,6 +27,8 @@ from office.petitions.sending.paper import build_letter, signers_of_letters
 from office.petitions.sending.texts import WORDING
 from office.registers.books import paper_mark
 
+SOME_LEFT = "sending.some_left"
+
 
 class Sender(Struct, frozen=True):
     """The council's name and the signer, which a job cannot read without a request.
@@ -82,7 +84,7 @@ def submit_letter(
 def _submit_all(job: Job[SubmitArgs]) -> Outcome:
     """Submit a letter for each agency, skipping what an earlier attempt has submitted.
 
-    An outdated draft is left for the clerk, and the outcome says so.
+    An outdated draft or one with personal data is left for the clerk, and the outcome says so.
     """
     sender, firsts, today = job.args.sender, job.args.firsts, localtime(job.now).date()
     by, outcome = ActingUser(job.owner or "", job.args.address), "sending.all_submitted"
@@ -91,11 +93,14 @@ def _submit_all(job: Job[SubmitArgs]) -> Outcome:
         with change(job.office, by, job.now) as tx:
             if not (rows := batches.list_batch(tx.connection, Kind.TRANSFER, firsts[done], today)):
                 continue
+            if batches.flagged_texts(Kind.TRANSFER, rows):
+                outcome = SOME_LEFT
+                continue
             choice = save_choice(tx, open_choice(tx.connection, Kind.TRANSFER, rows), rows)
         with job.office.connect() as connection:
             paper = build_letter(connection, choice, rows, sender.council, today)
         if paper.outdated:
-            outcome = "sending.some_left"
+            outcome = SOME_LEFT
         else:
             submit_letter(job.office, job.settings, paper, sender, by, job.now, job)
     return Outcome(outcome, link=PATH)

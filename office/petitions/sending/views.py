@@ -39,11 +39,18 @@ from office.petitions.answering.reminders import choose_days, chosen_days
 from office.petitions.links import list_link
 from office.petitions.merged import merged_into, whole_text
 from office.petitions.permissions import KEEP
+from office.petitions.personal_data import require_checked
 from office.petitions.sending import batches, operations
 from office.petitions.sending.batches import ON_ITS_WAY, PATH, Kind, SubmittedLetter
 from office.petitions.sending.choices import open_choice, save_choice
 from office.petitions.sending.paper import build_letter
-from office.petitions.sending.submission import SUBMIT_ALL, SubmitArgs, sender_of, submit_letter
+from office.petitions.sending.submission import (
+    SOME_LEFT,
+    SUBMIT_ALL,
+    SubmitArgs,
+    sender_of,
+    submit_letter,
+)
 from office.petitions.sending.tables import transfers
 from office.petitions.sending.texts import WORDING, WordingForm, addressee_of
 from office.petitions.tables import Petition
@@ -80,6 +87,7 @@ def overview(request: PageRequest) -> Response:
         }
     running = describe(request, job) if job and job.state != JobState.DONE else None
     lists = {"waiting": waiting, "late": late, "signing": signing, "running": running}
+    values["some_left"] = waiting and job and (job.outcome or {}).get("key") == SOME_LEFT
     values["bodiless_path"] = list_link(state="classified", body="")
     return render(request, "sending/every.html", paginator=paginator, **lists, **values)
 
@@ -148,12 +156,15 @@ def compose(request: PageRequest) -> Response:
         error = refused
     values = {"rows": rows, "paper": paper, "sender": sender_of(request), "ticks": ticks}
     values["texts"] = {row.id: whole_text(row, merged[row.id]) for row in rows}
+    values["flagged"] = batches.flagged_texts(kind, rows)
     values |= {"form": form if by_mail else None, "refusal": error, "to": to, "kind": kind}
     values["remember"] = (
         "remember" in request.form if request.form else not usual and choice.address is None
     )
     values["ticked"] = (
-        request.form_lists.get("row", ()) if form.errors else [ticks[row.id] for row in chosen]
+        request.form_lists.get("row", ())
+        if form.errors or error
+        else [ticks[row.id] for row in chosen]
     )
     return render(request, "sending/compose.html", **values)
 
@@ -178,6 +189,9 @@ def _choose(
     rows = [petition for petition in shown if ticks[petition.id] in ticked]
     if not ticked or len(rows) < len(ticked):
         raise UserError("sending.changed_meanwhile" if ticked else "sending.tick_first")
+    # The page has one tick for all its petitions. It is needless if the flagged ones are left out.
+    if batches.flagged_texts(kind, rows):
+        require_checked(batches.flagged_texts(kind, shown), request.form)
     with change(site.office, request.acting_user, request.now) as tx:
         choice = open_choice(tx.connection, kind, shown)
         to = addressee_of(tx.connection, choice.body, choice.central)

@@ -22,6 +22,7 @@ from office.feedback.notifications import notify_lead
 from office.feedback.personal_data import erase_reporter
 from office.feedback.rules import Channel, Step
 from office.feedback.tables import links
+from office.feedback.tables import steps as case_steps
 from office.kit.database.verify import verify_tables
 from office.kit.jobs import enqueue
 from office.kit.jobs.tables import jobs
@@ -277,7 +278,8 @@ def test_the_rest_of_a_text_stays_and_so_does_another_matter(citizen, public, ho
     with street.change() as tx:
         tx.connection.execute(jobs.update().values(outcome={"rows": [f"Dòng 3: {TITLE}"]}))
     told = grant(citizen, link)
-    assert street.case(1).title == "Quán cơm của tôi, […], bị ngập"
+    assert street.case(1).title == "Nội dung đã xóa theo yêu cầu của người gửi."
+    assert house.rows(case_steps, "text")[-1] == ("Người báo đang […].",)
     assert street.case(other).title == "Bà Phạm Thị Khuyên đổ rác"
     assert "job" not in tables_with(house)
     assert "citizen_inbox.kept_elsewhere" in told

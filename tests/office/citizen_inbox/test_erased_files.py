@@ -48,8 +48,8 @@ REMOVED = "Nội dung đã xóa theo yêu cầu của người gửi."
     ("name", "masked"),
     [
         ("Bien ban lam viec voi ba Kiều Thị Thắm.jpg", "Bien ban lam viec voi ba […].jpg"),
-        ("don_kieu_thi_tham.pdf", "don […].pdf"),
-        ("DonKieuThiTham2.docx", "Don […] 2.docx"),
+        ("don_kieu_thi_tham.pdf", "don_[…].pdf"),
+        ("DonKieuThiTham2.docx", "Don[…]2.docx"),
         ("0912333444.png", "[…].png"),
         ("Ho_so-thiet.ke2.pdf", "Ho_so-thiet.ke2.pdf"),
     ],
@@ -60,7 +60,9 @@ def test_a_name_is_found_however_a_file_spells_it(name, masked):
 
 def test_only_the_repeated_sentences_go():
     quotations = Quotations(POTHOLE.split(". "))
-    assert quotations.remove_from(f"Đường hỏng. {POTHOLE} Đã báo xã.") == "Đường hỏng. […] Đã báo xã."
+    assert (
+        quotations.remove_from(f"Đường hỏng. {POTHOLE} Đã báo xã.") == "Đường hỏng. […] Đã báo xã."
+    )
     assert quotations.remove_from("O ga to ngay truoc cong nha…") == REMOVED
     answer = "Sở đã vá xong ổ gà to trên tuyến đường liên xã."
     assert quotations.remove_from(answer) == answer
@@ -108,7 +110,8 @@ def test_files_papers_and_exports_lose_the_sender(citizen, house, street):
     assert house.rows(attachments, "name") == [("Làm việc với bà […].pdf",), ("Hồ sơ.pdf",)]
     after = house.rows(outgoing, "state", "pdf", "docx")
     assert after == [before[0], ("returned", None, None), before[2]]
-    stored = {digest for (digest,) in house.rows(files, "digest")}
+    with house.office.connect() as connection:
+        stored = set(connection.scalars(select(files.c.digest)))
     assert stored.isdisjoint([*before[1][1:], hers["values"]["digest"]])
     assert [row.outcome for row in exports(house)] == [other]
     assert clerk.open(other["link"]).status_code == 200

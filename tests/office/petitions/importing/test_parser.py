@@ -146,3 +146,15 @@ def test_a_day_to_come_is_an_error_and_lists_in_a_cell_lose_nothing() -> None:
     assert cells(draft, "place", "body", "helping") == [("An, Ưu Lộc", "Sở Y tế", "BHXH tỉnh")]
     assert draft.faulty
     assert [it.key for it in draft.review.questions] == ["office.ask.place"]
+
+
+def test_personal_data_comes_in_masked_unless_the_clerk_confirms_it() -> None:
+    said = "Bà Phùng Thị Mơ, ĐT 0912333444, đề nghị sửa cầu."
+    content = as_csv([("Nội dung", "Địa bàn"), (said, "xã Ưu Lộc"), (PUMP, "xã Ưu Lộc")])
+    draft = read(content)
+    masked = [record.values for record in draft.records.values()]
+    assert "Bà […], ĐT […], đề nghị sửa cầu." in masked[0]
+    assert PUMP in masked[1]
+    (question,) = draft.review.questions
+    confirmed = read(content, decisions=Decisions(answers={question.id: "as_written"}))
+    assert said in next(iter(confirmed.records.values())).values
