@@ -90,7 +90,7 @@ def test_files_papers_and_exports_lose_the_sender(citizen, house, street):
         attach(tx, petitions.name, 2, digest, "Hồ sơ.pdf")
     with street.change() as tx:
         tx.delete(attachments, 2)
-    submit_transfer(citizen, street, 1, "Sở Y tế")
+    submit_transfer(citizen, street, 1, "Sở Tài chính")
     clerk.follow(desk.do(clerk, 1, "number"))  # a numbered paper is a record
     street.do(register.amend, 1, state="classified")
     with street.change() as tx:

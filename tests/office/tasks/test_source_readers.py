@@ -1,14 +1,15 @@
 """A task shows its source's words only to those who may read the source, or must act on it."""
 
+from functools import partial
+
 import pytest
 
 from office.centre.links import LIST
 from office.incoming import book
 from office.kit.hooks import Origin
-from office.kit.rights.bodies import Body
 from office.tasks.requests import request_origin
 from office.tasks.store import PATH, WORK
-from tests.hub.auth.hall import HA
+from tests.hub.auth.hall import SON
 
 pytestmark = [pytest.mark.slow, pytest.mark.both_databases]
 
@@ -22,24 +23,25 @@ def from_document(shop, assignee: str) -> Origin:
 
 
 def test_a_committee_member_reads_only_the_tasks_whose_source_they_may_read(shop):
-    (member,) = shop.house.committee(HA)
+    (member,) = shop.house.committee(SON)
+    give = partial(shop.give, lead=shop.roads)
     barred = [
-        shop.give("zzkin hỏi", origin=request_origin("question:9:0", "Chất vấn", "")),
-        shop.give("zzkin nhóm", origin=request_origin("topics:report:9:a", "Nhóm vấn đề", "")),
-        shop.give("zzkin đến", origin=from_document(shop, "")),
+        give("zzkin hỏi", origin=request_origin("question:9:0", "Chất vấn", "")),
+        give("zzkin nhóm", origin=request_origin("topics:report:9:a", "Nhóm vấn đề", "")),
+        give("zzkin đến", origin=from_document(shop, "")),
     ]
     own = request_origin("question:8:0", "Chất vấn", "")
     shown = [
-        shop.give("zzmo giao ban"),
-        shop.give("zzmo được giao", origin=from_document(shop, HA)),
-        shop.give("zzmo phải làm", origin=own, lead=Body("Ban", 3)),
+        give("zzmo giao ban"),
+        give("zzmo được giao", origin=from_document(shop, SON)),
+        give("zzmo phải làm", origin=own, lead=shop.health),
     ]
     assert [member.open(f"{PATH}/{id}").status_code for id in barred] == [404] * 3
     assert [member.open(f"{PATH}/{id}").status_code for id in shown] == [200] * 3
     lists = (PATH, f"{PATH}/board?whose=all", f"{PATH}/remind?tasks=1-2-3-4")
-    for path in (*lists, "/office/search?q=Sở Y tế"):
+    for path in (*lists, "/office/search?q=Sở Xây dựng"):
         page = member.open(path).text
         assert ("zzkin" in page, "zzmo" in page) == (False, True), path
     assert shop.house.clerk.open(PATH).text.count("zzkin") >= 3
-    assert "zzkin hỏi" in shop.official().open(f"{WORK}/{barred[0]}").text
+    assert "zzmo phải làm" in member.open(f"{WORK}/{shown[2]}").text
     assert "zzkin hỏi" in shop.house.clerk.open(f"{LIST}?work=tasks&klass=received").text
