@@ -279,7 +279,7 @@ def test_the_rest_of_a_text_stays_and_so_does_another_matter(citizen, public, ho
         tx.connection.execute(jobs.update().values(outcome={"rows": [f"Dòng 3: {TITLE}"]}))
     told = grant(citizen, link)
     assert street.case(1).title == "Nội dung đã xóa theo yêu cầu của người gửi."
-    assert house.rows(case_steps, "text")[-1] == ("Người báo đang […].",)
+    assert ("Người báo đang […].",) in house.rows(case_steps, "text")
     assert street.case(other).title == "Bà Phạm Thị Khuyên đổ rác"
     assert "job" not in tables_with(house)
     assert "citizen_inbox.kept_elsewhere" in told

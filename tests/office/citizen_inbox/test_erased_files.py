@@ -99,7 +99,9 @@ def test_files_papers_and_exports_lose_the_sender(citizen, house, street):
     submit_transfer(citizen, street, 2, "Sở Xây dựng")
     for id in (1, 2):
         clerk.open("/office/petitions")
-        clerk.follow(clerk.fill_in("/office/petitions/export", row=str(id), export="xlsx"))
+        clerk.follow(
+            clerk.fill_in("/office/petitions/export", row=str(id), all=None, export="xlsx")
+        )
     work(house, *(kind for name, kind in job_kinds().items() if name == "petitions.exporting"))
     hers, other = (row.outcome for row in exports(house))
     before = house.rows(outgoing, "state", "pdf", "docx")

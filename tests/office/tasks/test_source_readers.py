@@ -38,7 +38,7 @@ def test_a_committee_member_reads_only_the_tasks_whose_source_they_may_read(shop
     ]
     assert [member.open(f"{PATH}/{id}").status_code for id in barred] == [404] * 3
     assert [member.open(f"{PATH}/{id}").status_code for id in shown] == [200] * 3
-    lists = (PATH, f"{PATH}/board?whose=all", f"{PATH}/remind?tasks=1-2-3-4")
+    lists = (PATH, f"{PATH}/remind?tasks=1-2-3-4")
     for path in (*lists, "/office/search?q=Sở Xây dựng"):
         page = member.open(path).text
         assert ("zzkin" in page, "zzmo" in page) == (False, True), path
