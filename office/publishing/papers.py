@@ -25,6 +25,7 @@ from office.outgoing.tables import outgoing
 from office.publishing.editions import State as EditionState
 from office.publishing.tables import edition_files, editions
 from office.record.life.draft_items import WITHDRAWN_DRAFTS_PAPERS
+from office.record.minutes.earlier_papers import VERSIONS_WITH_REASONS
 
 # The versions that are the signed file of an outgoing paper, with that paper's id.
 SIGNED_VERSIONS = (
@@ -48,6 +49,7 @@ IS_TAKEN_BACK = or_(
     versions.c.state == State.WITHDRAWN,
     ~documents.c.to_all,
     versions.c.id.in_(_ANNULLED),
+    versions.c.id.in_(VERSIONS_WITH_REASONS),
     documents.c.id.in_(_OF_DRAFTS),
     documents.c.id.in_(_SECRET.correlate(None)),
 )
