@@ -87,7 +87,7 @@ def test_the_browser_restores_recordings_keys_and_the_exchange(data, stick, tmp_
     source, keys = restoring.unlock(restoring.find_sources(pc), recovery.read_code(data / "keys"))
     preparation = restoring.Preparation(pc, source, keys, ActingUser("C1", ""))
     preparation.run()
-    assert (preparation.error, preparation.extras) == (None, (3, [], True))
+    assert (preparation.error, preparation.extras) == (None, (3, [], True, ()))
     assert preparation.skipped_settings == ["portal_origin"]
     assert recordings(pc.data_dir) == {}
     preparation.confirm(replace_accounts=False)

@@ -85,7 +85,7 @@ def test_link_and_sign_in_through_an_outside_provider(page, hub):
     hub.later(30)
     page.fill("#code", hub.code())
     press(page, ".gold")
-    assert page.url == f"{hub.origin}/office"
+    assert page.url == f"{hub.origin}/office/admin/backups"  # there is no recovery sheet yet
     assert device_cookie(page) == device
     page.goto("/office/admin/connections/sso")
     expect(page.locator(f"[value='{hub.origin}/sign-in/sso/callback']")).to_be_visible()
