@@ -5,12 +5,10 @@ from datetime import date
 
 from msgspec.structs import replace
 
-from hub.meeting.agenda.agenda import ItemStarted
-from hub.meeting.agenda.insertion import ItemInserted
-from hub.meeting.agenda.programme import ItemChanged
 from hub.meeting.public_record import public_record
 from hub.meeting.rules.day_count import day_of
 from hub.meeting.sitting.closed import PrivacyDecided, kept_from_export
+from hub.meeting.sitting.closed_business import ClosedBusiness, closed_business, every_period
 from hub.meeting.sitting.sittings import SittingClosed
 from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.state.vote_state import Vote
@@ -30,7 +28,7 @@ class Reader:
         kept = public and meeting.settings.closed_stops_export
         self._veils = meeting.privacy.veils if kept else ()
         self.known = public_record(meeting) if kept else meeting
-        self._hidden = {key for key in meeting.agenda if self._hides(meeting.items[key])}
+        self.closed = closed_business(meeting, every_period(meeting)) if kept else ClosedBusiness()
 
     def may_know(self, *moments: int | None) -> bool:
         """Say whether what happened at these moments may be told: none of them was in private."""
@@ -71,11 +69,7 @@ class Reader:
 
     def sees_item(self, item: str | None) -> bool:
         """Say whether an agenda item may be named."""
-        while item is not None:
-            if item in self._hidden:
-                return False
-            item = self._meeting.items[item].parent
-        return True
+        return item not in self.closed.unnamed
 
     def sees_vote(self, vote: Vote) -> bool:
         """Say whether a vote may be told of: to the public once it is over, and held in public.
@@ -94,50 +88,9 @@ class Reader:
         """Return an item without what was said of it in private."""
         if not self.public:
             return item
-        told, reason = self._first_known(item), ""
-        for action in self.acts(self._acts_on(item)):
-            told = action.event.on(told) if isinstance(action.event, ItemChanged) else told
-            reason = action.reason or reason
-        return replace(
-            told,
-            id=item.id,
-            stage=item.stage,
-            parent=item.parent,
-            sitting=item.sitting,
-            reason=reason,
-        )
-
-    def _first_known(self, item: Item) -> Item:
-        for action in self._acts_on(item):
-            if isinstance(action.event, ItemInserted):
-                return action.event.item
-        return self._chronicle.planned.get(item.id, item)
-
-    def _hides(self, item: Item) -> bool:
-        """Say whether an item was only ever dealt with in private, or was put in there."""
-        if not self.public or not self._meeting.settings.closed_stops_export:
-            return False
-        acts = self._acts_on(item)
-        if any(
-            isinstance(action.event, ItemInserted) and not self._told(action) for action in acts
-        ):
-            return True
-        begun = [action for action in acts if isinstance(action.event, ItemStarted)]
-        if begun:
-            return not self._told(begun[0]) and not self._taken_up(item)
-        sitting = self._meeting.sittings.get(item.sitting)
-        if sitting is None or not sitting.closed:
-            return False
-        return all(stretch.since == sitting.opened_at for stretch in sitting.private)
-
-    def _taken_up(self, item: Item) -> bool:
-        """Say whether an item was begun, spoken on or voted on in public after a closed time."""
-        airings = (
-            airing
-            for airing in self._meeting.privacy.airings
-            if ("item", item.id) in airing.matters
-        )
-        return any(not self._veiled(airing.number) for airing in airings)
+        told = self.acts(self._chronicle.items.get(item.id, []))
+        reason = next((action.reason for action in reversed(told) if action.reason), "")
+        return replace(self.known.items[item.id], reason=reason)
 
     def _told(self, action: Act) -> bool:
         ends = isinstance(
@@ -147,6 +100,3 @@ class Reader:
 
     def _veiled(self, number: int) -> bool:
         return any(veil.covers(number) for veil in self._veils)
-
-    def _acts_on(self, item: Item) -> list[Act]:
-        return self._chronicle.items.get(item.id, [])

@@ -116,7 +116,9 @@ class Application:
         self.recordings = RecordingCutter(settings, self.pages.meetings)
         self.clocks = ClockMonitor(self.record, self.doors, self.meetings)
         self.texts = VoteTextMonitor(self.record.office, self.meetings)
-        self.portal_notes = PortalNotes(self.record.office, self.vote_priority.is_voting)
+        self.portal_notes = PortalNotes(
+            self.record.office, self.engine, self.vote_priority.is_voting
+        )
         self.file_store = StoreHealth(settings)
         self.portal_blocked = asyncio.Event()
         # Clear until a server has imported the office: two threads that import can deadlock.
@@ -294,6 +296,7 @@ class Application:
         if self._tasks is None:
             return
         self.enrolling.on_load(live.processor.meeting)
+        self.portal_notes.on_load(live.processor.number, live.processor.meeting)
         if self.media is not None:
             live.hybrid = self.media.serve(live.processor, live.fanout)
         live.task = self._tasks.create_task(

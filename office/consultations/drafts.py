@@ -12,6 +12,7 @@ from sqlalchemy import Connection, Engine, select
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.meeting.kinds import Mark
+from hub.meeting.sitting.closed_business import closed_business, every_period
 from hub.settings import Settings
 from hub.web.users import OPEN_SECONDS, Site
 from office.consultations.queries import MAY_BE_PUBLIC
@@ -27,6 +28,7 @@ from office.kit.word_text.gaps import PICTURE, gaps_in
 from office.official.document import Block, Picture
 from office.official.files import read_draft
 from office.official.inline_styles import display_block
+from office.publishing.papers import IS_CLOSED
 from office.record.resolutions.decided import title_in
 from office.record.resolutions.sources import is_in_work
 from office.record.resolutions.text.extraction import extract_draft, read_pages
@@ -52,19 +54,19 @@ def on_offer(site: Site, connection: Connection) -> dict[int, VersionDetails]:
     }
     with_drafts = select(documents.c.session).filter_by(kind=Kind.DRAFT_RESOLUTION).distinct()
     latest = sorted(council_sessions.intersection(connection.scalars(with_drafts)))[-MAX_SESSIONS:]
-    query = select_versions(_DRAFTS & documents.c.session.in_(latest))
+    query = select_versions(_DRAFTS & ~IS_CLOSED & documents.c.session.in_(latest))
     newest_first = query.order_by(documents.c.id.desc(), versions.c.number.desc())
     drafts = fetch_all(connection, VersionDetails, newest_first)
     return {draft.id: draft for draft in drafts if not is_private(site, draft.session, draft.item)}
 
 
 def is_private(site: Site, session: int, item: str) -> bool:
-    """Say whether an item belongs to a closed sitting, or its session is deleted."""
+    """Say whether an item is closed business, or its session is deleted."""
     if session in site.sessions.schedule().deleted:
         return True
     meeting = site.sessions.meeting(session, OPEN_SECONDS)
-    sitting = meeting.sittings.get(meeting.items[item].sitting) if item in meeting.items else None
-    return bool(sitting and sitting.closed)
+    closed = closed_business(meeting, every_period(meeting))
+    return item in closed.items or item in closed.on_paper
 
 
 def title_of(version: VersionDetails) -> str:

@@ -14,12 +14,11 @@ from sqlalchemy import ColumnElement, Connection, exists, func, select
 from hub.catalogue import text
 from office.consultations.rules import WHOLE_DRAFT, Part, State, split
 from office.consultations.tables import StoredComment, answers, comments, consultations, texts
-from office.documents.access import SHELF, select_versions
+from office.documents.access import NOT_SECRET, SHELF, select_versions
 from office.documents.redaction.tables import public_copies
 from office.documents.tables import VersionDetails, documents, versions
 from office.kit.database.records import fetch_all, fetch_first
 from office.publishing.papers import HAS_BARS, IS_TAKEN_BACK
-from office.record.resolutions.sources import KEPT
 from office.record.resolutions.text.pieces import Piece
 
 _ANY_VERSION = versions.alias("any_version")
@@ -30,7 +29,7 @@ _BLACKED_OUT = exists().where(
     HAS_BARS,
 )
 # The condition on `SHELF` that a version may be public. Every read asks it anew.
-MAY_BE_PUBLIC = ~IS_TAKEN_BACK & KEPT & ~_BLACKED_OUT
+MAY_BE_PUBLIC = ~IS_TAKEN_BACK & NOT_SECRET & ~_BLACKED_OUT
 WITH_DRAFT = consultations.join(texts).join(SHELF, versions.c.id == consultations.c.version)
 SHOWN = consultations.c.published_at.is_not(None) & ~consultations.c.withdrawn & MAY_BE_PUBLIC
 UNANSWERED = (comments.c.state == State.APPROVED) & comments.c.answer.is_(None)
@@ -44,7 +43,7 @@ _CONSULTATIONS = (
     select(consultations, *texts.c["title", "drafter", "about"], versions.c.document)
     .add_columns(*documents.c["session", "item"], MAY_BE_PUBLIC.label("may_be_public"))
     .select_from(WITH_DRAFT)
-    .where(KEPT)
+    .where(NOT_SECRET)
     .order_by(consultations.c.closes.desc(), consultations.c.id.desc())
 )
 

@@ -12,7 +12,7 @@ from db.engine import chunked
 from hub.catalogue import text
 from office.consultations.queries import WITH_DRAFT
 from office.consultations.tables import answers, comments, consultations, texts
-from office.documents.access import SHELF
+from office.documents.access import NOT_SECRET, SHELF
 from office.documents.operations import move
 from office.documents.rules import State
 from office.documents.tables import documents, renditions, versions
@@ -20,7 +20,6 @@ from office.kit.changes import Change
 from office.kit.jobs import enqueue
 from office.kit.jobs.args import FilesArgs
 from office.paperwork.secrecy import ERASE
-from office.record.resolutions.sources import KEPT
 from office.submissions.retention import erase_content
 
 
@@ -35,7 +34,7 @@ def on_erased(tx: Change) -> None:
     The comments go with an erased summary too, since it was made of them.
     """
     erased = select(versions.c.id).select_from(SHELF).where(renditions.c.state == "erased")
-    _erase_where(tx, ~KEPT | consultations.c.summary.in_(erased.correlate(None)))
+    _erase_where(tx, ~NOT_SECRET | consultations.c.summary.in_(erased.correlate(None)))
 
 
 def _erase_where(tx: Change, condition: ColumnElement[bool]) -> None:

@@ -108,6 +108,5 @@ def _get_user_issue(connection: Connection, request: PageRequest) -> SentNotice:
     issue = queries.issue_of(connection, parse_id(request.path["session"]))
     if issue is None or issue.delegate(request.session.person) is None:
         raise NotFound
-    reader = reader_of(request)
-    closed = {reader.closed_item} if reader.session == issue.session else set()
+    closed = reader_of(request).closed_in(issue.session).on_paper
     return replace(issue, summons=issue.summons.masked(closed))

@@ -13,8 +13,8 @@ from msgspec.structs import replace
 from hub.meeting.kinds import ItemStage
 from hub.meeting.outside import UNNAMED, without_any_closed_period
 from hub.meeting.people import Person
+from hub.meeting.sitting.closed_business import heard_now
 from hub.meeting.state.meeting import Meeting
-from office.documents.rules import item_behind_closed_doors
 
 # The programme's columns in millimetres, by how many it has: number, item and presenter.
 COLUMN_WIDTHS = {1: (165,), 2: (15, 150), 3: (15, 100, 50)}
@@ -144,7 +144,7 @@ def lines_of(meeting: Meeting, on_paper: Iterable[str]) -> tuple[AgendaLine, ...
         for number, item in enumerate((known[key] for key in meeting.agenda), 1)
         if item.stage is not ItemStage.DROPPED
     )
-    return _masked(lines, (*on_paper, *unnamed, item_behind_closed_doors(meeting)))
+    return _masked(lines, (*on_paper, *unnamed, *heard_now(meeting)))
 
 
 def events_of(meeting: Meeting) -> tuple[Event, ...]:

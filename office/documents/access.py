@@ -3,8 +3,8 @@
 `SHELF` joins each version to its document and to its rendition, the pages made from its file. To
 issue a version is to release it to its readers. A body is a committee or another part of the
 council that holds its own meetings. To appraise a draft is to examine it in a committee before the
-council's session. A version is withheld if its agenda item is a state secret or is being heard
-behind closed doors.
+council's session. A version is withheld if its agenda item is a state secret, or if it is closed
+business (`closed.py`).
 """
 
 from collections.abc import Callable, Iterator
@@ -30,11 +30,19 @@ from sqlalchemy import (
 
 from hub.errors import UserError
 from hub.meeting.people import Role
+from hub.meeting.sitting.closed_business import (
+    NEVER_SHUT_OUT,
+    ClosedBusiness,
+    Periods,
+    as_known,
+    missed_by,
+)
 from hub.meeting.state.host_state import BodyKind, Host
+from hub.meeting.state.meeting import Meeting
 from hub.web.access import InAnySession
 from hub.web.requests import PageRequest
-from hub.web.users import Site
-from office.documents.rules import FILE_KINDS, MAIN_TEXTS, Kind, State, item_behind_closed_doors
+from office.documents.closed import closed_in_loaded, is_closed, is_stored_as_closed
+from office.documents.rules import FILE_KINDS, MAIN_TEXTS, Kind, State
 from office.documents.tables import (
     VersionWithOutline,
     documents,
@@ -68,6 +76,10 @@ WITHDRAWN_BUSINESS: Hook[Select[*tuple[Any, ...]]] = Hook()
 REJECTED_FILES: Hook[Callable[[], Select[str, str]]] = Hook()
 
 SHELF = versions.join(documents).join(renditions)  # every condition here applies to this join
+_ON_PAPER = exists().where(
+    paper_items.c.session == documents.c.session, paper_items.c.item == documents.c.item
+)
+NOT_SECRET = and_(renditions.c.state != "erased", ~_ON_PAPER)
 _SIBLING = versions.alias("own_version")
 # The number of the first version that left the office; readers know of none before it.
 FIRST_ISSUED = (
@@ -106,9 +118,8 @@ class Reader(Struct, frozen=True, kw_only=True):
     person: str
     roles: frozenset[Role]
     session: int | None = None  # the one being looked at
-    closed_item: str | None = None
     by_session: dict[int, frozenset[Role]] | None = None  # if None, `roles` hold in `session`
-    closed_items: dict[int, str] = {}  # of every session that sits in private
+    closed: dict[int, ClosedBusiness] = {}  # of the loaded sessions that have sat in private
     deleted: frozenset[int] = frozenset()
     private: frozenset[int] = frozenset()  # the bodies' meetings, in which `roles` do not count
     appraises_in: frozenset[int] = frozenset()  # see `may_appraise`
@@ -126,14 +137,20 @@ class Reader(Struct, frozen=True, kw_only=True):
         held = self.by_session or {self.session or 0: self.roles}
         return [number for number, held_roles in held.items() if held_roles & roles]
 
+    def closed_in(self, session: int | None) -> ClosedBusiness:
+        """Return what is closed to the reader in a loaded session."""
+        return self.closed.get(session or 0, ClosedBusiness())
 
-def closed_items(site: Site) -> frozenset[tuple[int, str]]:
-    """Return each session that is in a closed sitting now, with the item under discussion."""
-    return frozenset(
-        (number, item)
-        for number, meeting in site.sessions.meetings().items()
-        if (item := item_behind_closed_doors(meeting))
-    )
+
+def missed_periods(request: PageRequest, number: int, meeting: Meeting) -> Periods:
+    """Return the closed periods of a session that the user was shut out of."""
+    in_council = frozenset[Role]() if meeting.host else request.user.roles
+    return missed_by(meeting, request.session.person, request.user.roles_in(number) | in_council)
+
+
+def known_meeting(request: PageRequest, number: int, meeting: Meeting) -> Meeting:
+    """Return a session without what was done while the user was shut out, such as new titles."""
+    return as_known(meeting, missed_periods(request, number, meeting))
 
 
 def reader_of(request: PageRequest) -> Reader:
@@ -146,8 +163,13 @@ def reader_of(request: PageRequest) -> Reader:
         None if requested in request.user.hidden_meetings() else requested or next_session(request)
     )
     schedule = request.site.sessions.schedule()
-    closed = dict(closed_items(request.site))
     by_session = request.user.roles_by_session()
+    meetings = request.site.sessions.meetings()
+    missed = {
+        number: missed_periods(request, number, meeting)
+        for number, meeting in meetings.items()
+        if meeting.privacy.veils
+    }
     appraises_in = (
         number
         for number in schedule.private & schedule.outlines.keys()
@@ -157,9 +179,8 @@ def reader_of(request: PageRequest) -> Reader:
         person=request.session.person,
         roles=request.user.roles,
         session=session,
-        closed_item=closed.get(session or 0),
         by_session=by_session,
-        closed_items=closed,
+        closed=closed_in_loaded(meetings, missed),
         deleted=frozenset(schedule.deleted),
         private=schedule.private,
         appraises_in=frozenset(appraises_in),
@@ -397,16 +418,16 @@ def _is_recipient(reader: Reader) -> ColumnElement[bool]:
     )
 
 
+@cached_sql
 def not_withheld(reader: Reader) -> ColumnElement[bool]:
     """Return the condition on `SHELF` that neither secrecy nor a closed sitting withholds it."""
-    on_paper = exists().where(
-        paper_items.c.session == documents.c.session, paper_items.c.item == documents.c.item
-    )
-    closed: ColumnElement[bool] = false()
-    for session, item in (*reader.closed_items.items(), (reader.session, reader.closed_item)):
-        if item:
-            closed |= (documents.c.session == session) & (documents.c.item == item)
-    return and_(renditions.c.state != "erased", ~on_paper, ~closed)
+    session = documents.c.session
+    stored = is_stored_as_closed(reader.person)
+    stored &= session.not_in(sorted({*reader.closed, *reader.sessions_as(NEVER_SHUT_OUT)}))
+    if reader.roles & NEVER_SHUT_OUT:
+        stored &= session.in_(sorted(reader.private))
+    loaded = (is_closed(number, closed) for number, closed in reader.closed.items())
+    return NOT_SECRET & ~or_(stored, *loaded)
 
 
 def secret_items_marker(connection: Connection, session: int) -> str:

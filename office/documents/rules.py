@@ -1,12 +1,10 @@
-"""The kinds of document, the states of a version, and what a closed sitting withholds."""
+"""The kinds of document and the states of a version."""
 
 from datetime import date
 from enum import StrEnum, auto
 
 from hub.errors import UserError
-from hub.meeting.base import HALL
-from hub.meeting.sitting.closed import UNDER_WAY
-from hub.meeting.state.meeting import Meeting, Session
+from hub.meeting.state.meeting import Session
 
 
 class Kind(StrEnum):
@@ -67,11 +65,3 @@ def check_step(old: State, new: State, reason: str = "") -> None:
 def opening_day(session: Session) -> date | None:
     """Return the day by which delegates need a session's documents at the latest."""
     return date.fromisoformat(session.starts[:10]) if session.starts else None
-
-
-def item_behind_closed_doors(meeting: Meeting) -> str | None:
-    """Return the item that the hall deals with in a closed sitting just now."""
-    sitting = meeting.sittings.get(meeting.sitting or "")
-    if sitting is None or not sitting.closed or sitting.stage not in UNDER_WAY:
-        return None
-    return meeting.rooms[HALL].item

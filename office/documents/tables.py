@@ -223,6 +223,34 @@ paper_items = Table(
     sqlite_autoincrement=True,
 )
 
+# An item's versions that were issued in this time are closed to an audience (`closed_notes.py`).
+closed_items = Table(
+    "document_closed_item",
+    office,
+    Column("session", Integer, primary_key=True, autoincrement=False),
+    Column("item", Text, primary_key=True),
+    Column("audience", Integer, primary_key=True, autoincrement=False),
+    Column("since", BigInteger, primary_key=True, autoincrement=False),
+    Column("until", BigInteger),
+)
+
+# Whoever has no row here belongs to the public.
+closed_audiences = Table(
+    "document_closed_audience",
+    office,
+    Column("session", Integer, primary_key=True, autoincrement=False),
+    Column("person", Text, primary_key=True),
+    Column("audience", Integer, nullable=False),
+)
+
+# The last event that a job has replayed for those two tables.
+closed_heads = Table(
+    "document_closed_head",
+    office,
+    Column("session", Integer, primary_key=True, autoincrement=False),
+    Column("number", Integer, nullable=False),
+)
+
 # Who has opened a version. It never records when, for how long or which page.
 openings = Table(
     "document_opening",

@@ -10,11 +10,12 @@ from msgspec.structs import replace
 from sqlalchemy import Connection, select
 
 from hub.meeting.agenda.purposes import plain, same_draft
+from hub.meeting.sitting.closed_business import heard_now
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Vote, VoteText
 from hub.meeting.votes.texts import text_items, texts_are_fixed
-from office.documents.access import KEEPERS, SHELF, Reader, not_withheld
-from office.documents.rules import Kind, State, item_behind_closed_doors
+from office.documents.access import KEEPERS, NOT_SECRET, SHELF
+from office.documents.rules import Kind, State
 from office.documents.tables import documents, openings, recipients, versions
 from office.kit.database.records import Record, fetch_all
 
@@ -23,7 +24,7 @@ _EVER_ISSUED = (
     select(*versions.c["id", "document", "number", "state", "issued_at"])
     .add_columns(*documents.c["item", "kind", "title", "to_all"])
     .select_from(SHELF)
-    .where(versions.c.issued_at.is_not(None), not_withheld(Reader(person="", roles=frozenset())))
+    .where(versions.c.issued_at.is_not(None), NOT_SECRET)
     .order_by(versions.c.document, versions.c.number)
 )
 
@@ -122,7 +123,7 @@ def _draft_subject(title: str) -> str:
 
 def _is_unopened(connection: Connection, meeting: Meeting, version: _IssuedVersion) -> bool:
     """Return whether no delegate in office has opened a version."""
-    if version.item == item_behind_closed_doors(meeting):  # it is read on paper
+    if version.item in heard_now(meeting):  # it is read on paper
         return False
     opened = connection.scalars(select(openings.c.person).filter_by(version=version.id)).all()
     return not any(meeting.people[entry].mandate for entry in opened if entry in meeting.people)

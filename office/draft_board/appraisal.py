@@ -11,7 +11,8 @@ from starlette.responses import Response
 from db.engine import chunked
 from hub.web.requests import PageRequest
 from office.documents.access import IN_FILE, Reader, not_withheld, select_versions
-from office.documents.rules import Kind, State, item_behind_closed_doors
+from office.documents.closed import closed_to_public
+from office.documents.rules import Kind, State
 from office.documents.tables import VersionDetails, documents, versions
 from office.draft_board.queries import IS_OPEN, IS_WANTED, load_drafts
 from office.draft_board.rules import Duty
@@ -69,11 +70,7 @@ def send_document(request: PageRequest) -> Response:
 
 def _load_documents(request: PageRequest) -> dict[int, tuple[str, VersionDetails]]:
     """Return the path and newest version of each document that the visitor's task gives them."""
-    meetings = request.site.sessions.meetings().items()
-    closed = {
-        number: item for number, meeting in meetings if (item := item_behind_closed_doors(meeting))
-    }
-    outsider = Reader(person="", roles=frozenset(), closed_items=closed)
+    outsider = Reader(person="", roles=frozenset(), closed=closed_to_public(request.site))
     with request.site.office.connect() as connection:
         visitor = get_reports(request, connection).who
         role, task = visitor.role, visitor.role.task

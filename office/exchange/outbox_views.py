@@ -51,6 +51,7 @@ from office.kit.database.records import fetch_all, fetch_first
 from office.kit.files.content import send_file
 from office.kit.formats import parse_id, to_iso_date
 from office.kit.rendering import render
+from office.outgoing.closed import rests_on_closed
 from office.outgoing.queries import get_paper, heading_of, hidden
 from office.outgoing.recipients import deliveries_of
 from office.outgoing.store import find_paper
@@ -84,6 +85,7 @@ def offer(connection: Connection, request: PageRequest, paper: OutgoingPaper) ->
         "communes": 0 if has_communes else len(communes),
         "plan": plan,
         "hindered": hindered,
+        "is_closed": rests_on_closed(connection, paper.id),
         "standing": statuses_of(connection, lines, language)[paper.id],
         "unmended": _still_unlisted(connection, sent, plan, link.listed_at or 0),
         "urgencies": URGENCY,
@@ -185,6 +187,8 @@ def send(request: PageRequest) -> Response:
         if not settings.exchanges:
             raise UserError("exchange.not_set_up")
         paper, us = get_paper(tx.connection, request), Organ(settings.exchange_organ_id, council)
+        if rests_on_closed(tx.connection, paper.id) and "disclose" not in request.form:
+            raise UserError("exchange.closed_unconfirmed")
         files, terms = request.form_lists.get("file", ()), _terms(tx.connection, request)
         operations.send(
             tx, paper, us, files, terms, operations.reachable_organs(tx.connection, settings)

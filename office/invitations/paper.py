@@ -7,6 +7,7 @@ from starlette.responses import Response
 
 from hub.catalogue import text
 from hub.meeting.agenda.agenda_tree import with_parts
+from hub.meeting.outside import without_any_closed_period
 from hub.meeting.state.meeting import Meeting
 from hub.web.requests import PageRequest
 from office.convening.queries import on_paper
@@ -72,7 +73,7 @@ def _paragraphs(meeting: Meeting, secret: set[str]) -> Iterator[Paragraph]:
     yield _line("chair", name=", ".join(filter(None, (chair.name, chair.title))))
     yield _time(draft.starts)
     yield _line("place", place=format_place("vi", draft.venue, draft.online))
-    if agenda := agenda_items(meeting):
+    if agenda := agenda_items(without_any_closed_period(meeting)):
         yield Paragraph(text("vi", "invitations.paper_agenda"), Style.HEADING)
     for number, item in enumerate(agenda, 1):
         title = text("vi", "invitations.secret_item") if item.id in secret else item.title

@@ -15,18 +15,20 @@ from hub.errors import NotFound, UserError
 from hub.meeting.agenda.agenda_tree import with_parts
 from hub.meeting.conditions import has_begun
 from hub.meeting.kinds import Stage
+from hub.meeting.sitting.closed_business import closed_business, missed_by
+from hub.meeting.state.meeting import Meeting
 from hub.web.guest_links import link_token
 from hub.web.requests import PageRequest
 from office.convening.queries import on_paper
 from office.documents.access import (
     Reader,
+    known_meeting,
     readable,
     readable_in_meeting,
     reader_of,
     select_versions,
 )
 from office.documents.appraised import appraised_items, listed_in
-from office.documents.rules import item_behind_closed_doors
 from office.documents.tables import VersionDetails, versions
 from office.invitations import mail, queries
 from office.invitations.access import get_managed, get_meeting
@@ -198,11 +200,18 @@ def describe(
         "meeting": meeting,
         "sitting": meeting.sittings[SITTING],
         "begun": has_begun(meeting),
-        "agenda": [] if withheld else agenda_items(meeting),
+        "agenda": [] if withheld else agenda_items(_as_known(request, context)),
         "secret": {part for item in marked for part in (item, *with_parts(meeting, item))},
         "papers": list(papers.values()),
         "saved": "saved" in request.query,
     }
+
+
+def _as_known(request: PageRequest, context: SessionContext) -> Meeting:
+    """Return the meeting without what the user was shut out of."""
+    if not context.meeting.privacy.veils:
+        return context.meeting  # before it begins, a guest may have come by a link
+    return known_meeting(request, context.number, context.meeting)
 
 
 def _reply_page(
@@ -284,11 +293,12 @@ def _linked_meeting(request: PageRequest, invitation: InvitationDetails) -> Sess
 
 def _shared_with(person: str, context: SessionContext) -> ColumnElement[bool]:
     """Return the SQL condition for the documents that a guest may read in this meeting."""
+    meeting = context.meeting
     reader = Reader(
         person=person,
         roles=frozenset(),
         session=context.number,
-        closed_item=item_behind_closed_doors(context.meeting),
+        closed={context.number: closed_business(meeting, missed_by(meeting, person))},
         by_session={context.number: context.roles},
     )
     return readable(reader)

@@ -62,8 +62,8 @@ def load_brief(request: PageRequest, item: str, language: str, *, preview: bool 
 def open_places(connection: Connection, reader: Reader, item: str) -> list[Place]:
     """Return the places whose papers go into an item's brief, the item's own first.
 
-    In a committee's meeting, the council's items that it appraises follow. Secret items and those
-    in a closed sitting are left out; if the item itself is one, the list is empty.
+    In a committee's meeting, the council's items that it appraises follow. Secret items and
+    closed business are left out; if the item itself is one, the list is empty.
     """
     session = reader.session
     if session is None or session in reader.deleted or not item:
@@ -76,7 +76,9 @@ def open_places(connection: Connection, reader: Reader, item: str) -> list[Place
     secret = select(paper_items.c.session, paper_items.c.item).where(
         paper_items.c.session.in_([at for at, _ in places])
     )
-    withheld = {*map(tuple, connection.execute(secret)), *reader.closed_items.items()}
+    withheld = set(map(tuple, connection.execute(secret)))
+    for at, closed in reader.closed.items():
+        withheld.update((at, key) for key in (*closed.on_paper, *closed.items))
     return [] if places[0] in withheld else [place for place in places if place not in withheld]
 
 

@@ -3,7 +3,8 @@
 from msgspec.structs import replace
 
 from hub.web.access import SEAT_DOOR
-from office.documents.access import GUESTS, KEEPERS, MEMBERS, READERS, closed_items
+from office.documents.access import GUESTS, KEEPERS, MEMBERS, READERS
+from office.documents.closed import closed_marker
 from office.item_briefs import operations, views
 from office.item_briefs.extracts import PREPARE, prepare_issued
 from office.item_briefs.operations import follow_rejoined
@@ -15,7 +16,7 @@ CHANGES = changes_page(
     f"{MY}/briefs/{{session}}/changes",
     MEMBERS | GUESTS,
     ("document", "brief_", "proceedings_target"),
-    read_state=closed_items,
+    read_state=closed_marker,
 )
 
 SLICE = Slice(

@@ -14,7 +14,7 @@ from hub.catalogue import LANGUAGES, text
 from hub.errors import NotFound, UserError
 from hub.meeting.kinds import ItemStage
 from hub.web.requests import PageRequest
-from office.documents.access import KEEPERS, MEMBERS, reader_of
+from office.documents.access import KEEPERS, MEMBERS, known_meeting, reader_of
 from office.documents.dossiers.paths import item_path, list_path
 from office.documents.shelf.lists import shelf_of
 from office.item_briefs import operations
@@ -76,7 +76,7 @@ def preview(request: PageRequest, refusal: UserError | None = None) -> Response:
     context = get_session(request)
     if "item" not in request.query:
         return request.redirect(list_path(context.number))
-    line = _agenda_line(context, request.query["item"])
+    line = _agenda_line(request, context, request.query["item"])
     brief = load_brief(request, line.id, request.user.language, preview=True)
     promise = promises.c
     recent = select(promise.id, promise.session, promise.body, promise.text).order_by(
@@ -115,7 +115,7 @@ def preview(request: PageRequest, refusal: UserError | None = None) -> Response:
 def edit(request: PageRequest) -> Response:
     """Apply a clerk's change to a brief, and return to its preview."""
     context = get_session(request)
-    item = _agenda_line(context, request.query.get("item", "")).id
+    item = _agenda_line(request, context, request.query.get("item", "")).id
     brief = load_brief(request, item, request.user.language, preview=True)
     try:
         with change(request.site.office, request.acting_user, request.now) as tx:
@@ -155,16 +155,17 @@ def _apply(tx: Change, request: PageRequest, context: SessionContext, brief: Bri
         operations.unlink(tx, *place, parse_id(form.get("link", "")))
 
 
-def _agenda_line(context: SessionContext, item: str) -> AgendaLine:
+def _agenda_line(request: PageRequest, context: SessionContext, item: str) -> AgendaLine:
     """Return an item's number and title, or raise NotFound if it is not on the agenda."""
-    meeting = context.meeting
+    meeting = known_meeting(request, context.number, context.meeting)
     or_404(item if item in meeting.agenda else None)
     return AgendaLine(item, meeting.agenda.index(item) + 1, meeting.items[item].title)
 
 
 def _agenda(request: PageRequest, context: SessionContext) -> list[AgendaLine]:
     """Return the items that have a paper for this reader, or a link."""
-    reader, meeting = reader_of(request), context.meeting
+    reader, meeting = reader_of(request), known_meeting(request, context.number, context.meeting)
+    closed = reader.closed_in(context.number)
     with request.site.office.connect() as connection:
         papers = shelf_of(connection, reader, context.number)["documents"]
         filled = {paper["item"] for paper in papers}
@@ -172,10 +173,11 @@ def _agenda(request: PageRequest, context: SessionContext) -> list[AgendaLine]:
             linked = select(links.c.item).filter_by(session=context.number)
             filled.update(connection.scalars(linked))
     return [
-        _agenda_line(context, item)
-        for item in meeting.agenda
+        AgendaLine(item, number, meeting.items[item].title)
+        for number, item in enumerate(meeting.agenda, 1)
         if item in filled
-        and item != reader.closed_item
+        and item not in closed.on_paper
+        and item not in closed.items
         and meeting.items[item].stage is not ItemStage.DROPPED
     ]
 

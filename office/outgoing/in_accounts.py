@@ -26,6 +26,7 @@ from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import PaperArgs
 from office.kit.notices.inbox import has_notice, notify
 from office.kit.notices.readers import able_to_sign_in
+from office.outgoing.closed import is_closed_paper
 from office.outgoing.errata import NEEDLESS_ERRATA
 from office.outgoing.operations import State
 from office.outgoing.own_people import OwnPeople
@@ -56,7 +57,7 @@ def may_send_automatically(connection: Connection, paper: int) -> bool:
     """
     query = select(outgoing.c.subject).filter_by(id=paper).where(*not_withheld())
     query = query.where(outgoing.c.pdf.is_not(None), NOT_ABOUT_LETTER, ~ON_SECRET_ITEM)
-    query = query.where(outgoing.c.id.not_in(NEEDLESS_ERRATA))
+    query = query.where(outgoing.c.id.not_in(NEEDLESS_ERRATA), ~is_closed_paper())
     is_deliverable_kind = outgoing.c.kind.not_in(EXCLUDED_KINDS) & ~outgoing.c.series.startswith(
         f"{DELEGATION}/"
     )

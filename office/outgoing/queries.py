@@ -20,11 +20,13 @@ from office.kit.formats import parse_id
 from office.kit.hooks import DeliveryStatus
 from office.kit.registry import corrected_papers, delivery_channel, secrecy_slices
 from office.kit.rights.groups import DELEGATION_STAFF
+from office.kit.roles import RECORD_READERS
 from office.kit.search.sources import Hit, joined
 from office.kit.shortcuts import or_404
 from office.kit.subjects import Subject
 from office.kit.tables.cells import format_value
 from office.kit.tables.words import normalize_text
+from office.outgoing.closed import is_closed_paper
 from office.outgoing.errata import NEEDLESS_ERRATA
 from office.outgoing.operations import CORRECTION, IN_BOOK, STANDING, State
 from office.outgoing.recipients import Delivery, addressees, deliveries_of
@@ -68,7 +70,7 @@ def hidden(request: PageRequest) -> ColumnElement[bool]:
     """Match the papers that the user may not read.
 
     Those are on a secret item, of a session in which the user does not oversee the register, or of
-    another workspace.
+    another workspace. Closed business is only for those who read the record.
     """
     roles = roles_by_session(request, known_outlines(request.site, request.user))
     schedule = request.site.sessions.schedule()
@@ -76,6 +78,8 @@ def hidden(request: PageRequest) -> ColumnElement[bool]:
     roles |= dict.fromkeys((0, *schedule.deleted - schedule.private), request.user.roles)
     overseen = [number for number, held in roles.items() if held & OVERSEE.all]
     closed = outgoing.c.session.not_in(overseen) | ON_SECRET_ITEM
+    admitted = [number for number, held in roles.items() if held & RECORD_READERS]
+    closed |= outgoing.c.session.not_in(admitted) & is_closed_paper()
     return (outgoing.c.session.is_not(None) & closed) | of_other_workspace(request)
 
 

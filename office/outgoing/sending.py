@@ -12,6 +12,7 @@ from hub.web.requests import PageRequest
 from office.kit.changes import Change
 from office.kit.database.records import get_or_404
 from office.kit.registry import delivery_channel
+from office.outgoing.closed import rests_on_closed
 from office.outgoing.in_accounts import find_reach, may_send_automatically
 from office.outgoing.ink import is_trial
 from office.outgoing.reached import note_sent
@@ -28,6 +29,7 @@ class Routes(NamedTuple):
     by_channel: list[str]
     by_hand: dict[int, str]  # by place in the list: a tick covers only those that it stood beside
     channel_ticked: bool
+    is_closed: bool  # it rests on closed business
 
 
 def find_routes(request: PageRequest, paper: OutgoingPaper) -> Routes:
@@ -40,12 +42,13 @@ def find_routes(request: PageRequest, paper: OutgoingPaper) -> Routes:
             channel.reaches(connection, settings, paper, lines, request.now) if channel else []
         )
         is_unrestricted = may_send_automatically(connection, paper.id)
+        is_closed = rests_on_closed(connection, paper.id)
     is_private = paper.session in request.site.sessions.schedule().private
     by_hand = {
         place: line for place, line in enumerate(lines) if line not in (*in_accounts, *by_channel)
     }
     channel_ticked = is_unrestricted and not (is_private or is_trial(request, paper))
-    return Routes(in_accounts, by_channel, by_hand, channel_ticked)
+    return Routes(in_accounts, by_channel, by_hand, channel_ticked, is_closed)
 
 
 def send_as_ticked(tx: Change, settings: Settings, id: int, ticks: Collection[str]) -> None:

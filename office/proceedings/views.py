@@ -69,6 +69,8 @@ from office.tasks.tables import Task
 READERS = MANAGERS | {Role.DELEGATE}
 FILE_READERS = READERS | GUEST_ROLES
 
+CLOSED_ITEM = "proceedings.closed_item"
+
 
 class DraftSource(NamedTuple):
     """What a draft is made from. It is read before a change begins, because that takes time."""
@@ -253,6 +255,7 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
         ),
         editing="" if locked else request.form.get("line") or request.query.get("line", ""),
         typed=request.form,
+        asks_closed=refusal is not None and refusal.reason == CLOSED_ITEM,
         fingerprint_of=fingerprint_of,
         today=request.today,
         refusal=refusal,
@@ -331,10 +334,15 @@ def _save_note(request: PageRequest, context: SessionContext, source: DraftSourc
         return
     if form.get("item") in source.account.secret:
         raise UserError("documents.paper_only")
+    item = form.get("item", "")
+    if item in source.account.closed.items:
+        if form.get("closed") not in ("keep", "disclose"):
+            raise UserError(CLOSED_ITEM)
+        item = "" if form["closed"] == "disclose" else item
     command = WriteNote(
         text="\n".join(form.get("text", "").splitlines()),
         kind=or_404(next((kind for kind in NoteKind if kind == form.get("kind")), None)),
-        item=form.get("item", ""),
+        item=item,
         speaker=form.get("speaker", ""),
         assignee=form.get("assignee", ""),
         due=to_iso_date(form.get("due", "")),

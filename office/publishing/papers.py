@@ -5,10 +5,11 @@ from datetime import date
 from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import ColumnElement, Connection, func, or_, select
+from sqlalchemy import ColumnElement, Connection, exists, func, or_, select
 
 from hub.catalogue import text
 from office.documents.access import SHELF
+from office.documents.closed import is_stored_as_closed
 from office.documents.redaction.copies import MAKE_COPY
 from office.documents.redaction.tables import public_copies
 from office.documents.rules import State
@@ -25,6 +26,7 @@ from office.outgoing.tables import outgoing
 from office.publishing.editions import State as EditionState
 from office.publishing.tables import edition_files, editions
 from office.record.life.draft_items import WITHDRAWN_DRAFTS_PAPERS
+from office.record.resolutions.tables import resolutions
 
 # The versions that are the signed file of an outgoing paper, with that paper's id.
 SIGNED_VERSIONS = (
@@ -50,6 +52,10 @@ IS_TAKEN_BACK = or_(
     versions.c.id.in_(_ANNULLED),
     documents.c.id.in_(_OF_DRAFTS),
     documents.c.id.in_(_SECRET.correlate(None)),
+)
+# The same for a version that rests on closed business, which is public only if a clerk has said so.
+IS_CLOSED = is_stored_as_closed() | exists().where(
+    resolutions.c.document == documents.c.id, resolutions.c.closed
 )
 _PUBLISHED_FILES = (
     select(edition_files.c.file).join(editions).where(editions.c.state == EditionState.PUBLISHED)

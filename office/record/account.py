@@ -18,6 +18,7 @@ from hub.meeting.base import HALL
 from hub.meeting.kinds import AttendanceKind, Outcome
 from hub.meeting.people import Sex
 from hub.meeting.sitting.attendance import ABSENT
+from hub.meeting.sitting.closed_business import ClosedBusiness
 from hub.meeting.sitting.namesakes import with_words
 from hub.meeting.state.election_state import Nomination
 from hub.meeting.state.host_state import Host, Note
@@ -158,6 +159,7 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
     places: dict[str, int]  # of the items in the programme, from 1
     secret: frozenset[str]  # items of which only the place is told
     has_closed_part: bool
+    closed: ClosedBusiness = ClosedBusiness()  # what this part leaves out
     host: Host | None = None
     rolls: dict[str, Roll] = {}  # by opened sitting
     suspended: tuple[str, ...] = ()  # now

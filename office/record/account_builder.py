@@ -192,7 +192,7 @@ class AccountBuilder:
             notes=tuple(
                 note
                 for note in reader.known.notes.values()
-                if note.item not in secret_items and reader.sees_item(note.item or None)
+                if note.item not in secret_items and not reader.closed.covers(note)
             ),
             link_guests=tuple(
                 guest.name
@@ -208,6 +208,7 @@ class AccountBuilder:
                 if person.constituency
             },
             counted=counted_in(meeting, visible_export),
+            closed=reader.closed,
             has_closed_part=any(sitting.private for sitting in meeting.sittings.values()),
         )
 

@@ -79,6 +79,8 @@ ROWS = {
         "body": {"kind": "standing", "unit": 1, "name": "Thường trực"},
         "sent_at": NOW,
     },
+    "document_closed_audience": {"person": "HG900"},
+    "document_closed_item": {"item": "none"},
     "edition_corrected_promise": {"promise": "1"},
     "edition_withdrawn_question": {"question": "1"},
     "written_ballot": {"person": "HG001"},

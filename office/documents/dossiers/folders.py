@@ -30,6 +30,7 @@ from office.documents.access import (
     SHELF,
     Reader,
     findable,
+    known_meeting,
     present_state,
     reader_of,
     select_versions,
@@ -109,7 +110,7 @@ class Folder(Struct, frozen=True, kw_only=True):
     item: Item | None
     number: int  # on the agenda, or 0
     papers: list[FiledDocument]
-    withheld: str  # "paper" for a state secret, "closed" during a closed sitting on it
+    withheld: str  # "paper" for a state secret, "closed" for closed business
     missing: Kind | None
 
     @property
@@ -201,12 +202,13 @@ def folders_of(
 ) -> list[Folder]:
     """Return a session's folders: the general one, the agenda's, then those of dropped items."""
     meeting, reader, filed = context.meeting, reader_of(request), defaultdict(list)
+    known = known_meeting(request, context.number, meeting).items
     papers = papers_where(connection, in_session(request, context))
     named = recipients_by_document(connection, (paper.latest for paper in papers))
     for paper in papers:
         filed[paper.latest.item].append(paper)
-    closed = reader.closed_items.get(context.number)
-    withheld = {closed: "closed"} if closed else {}
+    closed = reader.closed_in(context.number)
+    withheld = dict.fromkeys((*closed.on_paper, *closed.items), "closed")
     secret = connection.scalars(select(paper_items.c.item).filter_by(session=context.number))
     withheld |= dict.fromkeys(secret, "paper")
     numbers = numbers_of(meeting)
@@ -215,7 +217,7 @@ def folders_of(
     folders = (
         Folder(
             id=id,
-            item=meeting.items.get(id),
+            item=known.get(id),
             number=numbers.get(id, 0),
             papers=filed[id],
             withheld=withheld.get(id, ""),

@@ -13,6 +13,8 @@ from starlette.responses import Response
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.meeting.people import Person
+from hub.meeting.sitting.closed import sits_in_private
+from hub.meeting.sitting.closed_business import closed_business, every_period
 from hub.meeting.state.host_state import BodyKind
 from hub.meeting.state.meeting import Meeting
 from hub.web.requests import PageRequest
@@ -74,6 +76,7 @@ def index(request: PageRequest, refusal: UserError | None = None) -> Response:
         "fresh_rows": [version for version in issuable if version.state != State.ISSUED],
         "unapproved": _count_unapproved(issuable),
         "votes": vote_warnings(context.meeting, issuable),
+        "is_closed": _is_closed(context.meeting, issuable),
         "left": len(chosen_ids(request)) - len(issuable),
         "seen": _watched_state(issuable, named),
         "usual": current,
@@ -139,6 +142,12 @@ def _issuable(
     if not issuable:
         raise UserError("dossiers.none_issuable")
     return issuable
+
+
+def _is_closed(meeting: Meeting, issuable: list[DossierVersion]) -> bool:
+    """Return whether any of these versions would be closed business if it were issued now."""
+    closed = closed_business(meeting, every_period(meeting)).items
+    return sits_in_private(meeting) or any(version.item in closed for version in issuable)
 
 
 def _count_unapproved(issuable: list[DossierVersion]) -> int:

@@ -17,7 +17,7 @@ from hub.catalogue import text
 from hub.meeting.state.meeting import Meeting
 from hub.web.requests import PageRequest
 from hub.web.users import known_outlines
-from office.documents.access import SHELF, findable, reader_of
+from office.documents.access import SHELF, findable, known_meeting, reader_of
 from office.documents.fulltext.search import Filters, PageMatch, find
 from office.documents.rules import Kind
 from office.documents.tables import documents
@@ -121,7 +121,7 @@ def filter_choices(
     with request.site.office.connect() as connection:
         bodies = connection.scalars(query.distinct().limit(MOST_BODIES)).all()
     t, context = partial(text, request.user.language), get_next_session(request)
-    meeting = context.meeting if context else Meeting()
+    meeting = known_meeting(request, context.number, context.meeting) if context else Meeting()
     return {
         "scope": [(scope, t(f"fulltext.scope_{scope}")) for scope in SCOPES],
         "kind": [(kind, t(f"documents.kind_{kind}")) for kind in Kind],

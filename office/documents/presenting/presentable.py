@@ -3,14 +3,17 @@
 from sqlalchemy import Engine
 
 from hub.meeting.people import Role
+from hub.web.users import Site
 from office.documents.access import Reader, readable, select_versions
+from office.documents.closed import closed_to_public
 from office.documents.tables import versions
 
 
-def least_privileged_reader(session: int, closed_item: str | None = None) -> Reader:
+def least_privileged_reader(session: int, site: Site | None = None) -> Reader:
     """Return the reader with the fewest rights in a hall: a guest whom no document names."""
     guest = frozenset({Role.INVITEE})
-    return Reader(person="", roles=guest, session=session, closed_item=closed_item)
+    closed = closed_to_public(site) if site else {}
+    return Reader(person="", roles=guest, session=session, closed=closed)
 
 
 def is_presentable(office: Engine, session: int, version: int) -> bool:

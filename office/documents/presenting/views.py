@@ -10,7 +10,7 @@ from hub.meeting.conditions import business_room
 from hub.meeting.sitting.presentations import Present, capacity_of
 from hub.web.requests import PageRequest
 from hub.web.users import csrf_token
-from office.documents.access import readable, reader_of, version_for
+from office.documents.access import readable, version_for
 from office.documents.page_responses import described_page, picture_of
 from office.documents.presenting.presentable import least_privileged_reader
 from office.documents.queries import find_page
@@ -27,7 +27,7 @@ from office.session.access import command_context
 def presentable(request: PageRequest) -> Response:
     """List what may be presented in the screen's session."""
     session = screen_session(request)
-    reader = least_privileged_reader(session, reader_of(request).closed_items.get(session))
+    reader = least_privileged_reader(session, request.site)
     with request.site.office.connect() as connection:
         listed = shelf_of(connection, reader, session)
     return json_response(listed | {"token": csrf_token(request.site, request.user)})
@@ -46,7 +46,9 @@ def present(request: PageRequest) -> Response:
     room = business_room(meeting, room)
     with request.site.office.connect() as connection:
         row = version_for(
-            connection, request.path["version"], readable(least_privileged_reader(session))
+            connection,
+            request.path["version"],
+            readable(least_privileged_reader(session, request.site)),
         )
     command = Present(
         room=room,
@@ -82,6 +84,8 @@ def _get_presented_page(request: PageRequest) -> tuple[VersionWithOutline, Rendi
     if wanted not in [(presentation.version, presentation.page) for presentation in presentations]:
         raise NotFound
     with request.site.office.connect() as connection:
-        version = version_for(connection, raw_value, readable(least_privileged_reader(session)))
+        version = version_for(
+            connection, raw_value, readable(least_privileged_reader(session, request.site))
+        )
         page = find_page(connection, version.rendition, wanted[1])
     return version, or_404(page)

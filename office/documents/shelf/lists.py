@@ -22,6 +22,7 @@ from office.documents.access import (
     withdrawn_from,
 )
 from office.documents.appraised import AppraisedItems, appraised_items, listed_in
+from office.documents.closed import closed_marker
 from office.documents.compare.summary import changes_of
 from office.documents.rules import Kind, State
 from office.documents.tables import (
@@ -53,8 +54,7 @@ def shelf_of(connection: Connection, reader: Reader, session: int) -> dict[str, 
     listed = [_document_entry([*group], opened, changes, appraised) for _, group in grouped]
     listed.sort(key=lambda document: list(Kind).index(document["kind"]))
     on_paper = set(connection.scalars(select(paper_items.c.item).filter_by(session=session)))
-    if reader.closed_item and session == reader.session:
-        on_paper.add(reader.closed_item)
+    on_paper |= reader.closed_in(session).on_paper
     owner = {"session": session, "person": reader.person}
     withdrawn = _withdrawal_reasons(connection, reader, listed_in(session, appraised))
     return {**owner, "onPaper": sorted(on_paper), "documents": listed, "withdrawn": withdrawn}
@@ -110,8 +110,8 @@ def _document_entry(
     return {**describe_document(rows[0]), "item": item, "versions": listed_versions}
 
 
-def count_published(site: Site) -> tuple[int, ...]:
-    """Return figures that change when a version is issued, withdrawn, addressed anew or erased."""
+def count_published(site: Site) -> tuple[object, ...]:
+    """Return values that change whenever a reader may gain or lose a version."""
     counts = (
         select(func.count()).where(condition).scalar_subquery()
         for condition in (
@@ -129,4 +129,4 @@ def count_published(site: Site) -> tuple[int, ...]:
         )
     )
     with site.office.connect() as connection:
-        return tuple(connection.execute(select(*counts, *sums)).one())
+        return (*connection.execute(select(*counts, *sums)).one(), closed_marker(site))

@@ -21,7 +21,7 @@ from office.kit.database.records import fetch_all
 from office.kit.files.tables import files
 from office.publishing.editions import State as EditionState
 from office.publishing.editions import edition_condition
-from office.publishing.papers import IS_TAKEN_BACK, is_wrong_scan
+from office.publishing.papers import IS_CLOSED, IS_TAKEN_BACK, is_wrong_scan
 from office.publishing.sessions.file_notes import VersionWithPublicFile
 from office.publishing.sessions.public import SESSIONS
 from office.publishing.sessions.tables import choices
@@ -33,12 +33,14 @@ class OfferedVersion(VersionWithPublicFile, frozen=True):
     """A document's version that can be published with its session."""
 
     size: int  # of its public file
+    is_closed: bool  # it rests on closed business
 
 
 class Choice(Struct, frozen=True, kw_only=True):
     """What a clerk has chosen to publish of a session."""
 
     documents: frozenset[int] = frozenset()  # versions: a revised document is chosen anew
+    disclosed: frozenset[int] = frozenset()  # those of them that were chosen as closed business
     without: frozenset[str] = frozenset()  # items, with all that was said and decided on them
     names: bool = True
     sound: bool = True
@@ -49,7 +51,10 @@ class Choice(Struct, frozen=True, kw_only=True):
 
 
 def proposed_choice(connection: Connection, session: int, *, of_a_body: bool) -> Choice:
-    """Return the last choice, or else the usual one, with new resolutions and replaced scans."""
+    """Return the last choice, or else the usual one, with new resolutions and replaced scans.
+
+    It has closed business only if a clerk chose that knowingly.
+    """
     if kept := connection.scalar(select(choices.c.choice).filter_by(session=session)):
         choice = convert(kept, Choice)
     else:
@@ -59,7 +64,11 @@ def proposed_choice(connection: Connection, session: int, *, of_a_body: bool) ->
     wrong = select(versions.c.document).where(versions.c.id.in_(choice.documents), is_wrong_scan())
     scanned_again = select(versions.c.id).filter_by(reason=text("vi", "outgoing.scan_replaced"))
     scans = connection.scalars(scanned_again.where(versions.c.document.in_(wrong.correlate(None))))
-    return replace(choice, documents=choice.documents.union(signed, scans))
+    proposed = choice.documents.union(signed, scans)
+    closed = select(versions.c.id).join(documents).where(documents.c.session == session, IS_CLOSED)
+    return replace(
+        choice, documents=proposed - (set(connection.scalars(closed)) - choice.disclosed)
+    )
 
 
 def signed_resolutions(connection: Connection, session: int) -> frozenset[int]:
@@ -83,6 +92,7 @@ def on_offer(connection: Connection, session: int) -> list[OfferedVersion]:
     open_to_all = ~IS_TAKEN_BACK & (renditions.c.state != "erased")
     wanted = select_versions(issued & open_to_all).add_columns(PUBLIC_FILE.label("file"))
     wanted = wanted.join(files, files.c.digest == func.coalesce(PUBLIC_FILE, renditions.c.pdf))
+    wanted = wanted.add_columns(IS_CLOSED.label("is_closed"))
     wanted = wanted.add_columns(files.c.size).order_by(documents.c.id, versions.c.number)
     return list(
         {

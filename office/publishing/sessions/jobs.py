@@ -9,7 +9,7 @@ the portal.
 from collections.abc import Iterator
 from datetime import date
 
-from msgspec import Struct
+from msgspec import UNSET, Struct
 from msgspec.structs import replace
 from sqlalchemy import Connection
 
@@ -111,7 +111,8 @@ def _public_papers(job: Job, session: Session, choice: Choice) -> list[OfferedVe
             ticked = [
                 entry for entry in on_offer(connection, session.id) if entry.id in choice.documents
             ]
-        return [entry for entry in ticked if not entry.item or entry.item in session.item_by_id]
+        meant = (entry for entry in ticked if not entry.is_closed or entry.id in choice.disclosed)
+        return [entry for entry in meant if not entry.item or entry.item in session.item_by_id]
 
     for paper in chosen():
         audit(job, paper.rendition)
@@ -181,7 +182,7 @@ def _document(paper: OfferedVersion, earlier: list[VersionDetails]) -> Published
         session=paper.session, id=paper.id, item=paper.item, kind=paper.kind,
         number=paper.document_number, day=paper.day, title=paper.title, body=paper.body,
         pages=paper.pages, size=paper.size, file=paper.file,
-        replaces=tuple(version.id for version in earlier),
+        replaces=tuple(version.id for version in earlier), disclosed=paper.is_closed or UNSET,
     )  # fmt: skip
 
 

@@ -77,6 +77,7 @@ class PublishedDocument(Struct, frozen=True, kw_only=True):
     file: str  # the digest of a kept PDF
     replaces: tuple[int, ...] = ()  # its public predecessors, which earlier editions keep
     correction: Correction | UnsetType = UNSET  # set on reading
+    disclosed: bool | UnsetType = UNSET  # a clerk has confirmed it as closed business
 
     @property
     def path(self) -> str:

@@ -77,11 +77,15 @@ class _Dossiers:
         self._copies = {paper.id: paper for paper in copied}
         self._gone |= _uncovering(connection, copied)
         self._corrections = _corrections(connection)
+        closed = select(versions.c.id).join(documents).where(own, papers.IS_CLOSED)
+        self._closed = set(connection.scalars(closed))
 
     def applied_to(self, session: Session) -> Session:
         """Return a session with the documents that the public may read now."""
         shown, awaited = [], []
         for document in session.documents:
+            if document.id in self._closed and not document.disclosed:
+                continue
             if document.id in self._wrong_scans:
                 awaited.append(document)
             elif document.id not in self._gone and (current := self._current(document)):

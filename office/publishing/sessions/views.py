@@ -87,9 +87,11 @@ def _chosen(connection: Connection, request: PageRequest, context: SessionContex
         choice = _proposed(connection, context)
         shown = {line.item for line in _agenda_lines(connection, context) if not line.secret}
         return replace(choice, without=choice.without | (set(context.meeting.agenda) - shown))
-    documents = frozenset(map(parse_id, request.form_lists.get("document", ())))
+    disclosed = frozenset(map(parse_id, request.form_lists.get("closed_document", ())))
+    documents = disclosed.union(map(parse_id, request.form_lists.get("document", ())))
     return Choice(
         documents=documents,
+        disclosed=disclosed,
         declined=signed_resolutions(connection, context.number) - documents,
         without=frozenset(context.meeting.agenda) - set(request.form_lists.get("item", ())),
         names="names" in request.form,
@@ -181,6 +183,10 @@ def _as_seen(
         raise UserError("publishing.preview_gone")
     edition = editions.opened(connection, heads, Session)[0].content
     papers = on_offer(connection, context.number)
+    disclosed = {document.id for document in edition.documents if document.disclosed}
+    if disclosed and "disclose" not in request.form:
+        raise UserError("publishing.closed_unconfirmed")
+    papers = [paper for paper in papers if paper.id in disclosed or not paper.is_closed]
     offered = {paper.id: paper.file for paper in papers if not still_hides(paper.remarks)}
     closed = {line.item for line in _agenda_lines(connection, context) if line.secret}
     outdated = [

@@ -7,7 +7,8 @@ rendition is an uploaded file as converted to PDF and pages for reading.
 from sqlalchemy import select
 
 from hub.catalogue import text
-from office.documents.access import Reader, not_withheld, select_versions
+from office.documents.access import NOT_SECRET, select_versions
+from office.documents.closed import is_closed
 from office.documents.redaction.remarks import hidden_content
 from office.documents.rules import State
 from office.documents.tables import VersionDetails, documents, pages, versions
@@ -19,14 +20,14 @@ from office.record.archive.holdings import ArchivedPaper, ArchiveWriter, Group, 
 def issued_versions(writer: ArchiveWriter) -> list[VersionDetails]:
     """Return the issued document versions that belong in the archive.
 
-    The open archive has those that all delegates received. The whole one also has those with
-    restricted recipients. Neither has a secret.
+    The open archive has those that all delegates received. The whole one also has closed business
+    and those with restricted recipients. Neither has a secret.
     """
     account = writer.account
-    not_secret = not_withheld(Reader(person="", roles=frozenset()))
     condition = (
-        (documents.c.session == account.session) & (versions.c.state == State.ISSUED) & not_secret
+        (documents.c.session == account.session) & (versions.c.state == State.ISSUED) & NOT_SECRET
     )
+    condition &= ~is_closed(account.session, account.closed)
     with writer.office.connect() as connection:
         query = select_versions(condition).order_by(documents.c.id, versions.c.number)
         issued = fetch_all(connection, VersionDetails, query)

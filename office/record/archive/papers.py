@@ -17,6 +17,7 @@ from hub.clock import machine_time
 from office.kit.text import capfirst
 from office.official.document import Block, Official, Paragraph
 from office.official.files import MAKERS, read_blocks
+from office.outgoing.closed import is_closed_paper
 from office.outgoing.operations import State
 from office.outgoing.queries import not_withheld
 from office.outgoing.store import list_papers
@@ -152,8 +153,13 @@ def add_others(writer: ArchiveWriter) -> None:
 
 
 def _outgoing(writer: ArchiveWriter) -> list[OutgoingPaper]:
-    """Return the session's outgoing papers, except those withheld as state secrets."""
+    """Return the session's outgoing papers, without state secrets.
+
+    The open archive has none that rests on closed business.
+    """
     of_session = outgoing.c.session == writer.account.session
+    if writer.account.part is Part.OPEN:
+        of_session &= ~is_closed_paper()
     with writer.office.connect() as connection:
         return list_papers(connection, of_session, *not_withheld())
 

@@ -6,7 +6,7 @@ state secret. An edition is one version of a paper that was submitted for signat
 
 from collections.abc import Collection
 
-from sqlalchemy import exists, select
+from sqlalchemy import Text, cast, exists, select
 
 from office.documents.access import SHELF
 from office.documents.tables import documents, paper_items, renditions, versions
@@ -17,6 +17,11 @@ from office.paperwork.store import erase_texts
 from office.record.resolutions.erratum import erratum_subjects
 from office.record.resolutions.store import ResolutionWithText, list_resolutions, subject_of
 from office.record.resolutions.tables import resolutions, texts
+
+# The subjects of the resolutions that rest on a closed sitting.
+CLOSED_RESOLUTIONS = select(
+    "resolution:" + cast(resolutions.c.session, Text) + ":" + resolutions.c.item
+).where(resolutions.c.closed)
 
 
 def forget_secrets(tx: Change) -> None:

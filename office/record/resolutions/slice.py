@@ -2,6 +2,7 @@
 
 from office.kit.hooks import Section, Slot
 from office.kit.slice import Area, Entry, Page, Period, Slice
+from office.outgoing.closed import CLOSED_SUBJECTS
 from office.outgoing.errata import ERRATUM
 from office.paperwork.word import MOST_FIELDS
 from office.record.resolutions import (
@@ -13,7 +14,7 @@ from office.record.resolutions import (
     word,
 )
 from office.record.resolutions.checklist import checklist
-from office.record.resolutions.secrecy import forget_items, forget_secrets
+from office.record.resolutions.secrecy import CLOSED_RESOLUTIONS, forget_items, forget_secrets
 from office.record.resolutions.signature_checks import check_signing, signing_notes
 from office.record.resolutions.store import ISSUED, LIST, ONE, READERS, WRITERS
 from office.record.resolutions.submission import FILE, SUBMIT, on_annulled, on_issued
@@ -39,6 +40,7 @@ SLICE = Slice(
             order=14,
         ),
     ],
+    hooks=[CLOSED_SUBJECTS.implement(CLOSED_RESOLUTIONS)],
     jobs=[sync.WATCH, sync.FOLLOW, sync.READ, SUBMIT, FILE],
     sections=[Section(Slot.RESOLUTION, "resolutions/erratum.html", "section", erratum.section)],
     papers={ERRATUM: erratum.load_erratum},

@@ -11,7 +11,7 @@ from sqlalchemy import ColumnElement, Connection, Engine, exists, select
 
 from hub.errors import UserError
 from hub.settings import Settings
-from office.documents.access import Reader, not_withheld, select_versions
+from office.documents.access import NOT_SECRET, select_versions
 from office.documents.pipeline.tables import unfinished
 from office.documents.rules import Kind, State
 from office.documents.tables import VersionDetails, documents, pages, versions
@@ -27,15 +27,13 @@ from office.record.resolutions.store import detail_columns
 from office.record.resolutions.text.details import details_in
 from office.record.resolutions.text.extraction import extract_draft, read_pages
 
-KEPT = not_withheld(Reader(person="", roles=frozenset()))
-
 
 def drafts_in(
     session: int, items: Iterable[str], kind: Kind = Kind.DRAFT_RESOLUTION
 ) -> ColumnElement[bool]:
     """Return the condition that a version is a draft, or another kind, in these dossiers."""
     of_session = (documents.c.session == session) & documents.c.item.in_(items)
-    return of_session & (documents.c.kind == kind) & KEPT
+    return of_session & (documents.c.kind == kind) & NOT_SECRET
 
 
 def at_the_vote(
@@ -46,7 +44,7 @@ def at_the_vote(
     If the vote recorded no versions, use those that the delegates had when it opened.
     """
     if decided.versions:
-        of_kind = (documents.c.session == session) & (documents.c.kind == kind) & KEPT
+        of_kind = (documents.c.session == session) & (documents.c.kind == kind) & NOT_SECRET
         query = select_versions(of_kind & versions.c.id.in_(decided.versions))
         voted = fetch_all(connection, VersionDetails, query)
     else:
@@ -72,7 +70,9 @@ def _withdrawn_by(connection: Connection, version: VersionDetails, moment: int) 
 
 def version_of(connection: Connection, id: int | None) -> VersionDetails | None:
     """Return the version with this id, unless it is a secret."""
-    return fetch_first(connection, VersionDetails, select_versions((versions.c.id == id) & KEPT))
+    return fetch_first(
+        connection, VersionDetails, select_versions((versions.c.id == id) & NOT_SECRET)
+    )
 
 
 def is_in_work(connection: Connection, rendition: int) -> bool:

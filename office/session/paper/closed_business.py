@@ -28,7 +28,7 @@ def filtered_report(make: Callable[[PrintRequest], Printout], request: PrintRequ
     whole = make(request)
     if not request.meeting.privacy.veils:
         return whole
-    public = make(replace(request, meeting=_printable(request.meeting)))
+    public = make(replace(request, meeting=printable(request.meeting)))
     if public == whole:
         return whole
     if request.with_closed:
@@ -59,7 +59,7 @@ def _marked(printout: Printout, request: PrintRequest) -> Printout:
     return replace(printout, mark=mark, closed_business="included")
 
 
-def _printable(meeting: Meeting) -> Meeting:
+def printable(meeting: Meeting) -> Meeting:
     """Return the meeting's public record, with replaced results treated as annulled.
 
     Otherwise a result that a closed vote has replaced would seem to stand.

@@ -8,6 +8,7 @@ private.
 from typing import Any
 from urllib.parse import urlencode
 
+from msgspec.structs import replace
 from starlette.responses import Response
 
 from db.engine import write
@@ -16,6 +17,7 @@ from hub.errors import NotFound, UserError
 from hub.meeting.base import HALL
 from hub.meeting.kinds import Form, ItemKind, VoteStage
 from hub.meeting.sitting.attendance import present_delegates, sitting_at_hand, total_delegates
+from hub.meeting.sitting.closed_business import missed_by
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.votes import put_by
@@ -26,6 +28,7 @@ from office.kit.roles import CLOSED_RECORD_READERS, VOTE_COUNT_ROLES
 from office.official.document import Printout
 from office.official.files import official_docx, official_pdf
 from office.session.access import SessionContext, get_session
+from office.session.paper.closed_business import printable
 from office.session.paper.rounds import heading_of
 from office.session.paper.sheets import ANNEXES, KEYS, MOST_COPIES, PrintRequest, sheet
 
@@ -34,7 +37,7 @@ BY_HAND = frozenset({Form.HANDS, Form.PAPER})
 
 def index(request: PageRequest) -> Response:
     """Show the sheets there are, each filled in for what is under way."""
-    context = get_session(request)
+    context = _get_session(request)
     meeting = context.meeting
     hall = meeting.rooms[HALL]
     return render(
@@ -56,6 +59,14 @@ def index(request: PageRequest) -> Response:
     )
 
 
+def _get_session(request: PageRequest) -> SessionContext:
+    """Return the session in the address, without closed business for a user who was shut out."""
+    context = get_session(request)
+    if missed_by(context.meeting, request.session.person, context.roles):
+        return replace(context, meeting=printable(context.meeting))
+    return context
+
+
 def _sheets(meeting: Meeting) -> dict[str, Any]:
     """Return the page's values on personnel ballots: the printable ones, and the current one."""
     paper = [
@@ -74,7 +85,7 @@ def _needs_paper_ballots(meeting: Meeting, vote: Vote) -> bool:
 
 def show_sheet(request: PageRequest) -> Response:
     """Show one sheet. With `?print`, the browser prints it at once."""
-    context = get_session(request)
+    context = _get_session(request)
     printout = _build_printout(request, context)
     vote = _vote(context, request.query.get("vote", ""))
     return render_printout(request, context, printout, page="paper", vote=vote)
@@ -110,7 +121,7 @@ def includes_closed(request: PageRequest, context: SessionContext) -> bool:
 
 def pdf(request: PageRequest) -> Response:
     """Hand out one sheet as a PDF."""
-    return send_pdf(request, _build_printout(request, get_session(request)))
+    return send_pdf(request, _build_printout(request, _get_session(request)))
 
 
 def send_pdf(request: PageRequest, printout: Printout) -> Response:
@@ -119,7 +130,7 @@ def send_pdf(request: PageRequest, printout: Printout) -> Response:
 
 def docx(request: PageRequest) -> Response:
     """Hand out one sheet as a Word file, to be completed by hand."""
-    printout = _build_printout(request, get_session(request))
+    printout = _build_printout(request, _get_session(request))
     if printout.ballots:
         raise NotFound
     return download(request, make_file(official_docx, printout), f"{printout.key}.docx")

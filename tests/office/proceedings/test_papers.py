@@ -10,6 +10,7 @@ from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
 from hub.auth.service import Door
+from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import Mark
 from hub.meeting.media.call import AnswerGuest, AskToJoin
@@ -193,6 +194,21 @@ def test_a_conclusion_is_one_task_that_follows_its_notice_and_leads_the_agenda(c
     assert clerk.post(path, "note", f"note:{note}", due=str(clerk.today + timedelta(days=20))) == ""
     clerk.issue(path, substitute_reason="Chủ trì đi công tác")
     assert [task.source_change for task in clerk.rows(tasks)] == ["due", ""]
+
+
+@slow
+@pytest.mark.timeout(120)
+def test_a_later_conclusion_on_a_closed_item_asks_first(clerk, office):
+    doors = [DecidePrivacy(sitting="B1", closed=it, reason="Nhân sự") for it in (True, False)]
+    heard = StartItem(item="1"), doors[0], WriteNote(item="1", text="Bàn riêng"), doors[1]
+    path = path_of(number := clerk.held(STANDING, *heard), "conclusions")
+    clerk.start()
+    for words, answer in (("Việc giữ kín", "keep"), ("Việc nói ra", "disclose")):
+        assert "dealt with in private" in clerk.post(path, "note", "new", item="1", text=words)
+        assert clerk.web.fill_in(f"{path}/note", closed=answer).status_code == 303
+    notice = clerk.read(path)
+    assert ("giữ kín" in notice, "nói ra" in notice) == (False, True)
+    assert len(office.meeting(number).notes) == 3
 
 
 @slow

@@ -19,6 +19,8 @@ MARKED = {
     "edition_annulled_vote": "vote",
     "edition_corrected_promise": "wording",
     "edition_withdrawn_question": "question",
+    "document_closed_audience": "person",
+    "document_closed_item": "item",
     "document_paper_item": "item",
     "resolution": "item",
     "resolution_text": "title notation",

@@ -17,6 +17,7 @@ from sqlalchemy import Connection, select
 
 from db.engine import chunked
 from hub.catalogue import text
+from hub.meeting.sitting.closed_business import ClosedBusiness
 from hub.web.download import safe_name
 from office.documents.access import KEEPERS, Reader, findable, of_withdrawn_business
 from office.documents.dossiers.bundle.storage import FOLDER
@@ -40,7 +41,7 @@ class Order(Struct, frozen=True, kw_only=True):
     name: str
     language: str
     agenda: dict[str, tuple[int, str]]  # number and title, by item
-    closed_item: str | None = None
+    closed: ClosedBusiness = ClosedBusiness()  # to whoever asks
     restricted: bool = False
     unissued: bool = False
 
@@ -70,7 +71,7 @@ def members_of(connection: Connection, order: Order) -> list[Member]:
     """Return the ZIP's files: the PDF and the original of each document's newest
     matching version.
     """
-    office = Reader(person="", roles=KEEPERS, session=order.session, closed_item=order.closed_item)
+    office = Reader(person="", roles=KEEPERS, closed={order.session: order.closed})
     states = set(State) - {State.WITHDRAWN} if order.unissued else {State.ISSUED}
     wanted = findable(office) & (documents.c.session == order.session)
     wanted &= versions.c.state.in_(states) & (renditions.c.state == "ready")

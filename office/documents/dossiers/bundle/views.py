@@ -8,6 +8,7 @@ from starlette.responses import Response
 
 from db.engine import write
 from hub.web.requests import PageRequest
+from office.documents.access import reader_of
 from office.documents.dossiers.bundle.contents import Order, members_of, name_of
 from office.documents.dossiers.bundle.jobs import PACK, address_of
 from office.documents.dossiers.bundle.storage import stored_bundles
@@ -79,7 +80,7 @@ def _order(connection: Connection, request: PageRequest, context: SessionContext
         name=context.meeting.session.name,
         language=request.user.language,
         agenda={folder.id: (folder.number, folder.item.title) for folder in listed if folder.item},
-        closed_item=next((folder.id for folder in folders if folder.withheld == "closed"), None),
+        closed=reader_of(request).closed_in(context.number),
         restricted="restricted" in options,
         unissued="unissued" in options,
     )

@@ -12,6 +12,7 @@ from sqlalchemy import Engine, event
 from db.engine import write
 from hub.auth.service import Door
 from hub.meeting.people import Role
+from hub.meeting.sitting.closed_business import ClosedBusiness
 from hub.settings import Settings
 from nghitruong.__main__ import main
 from office.documents.access import Reader, readable
@@ -88,7 +89,9 @@ def test_nothing_is_found_that_may_not_be_read_or_is_replaced_or_gone(shelf: Pap
     shelf.withdraw(shelf.add(["Đê sông Trầm"]))
     newest = shelf.revise(shelf.add(["Đê sông Trầm"], item="44"), ["Đê sông Trầm mới"])
     assert found(shelf, "song tram") == [(newest, 1)]
-    closed = Reader(person="A5", roles=DELEGATE.roles, session=1, closed_item="44")
+    closed = Reader(
+        person="A5", roles=DELEGATE.roles, session=1, closed={1: ClosedBusiness(items={"44": 0})}
+    )
     assert found(shelf, "song tram", closed) == []
     with write(shelf.office) as connection:
         for id in connection.scalars(pages.delete().returning(pages.c.id)).all():

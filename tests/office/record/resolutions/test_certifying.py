@@ -153,6 +153,7 @@ def _certifies_unseen(office, papers, secretary):
     assert stages(secretary)["closed"] == "Issued"
     assert secretary.follow(secretary.open(f"/office/signing/{paper.id}")) == page_of("closed")
     assert clerk.open(f"/office/outgoing/{paper.id}").status_code == 200
+    assert office.visitor("admin").open(f"/office/outgoing/{paper.id}").status_code == 404
     assert "closed" not in stages(clerk)
     for end in ("", "/preview", "/difference", "/source"):
         assert clerk.open(page_of("closed") + end).status_code == 400
