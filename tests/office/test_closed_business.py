@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from db.engine import write
 from hub.auth.service import Door
-from hub.meeting.agenda.agenda import StartItem
+from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.agenda.programme import ChangeItem
 from hub.meeting.kinds import AttendanceKind, ItemKind
 from hub.meeting.people import Role
@@ -134,10 +134,9 @@ def test_the_portal_has_closed_business_only_once_a_clerk_confirms_it(office, pa
         resolution = tx.insert(resolutions, session=1, item="later", document=document)
     assert publish({"document": [str(it) for it in (plain, draft, signed)]}) == 303
     assert public() == {plain, draft, signed}
-    ask(office, SHUT, StartItem(item="open"), StartItem(item="part"), OPEN, StartItem(item="open"))
+    ask(office, SHUT, FinishItem(item="part"), OPEN)
     with papers.change() as tx:
         tx.update(resolutions, resolution, closed=True)
-    ask(office, SHUT, OPEN)  # which waits for the hub's note
     assert public() == {plain}
     assert clerk.open(PAGE).text.count("rests on closed business") == 2
     assert (publish({}), public()) == (303, {plain})

@@ -177,9 +177,10 @@ def _left_in_closed_sittings(meeting: Meeting, missed: Periods) -> Iterator[str]
 
 def _stretch_of(meeting: Meeting, veil: ClosedPeriod) -> Stretch | None:
     """Return a period's time in private. One that only finishes a closed vote has none."""
-    for then in (veil.after, veil.before):
-        if sits_in_private(then) and (sitting := then.sittings[then.sitting or ""]).private:
-            return meeting.sittings[sitting.id].private[len(sitting.private) - 1]
+    key = veil.after.sitting or ""
+    before, after = (len(then.sittings[key].private) for then in (veil.before, veil.after))
+    if after > before or (after and sits_in_private(veil.before)):
+        return meeting.sittings[key].private[after - 1]
     return None
 
 

@@ -10,7 +10,6 @@ from sqlalchemy import select
 
 from hub.auth.audit import ActingUser
 from hub.auth.service import Door
-from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import Mark
 from hub.meeting.media.call import AnswerGuest, AskToJoin
@@ -200,7 +199,7 @@ def test_a_conclusion_is_one_task_that_follows_its_notice_and_leads_the_agenda(c
 @pytest.mark.timeout(120)
 def test_a_later_conclusion_on_a_closed_item_asks_first(clerk, office):
     doors = [DecidePrivacy(sitting="B1", closed=it, reason="Nhân sự") for it in (True, False)]
-    heard = StartItem(item="1"), doors[0], WriteNote(item="1", text="Bàn riêng"), doors[1]
+    heard = doors[0], WriteNote(item="1", text="Bàn riêng"), doors[1]
     path = path_of(number := clerk.held(STANDING, *heard), "conclusions")
     clerk.start()
     for words, answer in (("Việc giữ kín", "keep"), ("Việc nói ra", "disclose")):

@@ -103,7 +103,7 @@ def test_a_closed_sitting_takes_its_item_from_list_and_zip(
     clerk = office.opens(programme(), *((CHAIR, one) for one in script)).visitor("C1")
     assert rows(clerk) == [other]
     assert "No draft resolution" not in clerk.page
-    assert "sitting in private" in clerk.open(f"{LIST}/items/3").text
+    assert "heard in private" in clerk.open(f"{LIST}/items/3").text
     assert clerk.open(f"/office/documents/versions/{held_back}/original").status_code == 404
     assert "Documents: 1 (" in clerk.open(f"{LIST}/zip").text
 
