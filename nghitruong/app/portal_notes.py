@@ -102,10 +102,11 @@ class PortalNotes:
 
     def _catch_up(self) -> bool:
         from office.documents import closed_notes
-        from office.publishing.sessions import journal_notes
+        from office.publishing.sessions import earlier_minutes, journal_notes
         from office.publishing.weeks import sittings
 
         closed_notes.queue_catch_up(self._office, self._journals, self._noted)
+        earlier_minutes.queue_mending(self._office)
         journal_notes.queue_catch_up(self._office)
         sittings.queue_catch_up(self._office)
         return True
