@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from hub.auth import accounts
+from hub.auth import accounts, recovery
 from hub.auth.audit import ActingUser
 from hub.auth.service import Door
 from hub.meeting.people import Role
@@ -46,6 +46,7 @@ def test_a_link_leads_to_work_or_to_the_password_that_work_needs(house: House, r
 @pytest.mark.parametrize("role", ROLES)
 def test_a_password_leads_to_work(house: House, role: Role) -> None:
     house.rebuilt(totp_required=False).roles[SON] = frozenset({role})
+    recovery.start_encrypting(house.doors.settings.keys_dir)  # or the sheet would come first
     first, later = house.guest(), house.guest()
     opens_issued(house, first, "set-up")
     assert where(first.send("/set-up", password=PASSWORD, again=PASSWORD)) == WORKS_AT[role]

@@ -5,7 +5,7 @@ import re
 import pyotp
 import pytest
 
-from hub.auth import accounts, devices, links, pairing, sessions
+from hub.auth import accounts, devices, links, pairing, recovery, sessions
 from hub.auth.links import Purpose
 from hub.auth.service import Door
 from hub.catalogue import text
@@ -135,6 +135,7 @@ def test_link_is_opened_as_often_as_one_likes_and_pressed_once(house: House) -> 
 
 @pytest.mark.slow
 def test_first_administrator_sets_everything_up(house: House) -> None:
+    recovery.start_encrypting(house.doors.settings.keys_dir)  # or the sheet would come first
     token = links.first_administrator(house.doors, "Quản trị viên", house.now)
     guest = house.guest()
     assert where(guest.open(f"/in/{token}")) == f"/set-up/{token}"
