@@ -2,6 +2,8 @@
 
 import pytest
 
+from hub.meeting.kinds import AttendanceKind
+from hub.meeting.sitting.attendance import RecordAttendance
 from office.documents.operations import mark_paper_item
 from office.outgoing.recall import recall
 from office.outgoing.tables import outgoing
@@ -49,6 +51,19 @@ def test_minutes_are_finished_in_word_but_keep_their_counts(clerk, office):
     clerk.web.open(path)
     assert f"{path}#differences" in clerk.web.page  # the note beside the signing steps
     assert f"{path}/word" not in clerk.web.page
+
+
+def test_minutes_state_no_reason_even_from_a_word_file(clerk):
+    member = next(one for one in reversed(clerk.council.plan(LEGAL).people) if one.mandate)
+    left = RecordAttendance(
+        sitting="B1", people=(member.id,), kind=AttendanceKind.LEFT_EARLY, reason="Đi chạy thận"
+    )
+    path = path_of(clerk.held(LEGAL, left), "minutes")
+    clerk.start()
+    upload(clerk, path, {"Phòng họp 1": "Phòng họp 1 (Đi chạy thận), nhà khách"})
+    printed = clerk.read(path)
+    assert ("Về sớm (1)" in printed, "nhà khách" in printed) == (True, True)
+    assert "chạy thận" not in printed
 
 
 def test_a_task_that_is_typed_into_a_line_of_the_page_is_asked_about(clerk, office):

@@ -106,7 +106,7 @@ def test_the_head_breaks_a_tie_and_both_verifiers_agree(
     choices = {f"A{n}": Choice(word) for n, word in enumerate(ballots.split(), 1)}
     assert passes(room, 0, choices) is passed
     assert verify_journal(room.chain.rows, {}).declared == 1
-    for withheld in (frozenset(), frozenset({1})):
+    for withheld in ({}, {1: ""}):
         write_record(tmp_path, JournalWithBoxes(room.chain.rows, {}, room.meeting, withheld))
         assert read_journal(tmp_path, []).read["ResultDeclared"] == 1
 
