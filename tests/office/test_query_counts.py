@@ -99,7 +99,7 @@ UNTRIED = """
     rendition_work resolution_recipients rule_set sharing_consent signing_picture stored_setting
     subscriber subscription subscription_digest subscription_sent_mail supervision_decision
     supervision_proposal task_feed task_reminder_days transcript_replacement unit_merger
-    written_question_answer zalo_consent minutes_with_reasons
+    written_question_answer zalo_consent
 """
 
 
