@@ -197,6 +197,21 @@ def test_a_conclusion_is_one_task_that_follows_its_notice_and_leads_the_agenda(c
 
 @slow
 @pytest.mark.timeout(120)
+def test_a_later_conclusion_on_a_closed_item_asks_first(clerk, office):
+    doors = [DecidePrivacy(sitting="B1", closed=it, reason="Nhân sự") for it in (True, False)]
+    heard = doors[0], WriteNote(item="1", text="Bàn riêng"), doors[1]
+    path = path_of(number := clerk.held(STANDING, *heard), "conclusions")
+    clerk.start()
+    for words, answer in (("Việc giữ kín", "keep"), ("Việc nói ra", "disclose")):
+        assert "dealt with in private" in clerk.post(path, "note", "new", item="1", text=words)
+        assert clerk.web.fill_in(f"{path}/note", closed=answer).status_code == 303
+    notice = clerk.read(path)
+    assert ("giữ kín" in notice, "nói ra" in notice) == (False, True)
+    assert len(office.meeting(number).notes) == 3
+
+
+@slow
+@pytest.mark.timeout(120)
 def test_a_hearing_feeds_the_ledger_without_closed_or_secret_words(clerk, office):
     due = clerk.today + timedelta(days=5)
     promise = {"kind": NoteKind.PROMISE, "assignee": "Sở Tài chính", "due": str(due)}
