@@ -20,8 +20,8 @@ from office.convening.signed import SIGNED_NAME, signed_file
 from office.convening.tables import issues
 from office.convening.views import notice_context
 from office.documents.access import reader_of
+from office.documents.redaction.outbound import send_outbound
 from office.kit.download import download, make_file
-from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
@@ -76,7 +76,7 @@ def signed(request: PageRequest) -> Response:
     """Show the signed PDF of the notice."""
     with request.site.office.connect() as connection:
         digest = or_404(signed_file(connection, _get_user_issue(connection, request)))
-    return send_file(request, digest, SIGNED_NAME, inline=True)
+    return send_outbound(request, digest, SIGNED_NAME, inline=True)
 
 
 def calendar(request: PageRequest) -> Response:

@@ -27,6 +27,7 @@ from office.convening.rules import Summons, cancelled_by
 from office.convening.signed import SIGNED_NAME, signed_file
 from office.convening.tables import issues, notices
 from office.deadlines.calculator import Deadlines
+from office.documents.redaction.outbound import outbound_file
 from office.kit.changes import Change
 from office.kit.files.content import read_stored_file
 from office.kit.files.tables import files
@@ -250,7 +251,8 @@ def _signed_enclosures(job: Job, issue: SentNotice) -> list[Enclosure] | None:
         size = connection.execute(select(files.c.size).filter_by(digest=digest)).scalar_one()
     if size > MOST_ENCLOSED_BYTES:
         return []
-    return [Enclosure(SIGNED_NAME, MEDIA_TYPES["pdf"], read_stored_file(job.settings, digest))]
+    content = read_stored_file(job.settings, outbound_file(job.office, job.settings, digest, job))
+    return [Enclosure(SIGNED_NAME, MEDIA_TYPES["pdf"], content)]
 
 
 def _letter_text(

@@ -31,6 +31,7 @@ from office.convening.placeholders import (
 from office.convening.rules import COLUMN_WIDTHS
 from office.documents.rendering.cleaning.archive import Archive
 from office.documents.rendering.cleaning.docx import HiddenStyles, remove_hidden
+from office.documents.rendering.cleaning.package_pictures import with_clean_pictures
 from office.kit.fonts import clean_for_print
 from office.kit.tables.limits import PARTS_LIMIT
 from office.kit.tables.words import normalize_text
@@ -149,14 +150,15 @@ def _end_section(section: Element) -> None:
 
 
 def _open_template(template: bytes) -> Document:
-    """Open a DOCX without its hidden text. Refuse one that is unreadable or too large unpacked."""
+    """Open a DOCX without what it hides. Refuse one that is unreadable or too large unpacked."""
     try:
         with ZipFile(io.BytesIO(template)) as package:
             parts = package.infolist()
             if len(parts) > PARTS_LIMIT:
                 raise BadZipFile
             if sum(part.file_size for part in parts) <= UNPACKED_LIMIT:
-                return _without_hidden_text(docx.Document(io.BytesIO(template)), package)
+                cleaned = io.BytesIO(with_clean_pictures(template))
+                return _without_hidden_text(docx.Document(cleaned), package)
     except Exception as broken:  # the readers raise all sorts; a file with macros is refused too
         raise UserError("convening.template_unreadable") from broken
     raise UserError("convening.template_inflated", limit=UNPACKED_LIMIT >> 20)

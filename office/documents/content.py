@@ -50,6 +50,7 @@ class Hidden(StrEnum):
     ATTACHMENTS = auto()
     REVISIONS = auto()
     AUTHOR = auto()
+    PICTURES = auto()  # a camera's notes, or parts that are cropped away
 
 
 class Findings(Struct, frozen=True):
@@ -58,8 +59,25 @@ class Findings(Struct, frozen=True):
     kinds: list[Hidden]
     signed: bool
     hiding: list[int]  # pages that hide a form field or a layer
-    with_fields: list[int]
-    undrawn: list[int]  # pages with field values that PDF viewers draw without Vietnamese letters
+    with_fields: list[int]  # other than signatures
+    # Pages that only a picture of them can mend: PDF viewers would draw their field values without
+    # Vietnamese letters, or a cropped picture could not be edited.
+    to_redraw: list[int]
+
+    def needs_copy(self, hiding: Collection[int]) -> bool:
+        """Return whether the file may be changed, given the pages that hide text.
+
+        A signature is worth more than the author's name, but not more than anything else hidden.
+        """
+        return not self.signed or bool(hiding or self.hiding or {*self.kinds} - {Hidden.AUTHOR})
+
+    def pages_to_replace(self, others: Collection[int]) -> set[int]:
+        """Return the pages that a cleaned copy has as pictures, `others` among them.
+
+        A copy with such a page, or without its signature, has no form fields.
+        """
+        replaced = {*others, *self.hiding, *self.to_redraw}
+        return replaced | {*self.with_fields} if replaced or self.signed else replaced
 
 
 class Heading(Struct, frozen=True):

@@ -11,13 +11,13 @@ from starlette.responses import Response
 from db.engine import chunked
 from hub.web.requests import PageRequest
 from office.documents.access import IN_FILE, Reader, not_withheld, select_versions
+from office.documents.redaction.outbound import send_outbound
 from office.documents.rules import Kind, State, item_behind_closed_doors
 from office.documents.tables import VersionDetails, documents, versions
 from office.draft_board.queries import IS_OPEN, IS_WANTED, load_drafts
 from office.draft_board.rules import Duty
 from office.kit.changes import Change
 from office.kit.database.records import fetch_all
-from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
 from office.kit.subjects import PartKey
@@ -64,7 +64,7 @@ def send_document(request: PageRequest) -> Response:
     """Send the PDF of a document that the user's task gives them."""
     _, version = or_404(_load_documents(request).get(parse_id(request.path["document"])))
     assert version.pdf is not None  # only versions with a ready rendition are handed out
-    return send_file(request, version.pdf, version.title)
+    return send_outbound(request, version.pdf, version.title)
 
 
 def _load_documents(request: PageRequest) -> dict[int, tuple[str, VersionDetails]]:

@@ -19,6 +19,7 @@ from db.engine import write
 from hub.errors import UserError
 from hub.meeting.base import SECOND
 from office.documents.pipeline.erasure import HUB
+from office.documents.redaction.outbound import outbound_enclosure
 from office.exchange.axis_list import HOUR, unlisted
 from office.exchange.edxml.faults import BadPackage
 from office.exchange.edxml.messages import Attachment, Document, Message, Status
@@ -261,9 +262,8 @@ def _post(job: Job, end: End, package: OutboxMessage, message: Message) -> str:
 
     with scratch(job.settings) as folder, TemporaryFile(dir=folder) as whole:
         if isinstance(message, Document) and package.files:
-            kept = (
-                (name, copy_kept(job.settings, digest, folder)) for digest, name in package.files
-            )
+            cleaned = (outbound_enclosure(job, digest, name) for digest, name in package.files)
+            kept = ((name, copy_kept(job.settings, digest, folder)) for digest, name in cleaned)
             message = replace(message, attachments=tuple(Attachment(*item) for item in kept))
         write_package(message, whole, limit=job.settings.exchange_limit)
         whole.seek(0)

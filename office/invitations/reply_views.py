@@ -26,6 +26,7 @@ from office.documents.access import (
     select_versions,
 )
 from office.documents.appraised import appraised_items, listed_in
+from office.documents.redaction.outbound import send_outbound
 from office.documents.rules import item_behind_closed_doors
 from office.documents.tables import VersionDetails, versions
 from office.invitations import mail, queries
@@ -42,7 +43,6 @@ from office.invitations.tables import invitations, keys
 from office.kit.changes import change
 from office.kit.database.records import fetch_all
 from office.kit.download import download
-from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.hooks import Slot
 from office.kit.registry import load_sections
@@ -124,7 +124,7 @@ def linked_file(request: PageRequest) -> Response:
     papers = describe(request, context, _shared_with(invitation.person, context))["papers"]
     wanted = parse_id(request.path["version"])
     paper = or_404(next((paper for paper in papers if paper.id == wanted and paper.pdf), None))
-    return send_file(request, paper.pdf, f"{PurePath(paper.name).stem}.pdf")
+    return send_outbound(request, paper.pdf, f"{PurePath(paper.name).stem}.pdf")
 
 
 def recorded(request: PageRequest) -> Response:

@@ -2,6 +2,7 @@
 
 from io import SEEK_END
 from typing import IO
+from xml.etree.ElementTree import Element
 
 from PIL import Image
 from pillow_heif import register_heif_opener
@@ -28,6 +29,15 @@ def open_image(source: IO[bytes], *more_formats: str) -> Image.Image:
     if image.format == "HEIF" and _is_cut_off(source):
         raise OSError("image file is truncated")
     return image
+
+
+def crop_of(source: Element | None) -> tuple[float, ...]:
+    """Return the shares that an Open XML `srcRect` cuts off: left, top, right and bottom."""
+    values = (source.get(side, "0") for side in "ltrb") if source is not None else "0000"
+    return tuple(
+        float(value[:-1]) / 100 if value.endswith("%") else float(value) / 100_000
+        for value in values
+    )
 
 
 def _is_cut_off(heic: IO[bytes]) -> bool:

@@ -1,7 +1,9 @@
 """Pictures in a paper: the one form in which a paper takes them."""
 
 import io
+from collections.abc import Sequence
 from functools import reduce
+from math import ceil
 
 from PIL import ExifTags, Image, ImageChops, ImageOps
 
@@ -35,6 +37,21 @@ def compact(content: bytes) -> bytes | None:
         return None
     png = _encode(white, "PNG")
     return png if len(png) <= SMALL else _encode(white, "JPEG")
+
+
+def cropped(content: bytes, crop: Sequence[float]) -> bytes:
+    """Return a picture without these shares at its left, top, right and bottom.
+
+    What is unreadable gives nothing.
+    """
+    left, top, right, bottom = (max(share, 0) for share in crop)
+    if not any((left, top, right, bottom)):
+        return content
+    if (whole := _upright(content, 2 * KEPT[0])) is None or max(left + right, top + bottom) >= 1:
+        return b""
+    x, y = int(left * whole.width), int(top * whole.height)
+    part = whole.crop((x, y, ceil((1 - right) * whole.width), ceil((1 - bottom) * whole.height)))
+    return _encode(_on_white(part), "PNG")
 
 
 def opaque(content: bytes) -> bytes | None:

@@ -18,9 +18,9 @@ from hub.meeting.kinds import Mark
 from hub.settings import Settings
 from hub.web.requests import PageRequest
 from office.documents.pipeline.erasure import HUB
+from office.documents.redaction.outbound import send_outbound
 from office.kit.changes import Change, change
 from office.kit.database.live import read_live
-from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import PaperArgs
@@ -158,7 +158,7 @@ def download(request: PageRequest) -> Response:
         if not (was_notified and paper and may_send_automatically(connection, id)):
             raise NotFound
     assert paper.pdf, "may_follow requires a PDF"
-    return send_file(request, paper.pdf, f"{paper.notation.replace('/', '-')}.pdf", inline=True)
+    return send_outbound(request, paper.pdf, f"{paper.notation.replace('/', '-')}.pdf", inline=True)
 
 
 DELIVER = JobKind("outgoing.delivering", _deliver, args=PaperArgs, quiet=True)

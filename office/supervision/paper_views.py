@@ -12,11 +12,11 @@ from starlette.responses import Response
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
 from hub.web.requests import PageRequest
+from office.documents.redaction.outbound import send_outbound
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
 from office.kit.confirm import confirm_action
 from office.kit.download import download, make_file
-from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.rights import actor_of
@@ -125,6 +125,6 @@ def notice_of_task(request: PageRequest) -> Response:
         edition = paper.edition and paper.edition.current
     name = f"{say('outgoing.type_notice')}.pdf"
     if edition and edition.pdf:
-        return send_file(request, edition.pdf, name)
+        return send_outbound(request, edition.pdf, name)
     copy = replace(paper.official, mark=say("paperwork.copy"), made_at=request.now)
     return download(request, make_file(official_pdf, copy), name)

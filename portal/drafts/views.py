@@ -18,7 +18,7 @@ from office.consultations.queries import Consultation
 from office.consultations.rules import Part
 from office.consultations.summary import FILE_NAME
 from office.consultations.track import TRACK
-from office.kit.files.content import stored_content
+from office.documents.redaction.outbound import outbound_content
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
 from office.publishing.resolutions.comparison import text_of
@@ -110,7 +110,7 @@ def summary(kind: str, request: PortalRequest) -> Response:
         files = or_404(queries.summary_of(connection, _get_consultation(connection, request)))
     digest = files.source if kind == "pdf" else files.docx
     assert digest is not None  # both files are stored when the summary is published
-    content = stored_content(request.settings, digest)
+    content = outbound_content(request.office, request.settings, digest)
     return file_response(content, f"{FILE_NAME}.{kind}", inline=kind == "pdf")
 
 

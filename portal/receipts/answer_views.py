@@ -12,6 +12,7 @@ from hub.errors import UserError
 from hub.web.download import file_response
 from office.citizen_inbox import receipts
 from office.citizen_inbox.status import status_of_moved_case
+from office.documents.redaction.outbound import outbound_content
 from office.feedback.intake import CITIZEN
 from office.feedback.links import key_in
 from office.feedback.photos.metadata import clean_photo
@@ -60,9 +61,10 @@ def _send_file(request: PortalRequest, subject: RequestSubject) -> Response:
         steps = _status(connection, request, subject).steps
     offered = {file.digest: file for step in steps for file in step.files}
     file = or_404(offered.get(request.form["file"]))
-    content = read_stored_file(request.settings, file.digest)
     if file.is_photo:
-        return file_response(clean_photo(content), f"{file.title}.jpg", inline=True)
+        photo = clean_photo(read_stored_file(request.settings, file.digest))
+        return file_response(photo, f"{file.title}.jpg", inline=True)
+    content = outbound_content(request.office, request.settings, file.digest)
     return file_response(content, f"{file.title}.pdf", inline=True)
 
 

@@ -11,7 +11,7 @@ from starlette.responses import Response
 from hub.errors import NotFound
 from hub.web.download import file_response
 from office.documents.compare.rules import merged_words
-from office.kit.files.content import stored_content
+from office.documents.redaction.outbound import outbound_content
 from office.kit.formats import parse_id
 from office.library.acts import Act
 from office.publishing.conclusions.public import conclusions
@@ -129,7 +129,9 @@ def paper(request: PortalRequest) -> Response:
         name = f"{name}-dinh-chinh"
     if not file:
         raise NotFound
-    return file_response(stored_content(request.settings, file), f"{name}.pdf", inline=True)
+    return file_response(
+        outbound_content(request.office, request.settings, file), f"{name}.pdf", inline=True
+    )
 
 
 def _get_resolution(connection: Connection, request: PortalRequest) -> public.PublishedResolution:

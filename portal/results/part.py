@@ -4,7 +4,7 @@ from starlette.responses import Response
 
 from hub.errors import NotFound
 from hub.web.download import file_response
-from office.kit.files.content import stored_content
+from office.documents.redaction.outbound import outbound_content
 from office.publishing.outcomes.public import proof
 from portal.kit.page import Page
 from portal.kit.requests import PortalRequest
@@ -15,7 +15,7 @@ def evidence(request: PortalRequest) -> Response:
         result = proof(connection, request.path["digest"], request.now)
     if not result:
         raise NotFound
-    content = stored_content(request.settings, result.file)
+    content = outbound_content(request.office, request.settings, result.file)
     return file_response(content, f"{result.title}.{result.type}", inline=True)
 
 

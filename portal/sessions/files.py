@@ -8,6 +8,7 @@ from zipfile import ZipFile, ZipInfo
 from starlette.responses import Response
 
 from hub.web.download import file_response, safe_name
+from office.documents.redaction.outbound import outbound_content, outbound_file
 from office.kit.files.content import storage_key, stored_content
 from office.kit.files.store import Store, open_store
 from office.kit.formats import parse_id
@@ -27,7 +28,9 @@ def document(request: PortalRequest) -> Response:
         next((entry for entry in get_session(request).documents if entry.id == id), None)
     )
     return file_response(
-        stored_content(request.settings, result.file), f"{result.title}.pdf", inline=True
+        outbound_content(request.office, request.settings, result.file),
+        f"{result.title}.pdf",
+        inline=True,
     )
 
 
@@ -43,9 +46,11 @@ def all_documents(request: PortalRequest) -> Response:
     """Stream all of a session's documents as a ZIP archive."""
     session = get_session(request)
     request.limit("documents", BUNDLES_AN_HOUR)
-    for entry in truthy_or_404(session.documents):
-        stored_content(request.settings, entry.file)  # refuses while a page can still say why
-    return file_response(_packed(open_store(request.settings), session), f"{session.name}.zip")
+    office, settings = request.office, request.settings
+    files = [outbound_file(office, settings, entry.file) for entry in session.documents]
+    for file in truthy_or_404(files):
+        stored_content(settings, file)  # refuses while a page can still say why
+    return file_response(_packed(open_store(settings), session, files), f"{session.name}.zip")
 
 
 class _ZipBuffer(BytesIO):
@@ -70,12 +75,12 @@ class _ZipBuffer(BytesIO):
         return content
 
 
-def _packed(store: Store, session: Session) -> Iterator[bytes]:
-    """Yield a ZIP archive of a session's documents, piece by piece."""
+def _packed(store: Store, session: Session, files: list[str]) -> Iterator[bytes]:
+    """Yield a ZIP archive of the files of a session's documents, piece by piece."""
     buffer, published_at = _ZipBuffer(), truthy_or_404(session.published).timetuple()[:6]
     with ZipFile(buffer, "w") as archive:
-        for place, entry in enumerate(session.documents, 1):
+        for place, (entry, file) in enumerate(zip(session.documents, files, strict=True), 1):
             name = safe_name(f"{place:03} {entry.title[:TITLE_LETTERS]}.pdf")
             with archive.open(ZipInfo(name, published_at), "w") as member:
-                yield from buffer.copy(member, store.read(storage_key(entry.file)))
+                yield from buffer.copy(member, store.read(storage_key(file)))
     yield buffer.drain()

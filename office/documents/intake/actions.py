@@ -22,12 +22,13 @@ from office.documents.intake.proposals import (
     move_to_stage,
     propose,
 )
-from office.documents.intake.queue import TROUBLE, Arrival, intake_path, retained_renditions
+from office.documents.intake.queue import TROUBLE, Arrival, intake_path, retained_renditions, why_of
 from office.documents.intake.review import OTHER_ITEM, FactsForm
 from office.documents.intake.tables import Stage
 from office.documents.intake.views import get_arrival, render_view
 from office.documents.operations import Facts, mark_paper_item
 from office.documents.pipeline import erase, render_again, unread_scans
+from office.documents.pipeline.holding import HELD
 from office.documents.rules import Kind
 from office.kit.changes import change
 from office.kit.files.tables import uploads
@@ -130,8 +131,13 @@ def _restore(request: PageRequest, _: SessionContext, file: Arrival) -> None:
     _move(request, file, Stage.REVIEW)
 
 
-def _close(request: PageRequest, _: SessionContext, file: Arrival) -> None:
-    """Dismiss a failed, refused or erased file from the list, and forget a refused file's name."""
+def _close(request: PageRequest, context: SessionContext, file: Arrival) -> None:
+    """Dismiss a failed, refused or erased file from the list, and forget a refused file's name.
+
+    A held file is erased, since it may be a secret.
+    """
+    if why_of(file).key == HELD:
+        _erase(request, context, file)
     _move(request, file, Stage.CLOSED, name="")
 
 

@@ -14,6 +14,7 @@ from starlette.responses import Response
 from db.engine import write
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
+from hub.meeting.base import HUB_ACTOR
 from hub.web.requests import PageRequest
 from office.documents.access import findable, reader_of, select_versions
 from office.documents.intake import upload_views
@@ -37,6 +38,7 @@ from office.documents.intake.queue import (
 from office.documents.intake.review import review_of
 from office.documents.intake.tables import Stage, arrivals
 from office.documents.pipeline import FINAL_KEYS, PASSWORD_KEYS, missing_parts, unread_scans
+from office.documents.pipeline.holding import held_path
 from office.documents.pipeline.queue import pages_read
 from office.documents.rules import opening_day
 from office.documents.tables import VersionDetails, documents, pages, versions
@@ -161,7 +163,8 @@ def _details(
         query = select_versions(visible).order_by(versions.c.id)
         filed = fetch_all(connection, VersionDetails, query)
         return {"filed": {version.rendition: version for version in filed}}
-    return {"password_keys": PASSWORD_KEYS, "final_keys": FINAL_KEYS}
+    held = {"held_path": held_path, "deciders": (request.session.person, HUB_ACTOR)}
+    return {"password_keys": PASSWORD_KEYS, "final_keys": FINAL_KEYS, **held}
 
 
 def get_arrival(

@@ -18,9 +18,11 @@ from hub.settings import Settings
 from office.documents.content import Remark
 from office.documents.dossiers.bundle.storage import drop_bundles
 from office.documents.notes.tables import notes
+from office.documents.pipeline.queue import return_held_file
 from office.documents.pipeline.results import delete_pages
 from office.documents.pipeline.tables import erasures, unfinished
 from office.documents.pipeline.traces import forget_name, overwrite_deleted
+from office.documents.redaction.outbound import forget_deleted
 from office.documents.redaction.tables import public_copies
 from office.documents.tables import Rendition, renditions, versions
 from office.kit.changes import Change, change
@@ -63,6 +65,7 @@ def erase(
     if the rest fails (`Retry`) or the process dies, a job finishes it.
     """
     with change(office, acting_user, machine_time()) as tx:
+        return_held_file(tx.connection, rendition)
         same = select(renditions.c.source).filter_by(id=rendition).correlate(None)
         alike = (renditions.c.id == rendition) | renditions.c.source.in_(same)
         query = select(renditions).where(alike, renditions.c.state != "erased")
@@ -95,7 +98,7 @@ def _run_erased_hooks(tx: Change) -> None:
 
 
 def discard(office: Engine, settings: Settings, digests: Collection[str]) -> None:
-    """Delete at once each of these files that no row refers to."""
+    """Delete at once each of these files that no row refers to, with its cleaned copy."""
     store = open_store(settings)
     unused = files.delete().where(files.c.digest == bindparam("file"), ~is_used())
     for piece in pieces(digests):
@@ -105,6 +108,9 @@ def discard(office: Engine, settings: Settings, digests: Collection[str]) -> Non
             )
             for digest in deleted:
                 store.delete(storage_key(digest))
+            copies = forget_deleted(connection, piece)
+        if copies:
+            discard(office, settings, copies)
 
 
 def _whole_files(connection: Connection, rendition: Rendition) -> set[str]:

@@ -24,9 +24,11 @@ from office.documents.page_tiles import replace_tiles
 from office.documents.pipeline import parts, results, sanitizer, workspace
 from office.documents.pipeline.converter import SecretWatermark, Workspace, convert
 from office.documents.pipeline.erasure import discard, erase
+from office.documents.pipeline.holding import held_path, hold
 from office.documents.pipeline.parallel import render_pages
 from office.documents.pipeline.queue import fail, reopen
 from office.documents.pipeline.tables import RenditionWork, unfinished
+from office.documents.pipeline.traces import overwrite_deleted
 from office.documents.rendering.messages import RenderedPage, Survey
 from office.documents.tables import pages, renditions
 from office.kit.database.records import fetch_first
@@ -48,7 +50,7 @@ class _Work(RenditionWork, frozen=True):
 
 
 def make(job: Job[RenditionArgs]) -> None:
-    """Make a rendition's pages, leaving it ready, failed or erased."""
+    """Make a rendition's pages, leaving it ready, failed, held or erased."""
     rendition = job.args.rendition
     with write(job.office) as connection:
         job.require_lease(connection)
@@ -97,7 +99,10 @@ class RenditionBuilder:
         self._is_source = True  # which of the two files is the PDF
 
     def run(self) -> None:
-        """Convert the file and render the missing pages. Erase all if one has a secrecy stamp."""
+        """Convert the file and render the missing pages.
+
+        Erase all if one has a secrecy stamp, and hold the file if one may have.
+        """
         job, with_ocr = self._job, not parts.lacking(parts.OCR)
         try:
             survey = self._open_again(self._work.pdf) if self._work.pdf else self._convert()
@@ -113,17 +118,31 @@ class RenditionBuilder:
         began = monotonic()
         one_core = job.settings.on_province_server  # its slot stands for one
         rendered = render_pages(self._bench, self._is_source, numbers, with_ocr, one_core=one_core)
+        doubtful: list[int] = []
         with closing(rendered):
             for number, page in zip(numbers, rendered, strict=True):
-                if page.stamped:
+                if page.stamped and not page.doubtful:
                     rendered.close()
                     return self._erase(number)
-                self._publish(number, page, with_ocr)
+                doubtful += [number] * (page.doubtful and not self._work.released)
+                if not doubtful:  # after one, the rest is only searched for a sure stamp
+                    self._publish(number, page, with_ocr)
                 if number < survey.pages:
                     job.progress(number, survey.pages)
-                if number < survey.pages and monotonic() - began > TURN_SECONDS:
+                if number < survey.pages and not doubtful and monotonic() - began > TURN_SECONDS:
                     give_way(job, job_kinds())
-        return self._finish(survey)
+        return self._hold(doubtful) if doubtful else self._finish(survey)
+
+    def _hold(self, pages: list[int]) -> None:
+        """Hold the file for a doubtful mark on these pages, and ask the job's owner about it."""
+        job = self._job
+        with self._write_if_leased() as connection:
+            made = hold(connection, self._id, job.owner, pages)
+            if job.owner:
+                link = held_path(self._id)
+                notify(connection, job.owner, "pipeline.held_notice", job.now, link=link)
+        discard(job.office, job.settings, made)
+        overwrite_deleted(job.office)
 
     def _finish(self, survey: Survey) -> None:
         """Build the table of contents, remove hidden content, and mark the rendition as ready."""

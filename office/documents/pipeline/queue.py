@@ -69,6 +69,14 @@ def render_again(
     reopen(connection, rendition)
 
 
+def return_held_file(connection: Connection, rendition: int) -> None:
+    """Give a rendition back the file that was held for a doubtful secrecy mark, if one was."""
+    work = unfinished.c.rendition == rendition
+    if file := connection.scalar(select(unfinished.c.held_file).where(work)):
+        connection.execute(renditions.update().filter_by(id=rendition).values(source=file))
+        connection.execute(unfinished.update().where(work).values(held_file=None, released=True))
+
+
 def unread_scans(connection: Connection, among: Select[Any]) -> list[int]:
     """Return those of some renditions whose scans wait for OCR, or none while OCR is missing."""
     if OCR in missing_parts():

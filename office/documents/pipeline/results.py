@@ -15,7 +15,8 @@ from office.documents.fulltext.tables import page_terms
 from office.documents.page_tiles import delete_tiles
 from office.documents.pipeline.contents import contents_of
 from office.documents.pipeline.tables import RenditionWork, unfinished
-from office.documents.redaction.remarks import audit_findings
+from office.documents.redaction.outbound import note_clean, note_copy
+from office.documents.redaction.remarks import SIGNED_COPY, audit_findings
 from office.documents.rendering.messages import RenderedPage
 from office.documents.tables import pages, renditions
 from office.kit.database.records import fetch_one
@@ -93,7 +94,7 @@ def finish(
 ) -> list[str]:
     """Mark a rendition as ready. Return the PDFs that a `cleaned` one replaces."""
     before = connection.execute(
-        select(*renditions.c["pdf", "remarks"]).filter_by(id=rendition)
+        select(*renditions.c["source", "pdf", "remarks"]).filter_by(id=rendition)
     ).one()
     work = fetch_one(connection, RenditionWork, select(unfinished).filter_by(rendition=rendition))
     scans = select(func.count(), func.count(pages.c.text)).where(pages.c.scanned)
@@ -103,6 +104,10 @@ def finish(
     remarks += audit_findings(before.remarks)
     ready = {"state": "ready", "pdf": cleaned or work.pdf, "outline": outline, "remarks": remarks}
     connection.execute(renditions.update().filter_by(id=rendition).values(to_builtins(ready)))
+    if pdf := cleaned or work.pdf:
+        note_clean(connection, pdf)
+    if cleaned and work.pdf and work.pdf == before.source:
+        note_copy(connection, work.pdf, cleaned, signed=SIGNED_COPY in cleaning_remarks)
     if scanned == read:  # else it is needed when OCR has been installed
         connection.execute(unfinished.delete().filter_by(rendition=rendition))
     return [pdf for pdf in (work.pdf, before.pdf) if pdf and cleaned]

@@ -27,17 +27,14 @@ def clean(
     `hiding` and `trimming` are the pages that hide content or cut some off.
     """
     findings = child.ask(Findings, "strip")
-    hiding = {*hiding, *findings.hiding}
-    removed = remarks.describe("removed", findings.kinds, hiding)
-    # Any change would break a digital signature.
-    if findings.signed and not removed:  # the signature is worth more than the author's name
+    if not findings.needs_copy(hiding):
         return False, [remarks.SIGNED_AUTHOR] * (Hidden.AUTHOR in findings.kinds)
-    replaced = {*hiding, *trimming, *findings.undrawn}
-    if replaced or findings.signed:
-        replace_pages(job, child, rendition, dict.fromkeys([*replaced, *findings.with_fields], ()))
-    return child.ask(bool, "save", findings.signed), removed + [
-        remarks.SIGNED_COPY
-    ] * findings.signed
+    removed = remarks.describe("removed", findings.kinds, {*hiding, *findings.hiding})
+    if findings.signed:
+        removed += [remarks.PICTURES] * (Hidden.PICTURES in findings.kinds) + [remarks.SIGNED_COPY]
+    replaced = findings.pages_to_replace([*hiding, *trimming])
+    replace_pages(job, child, rendition, dict.fromkeys(replaced, ()))
+    return child.ask(bool, "save", findings.signed), removed
 
 
 def replace_pages(

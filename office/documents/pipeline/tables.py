@@ -5,12 +5,12 @@ A rendition is the PDF and the page pictures made from one uploaded file.
 
 from typing import Any
 
-from sqlalchemy import JSON, Column, ForeignKey, Integer, Table, Text
+from sqlalchemy import JSON, Boolean, Column, ForeignKey, Integer, Table, Text
 
 from db.tables import office
 from office.documents.tables import renditions
 from office.kit.database.records import Record
-from office.kit.files.tables import files
+from office.kit.files.tables import NOT_BACKED_UP, files
 
 # Nothing here is handed out: not all of its pages have been looked at yet.
 unfinished = Table(
@@ -24,6 +24,10 @@ unfinished = Table(
     Column("blurred", JSON, nullable=False, default=[]),  # numbers of pages
     Column("hiding", JSON),  # pages with hidden content
     Column("trimming", JSON),  # pages whose layout cuts something off
+    # The original while its uploader is asked about a doubtful secrecy mark.
+    Column("held_file", ForeignKey(files.c.digest), index=True, info={NOT_BACKED_UP: True}),
+    Column("held_for", Text),  # the uploader, if a person
+    Column("released", Boolean),  # they have said that it is no secret
 )
 
 
@@ -40,6 +44,9 @@ class RenditionWork(Record, frozen=True):
     blurred: list[int]
     hiding: list[int] | None
     trimming: list[int] | None
+    held_file: str | None
+    held_for: str | None
+    released: bool | None
 
 
 # Logged, so the change says who and when.

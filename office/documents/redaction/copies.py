@@ -14,6 +14,7 @@ from hub.errors import UserError
 from office.documents.content import Area, Findings
 from office.documents.pipeline.erasure import HUB, discard
 from office.documents.redaction.bars import MOST_BARS, Bar
+from office.documents.redaction.outbound import is_clean, note_clean
 from office.documents.redaction.tables import PublicCopy, public_copies
 from office.documents.tables import renditions
 from office.kit.changes import change
@@ -65,6 +66,8 @@ def make_copy(job: Job, rendition: int) -> None:
         current = copy_of(tx.connection, rendition)
         if current == wanted:
             set_copy(tx.connection, rendition, file=file, made=sorted({*wanted.made, file}))
+            if is_clean(tx.connection, pdf):
+                note_clean(tx.connection, file)
             tx.touch(public_copies, rendition)  # the portal follows
     discard(job.office, job.settings, [*wanted.made, file])  # whichever nothing refers to
     if current and current != wanted and not current.file:
@@ -85,10 +88,9 @@ def _black_out(job: Job, rendition: int, pdf: str, bars: list[Bar]) -> str:
         workspace.fetch(job.office, job.settings, bench, pdf)
         bench.child.ask(object, "open", True)
         findings = bench.child.ask(Findings, "strip")
-        if is_marked := bool(bars) or findings.signed:
-            replaced = {number: areas[number] for number in (*areas, *findings.with_fields)}
-            sanitizer.replace_pages(job, bench.child, rendition, replaced)
-        if not bench.child.ask(bool, "save", is_marked):
+        replaced = {number: areas[number] for number in findings.pages_to_replace([*areas])}
+        sanitizer.replace_pages(job, bench.child, rendition, replaced)
+        if not bench.child.ask(bool, "save", bool(bars) or findings.signed):
             return pdf
         return workspace.store(job.office, job.settings, bench.made, job.now)
 

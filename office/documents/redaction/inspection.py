@@ -1,4 +1,4 @@
-"""Looks for hidden content in a stored file, without making pages of it.
+"""Looks for hidden content in a stored file and removes it, without storing pages of it.
 
 Hidden content is what a file holds but its pages do not show, such as comments or covered text. A
 remark is a message to the clerk about a file: a translation key with its values. The bench is a
@@ -6,20 +6,22 @@ remark is a message to the clerk about a file: a translation key with its values
 """
 
 from collections.abc import Callable
+from functools import lru_cache
 from time import monotonic
 
 from sqlalchemy import Engine
 
 from hub.errors import UserError
 from hub.settings import Settings
-from office.documents.content import Findings, Hidden, Remark
-from office.documents.pipeline import workspace
+from office.documents.content import Findings, Hidden, Remark, Word
+from office.documents.pipeline import parts, workspace
 from office.documents.pipeline.converter import OFFICE, Workspace, convert
 from office.documents.redaction import remarks
-from office.documents.rendering.messages import Survey
+from office.documents.redaction.outbound import KEEPS_FORMAT
+from office.documents.rendering.messages import RenderedPage, Survey
 from office.kit.jobs import Job, Retry
 
-ATTACHMENT_SECONDS = 45  # a clerk waits for the page
+READING_SECONDS = 30
 
 
 def inspect_rendition(job: Job, source: str, pdf: str) -> tuple[list[Remark], bool]:
@@ -42,36 +44,67 @@ def inspect_rendition(job: Job, source: str, pdf: str) -> tuple[list[Remark], bo
     return found, has_author and not findings.signed
 
 
-def cleaned_attachment(
-    office: Engine, settings: Settings, file: str, now: int
-) -> tuple[str, list[Remark]]:
-    """Remove a PDF's properties, and return its digest with remarks on hidden content.
+def clean_file(
+    bench: Workspace, type: str, progress: Callable[[int, int], None], *, may_convert: bool
+) -> tuple[bool, bool]:
+    """Clean the bench's source. Return whether a copy was made, and whether the source is signed.
 
-    A PDF that is signed or has hidden content is returned unchanged.
+    A picture or a file with pictures that cannot be cleaned in its own format becomes a PDF, or is
+    refused. So is a damaged file with pictures, and one with a password.
     """
-    deadline = monotonic() + ATTACHMENT_SECONDS
+    if type != "pdf" and type in KEEPS_FORMAT:
+        return bench.child.ask(tuple[bool, bool], "clean_pictures", type)
+    if type != "pdf" and not bench.child.ask(bool, "may_hold_pictures"):
+        return False, False
+    if type != "pdf" and not may_convert:
+        raise UserError("pipeline.unknown_type")
+    try:
+        is_source, survey, _ = convert(bench, type, "")
+    except UserError as error:
+        if error.reason == "pipeline.damaged" and not bench.child.ask(bool, "may_hold_pictures"):
+            return False, False
+        raise
+    hiding, trimming = _hiding_pages(bench, survey.pages, progress)
+    findings = bench.child.ask(Findings, "strip")
+    if not findings.needs_copy(hiding):
+        return False, True
+    for number in sorted(findings.pages_to_replace([*hiding, *trimming])):
+        progress(number - 1, survey.pages)
+        bench.child.ask(object, "redraw_page", number)
+    return bench.child.ask(bool, "save", findings.signed) or not is_source, findings.signed
 
-    def check_time(_done: int, _total: int) -> None:
-        if monotonic() > deadline:
-            raise UserError("pipeline.too_slow", limit=ATTACHMENT_SECONDS)
 
+@lru_cache(maxsize=16)  # a clerk's confirmation asks for the same files again
+def read_pages(office: Engine, settings: Settings, digest: str) -> list[list[list[Word]]]:
+    """Return the paragraphs of a stored PDF's pages, as many as can be read while a clerk waits."""
+    deadline, with_ocr, read = monotonic() + READING_SECONDS, not parts.lacking(parts.OCR), []
     with workspace.open_bench(settings) as bench:
-        workspace.fetch(office, settings, bench, file)
-        findings, found = _inspect(bench, check_time)
-        if found or findings.signed or not bench.child.ask(bool, "save", False):
-            return file, found
-        return workspace.store(office, settings, bench.made, now), []
+        workspace.fetch(office, settings, bench, digest)
+        for number in range(1, bench.child.ask(Survey, "open", True).pages + 1):
+            read.append(bench.child.ask(RenderedPage, "page", number, with_ocr).paragraphs)
+            if monotonic() > deadline:
+                break
+    return read
+
+
+def _hiding_pages(
+    bench: Workspace, count: int, progress: Callable[[int, int], None]
+) -> tuple[list[int], list[int]]:
+    """Return the pages of the open PDF that hide content, and those whose layout cuts some off."""
+    hiding, trimming = [], []
+    for number in range(1, count + 1):
+        progress(number - 1, count)
+        hides, trims = bench.child.ask(tuple[bool, bool], "conceals", number)
+        hiding += [number] * hides
+        trimming += [number] * trims
+    return hiding, trimming
 
 
 def _inspect(
     bench: Workspace, progress: Callable[[int, int], None]
 ) -> tuple[Findings, list[Remark]]:
     """Check every page and the structure of the PDF on the bench for hidden content."""
-    count, hiding = bench.child.ask(Survey, "open", True).pages, set()
-    for number in range(1, count + 1):
-        progress(number - 1, count)
-        if bench.child.ask(bool, "hides_content", number):
-            hiding.add(number)
+    hiding, _ = _hiding_pages(bench, bench.child.ask(Survey, "open", True).pages, progress)
     findings = bench.child.ask(Findings, "strip")
     return findings, remarks.describe("found", findings.kinds, {*hiding, *findings.hiding})
 

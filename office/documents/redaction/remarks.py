@@ -14,6 +14,7 @@ from office.documents.content import Hidden, Remark, page_list
 
 SIGNED_COPY = Remark("redaction.signed_copy")
 SIGNED_AUTHOR = Remark("redaction.signed_author")
+PICTURES = Remark("redaction.removed_pictures")
 UNCHECKED = Remark("redaction.unchecked")
 _HIDDEN = r"(pipeline|redaction)\.(removed_|found_|signed_copy)"
 
@@ -25,11 +26,13 @@ def describe(
 ) -> list[Remark]:
     """Return a remark for each kind of hidden content, and one for the pages that hide text.
 
-    The author's name gets no remark, because nearly every file has one.
+    The author's name and what pictures hide get no remark, because most files have them.
     """
     on_pages = [Remark(f"redaction.{verb}_text", {"pages": page_list(pages)})] if pages else []
     return on_pages + [
-        Remark(f"redaction.{verb}_{hidden}") for hidden in kinds if hidden is not Hidden.AUTHOR
+        Remark(f"redaction.{verb}_{hidden}")
+        for hidden in kinds
+        if hidden not in (Hidden.AUTHOR, Hidden.PICTURES)
     ]
 
 

@@ -3,6 +3,7 @@
 from hub.web.access import InAnySession
 from office.documents.redaction import views
 from office.documents.redaction.copies import MAKE_COPY
+from office.documents.redaction.outbound import CLEAN_FILE
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.slice import Page, Slice
 
@@ -14,6 +15,6 @@ SLICE = Slice(
         Page(f"{views.PATH}/pdf", KEEPERS, get=views.download),
         Page(f"{views.PATH}/again", KEEPERS, post=views.clean_again),
     ],
-    jobs=[MAKE_COPY],
+    jobs=[MAKE_COPY, CLEAN_FILE],
     manual="hidden-content",
 )

@@ -6,7 +6,7 @@ rendition is the PDF and the page pictures made from one uploaded file.
 
 from typing import Any
 
-from sqlalchemy import JSON, Boolean, Column, ForeignKey, Table, case, select
+from sqlalchemy import JSON, Boolean, Column, ForeignKey, Table, Text, case, select
 
 from db.tables import office
 from office.documents.tables import renditions
@@ -45,6 +45,26 @@ audits = Table(
     Column("rendition", ForeignKey(renditions.c.id), primary_key=True, autoincrement=False),
     Column("checked", Boolean, nullable=False),
 )
+
+# Each file that has been examined on its way out of the office. No key keeps its source stored.
+outbound_files = Table(
+    "outbound_file",
+    office,
+    Column("source", Text, primary_key=True),  # a digest
+    Column("copy", ForeignKey(files.c.digest), index=True),  # NULL if the source hides nothing
+    Column("signed", Boolean, nullable=False),  # the copy lacks the source's digital signature
+)
+
+
+class OutboundFile(Record, frozen=True):
+    """A stored file, and the cleaned copy that goes out in its place."""
+
+    stored_in = outbound_files
+
+    source: str
+    copy: str | None
+    signed: bool
+
 
 _COPY = (
     select(public_copies.c.file)

@@ -1,7 +1,7 @@
 """The page on which a clerk blacks out passages, and decides about a signed file.
 
 The result is the public copy, the PDF that the public gets. Blacking out breaks a digital
-signature, so the clerk may publish a signed original instead.
+signature, so the clerk may go back to a signed original that hides nothing.
 """
 
 from collections.abc import Iterator
@@ -23,11 +23,11 @@ from office.documents.queries import get_page
 from office.documents.redaction import remarks
 from office.documents.redaction.bars import Bar, find_phrase, parse_area
 from office.documents.redaction.copies import MAKE_COPY, bars_of, copy_of, set_bars, set_copy
+from office.documents.redaction.outbound import send_outbound
 from office.documents.redaction.tables import public_copies
 from office.documents.rules import State
 from office.documents.tables import VersionDetails, documents, pages, versions
 from office.kit.changes import change
-from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.jobs import enqueue
 from office.kit.jobs.args import RenditionArgs
@@ -100,7 +100,7 @@ def download(request: PageRequest) -> Response:
         copy = copy_of(connection, version.rendition)
     if not (file := copy.file if copy else version.pdf):
         raise UserError("documents.not_ready")
-    return send_file(request, file, f"{PurePath(version.name).stem}.pdf", inline=True)
+    return send_outbound(request, file, f"{PurePath(version.name).stem}.pdf", inline=True)
 
 
 def clean_again(request: PageRequest) -> Response:
@@ -182,7 +182,6 @@ def _page_number(request: PageRequest, version: VersionDetails) -> int:
 
 
 def _has_signed_original(version: VersionDetails) -> bool:
-    """Return whether the original is signed and has no password that locks the public out."""
+    """Return whether the original is signed, hides only its author, and has no password."""
     keys = {remark["key"] for remark in version.remarks}
-    is_signed = not keys.isdisjoint((remarks.SIGNED_COPY.key, remarks.SIGNED_AUTHOR.key))
-    return is_signed and "pipeline.unlocked" not in keys
+    return remarks.SIGNED_AUTHOR.key in keys and "pipeline.unlocked" not in keys

@@ -24,9 +24,10 @@ class Survey(Struct, frozen=True):
 
 
 class RenderedPage(Struct, frozen=True, kw_only=True):
-    """A rendered page. For one with a secrecy stamp, only `stamped` is set."""
+    """A rendered page. For one with a sure secrecy stamp, only `stamped` is set."""
 
     stamped: bool = False
+    doubtful: bool = False  # the stamp may be an ordinary word
     width: int = 0
     height: int = 0
     picture: bytes = b""

@@ -44,7 +44,7 @@ def prepare(file: IO[bytes], type: str) -> PreparedPackage:
     if type in ("doc", "xls"):
         locked = _is_encrypted_binary(file, type)
     else:
-        locked = _check_package(file) if type in _ZIPPED else type == "ooxml"
+        locked = check_package(file) if type in _ZIPPED else type == "ooxml"
     if locked:
         return PreparedPackage(type, locked=True, may_hide_text=True)
     removed = tuple(sorted(_clean(file, type)))
@@ -68,7 +68,7 @@ def _clean(file: IO[bytes], type: str) -> set[str]:
             _recode(file)
         case "rtf":
             # LibreOffice does not know the mark of moved text, and would show it in both places.
-            _overwrite(file, re.sub(rb"\\mvf1?\b", rb"\\deleted", freeze_rtf_fields(file.read())))
+            overwrite(file, re.sub(rb"\\mvf1?\b", rb"\\deleted", freeze_rtf_fields(file.read())))
         case "doc" | "xls":
             # LibreOffice opens containers that are too flawed for olefile to write to.
             with suppress(OSError, ValueError):
@@ -82,11 +82,11 @@ def _clean_package(file: IO[bytes], type: str) -> set[str]:
         archive = Archive(package)
         removed = _OPEN_XML[type](archive) if type in _OPEN_XML else clean_odf(archive, type)
         if archive.changed:
-            _overwrite(file, archive.repack())
+            overwrite(file, archive.repack())
     return removed
 
 
-def _check_package(file: IO[bytes]) -> bool:
+def check_package(file: IO[bytes]) -> bool:
     """Refuse a zipped file that has too many parts or unpacks to too much.
 
     Return whether it is encrypted.
@@ -129,10 +129,10 @@ def _recode(file: IO[bytes]) -> None:
         text = decode(content)
     except Unreadable:  # lost letters spoil a table, but a reader can guess them
         text = unicode_text(content)
-    _overwrite(file, text.encode("utf-8-sig"))
+    overwrite(file, text.encode("utf-8-sig"))
 
 
-def _overwrite(file: IO[bytes], content: bytes) -> None:
+def overwrite(file: IO[bytes], content: bytes) -> None:
     file.seek(0)
     file.truncate()
     while content:  # an unbuffered file reports a full disk only at the next write

@@ -18,7 +18,7 @@ from office.documents.rendering.layout import Box, Line, beside_labels, paragrap
 from office.documents.rendering.messages import RenderedPage
 from office.documents.rendering.missing_fonts import hide_old_fonts, repaint
 from office.documents.rendering.objects import PageObjects
-from office.documents.rendering.stamps import has_stamp
+from office.documents.rendering.stamps import has_stamp, is_doubtful
 from office.documents.rendering.text_layer import in_unicode, lines_on
 from office.documents.rendering.tiles import tile_scale, tiles_of
 from office.kit.old_fonts import Passage
@@ -36,11 +36,11 @@ def process_page(
 ) -> RenderedPage:
     """Render a page and read its words, without the `hidden` letters.
 
-    If it has a secrecy stamp, return only that fact.
+    If it has a sure secrecy stamp, return only that fact.
     """
     size = page.get_size()
     lines = typed = in_unicode(lines_on(page, hidden), sample)
-    if has_stamp(typed):
+    if (is_marked := has_stamp(typed)) and not is_doubtful(typed):
         return RenderedPage(stamped=True)
     objects, old_fonts = PageObjects(page), hide_old_fonts(page)
     scale, has_graphics = pictures.scale_for(*size), bool(objects.images) or objects.has_outlines
@@ -50,15 +50,17 @@ def process_page(
     if has_graphics and typed:
         graphics = _graphics(page, objects, typed, scale)
     scanned, blurred, turn = scans.needs_ocr(typed, objects, graphics, scale), False, 0
+    may_have_inked_stamp = with_ocr and (has_graphics or scanned)
     if scanned and with_ocr:
         reading, turn = _run_ocr(page, objects, typed)
         if has_stamp(reading.lines, recognised=True):
-            return RenderedPage(stamped=True)
+            if not is_doubtful(reading.lines, recognised=True):
+                return RenderedPage(stamped=True)
+            is_marked, may_have_inked_stamp = True, False  # its table's cell would pass for a frame
         lines = scans.merged(
             rotate_lines(reading.lines, -turn, *_turned_size(size, turn)), typed, objects
         )
         blurred = reading.is_poor or (not reading.sure and not lines and bool(objects.images))
-    may_have_inked_stamp = with_ocr and (has_graphics or scanned)
     if may_have_inked_stamp and _is_stamped(graphics, {0, turn, objects.text_turn}):
         return RenderedPage(stamped=True)
     sharper = tile_scale(size, typed, objects)
@@ -71,6 +73,8 @@ def process_page(
         lines = with_formulas(lines, objects.bars, unread)
     lines = rotate_lines(beside_labels(lines, fields), turn, *size)
     return RenderedPage(
+        stamped=is_marked,
+        doubtful=is_marked,
         width=picture.width,
         height=picture.height,
         picture=pictures.encoded(picture, bool(objects.images)),

@@ -21,7 +21,7 @@ from office.documents.rendering.geometry import annotation_areas, draw_bar
 from office.documents.rendering.layout import Box
 from office.documents.rendering.messages import RenderedPage, Survey
 from office.documents.rendering.page import process_page
-from office.documents.rendering.stamps import has_stamp
+from office.documents.rendering.stamps import has_stamp, is_doubtful
 from office.documents.rendering.text_layer import in_unicode, lines_on, passage_of
 from office.documents.rendering.visibility import Visibility
 from office.kit.old_fonts import Passage, Run, to_unicode
@@ -100,16 +100,21 @@ class Pdf:
             hides = visibility.hides_content()
             if not (hides or visibility.trims_content()):
                 return process_page(page, self._sample, with_ocr, fields)
-            if has_stamp(in_unicode(lines_on(page), self._sample)):  # covering it changes nothing
+            typed = in_unicode(lines_on(page), self._sample)  # covering a stamp changes nothing
+            if (is_marked := has_stamp(typed)) and not is_doubtful(typed):
                 return RenderedPage(stamped=True)
             rendered_page = process_page(
                 page, self._sample, with_ocr, fields, visibility.drop_hidden_text()
             )
+            if is_marked and not rendered_page.stamped:
+                rendered_page = replace(rendered_page, stamped=True, doubtful=True)
             return replace(rendered_page, hides_content=hides, trims_content=not hides)
 
-    def hides_content(self, number: int) -> bool:
+    def conceals(self, number: int) -> tuple[bool, bool]:
+        """Return whether a page hides content, and whether its layout cuts some off."""
         with open_pdf(self._file) as document:
-            return _load_page(document, number)[2].hides_content()
+            visibility = _load_page(document, number)[2]
+            return visibility.hides_content(), visibility.trims_content()
 
     def has_recognised_text(self, number: int) -> bool:
         """Return whether a page has a text layer from a copier's OCR."""

@@ -21,6 +21,13 @@ _AFTER = re.compile(r"(ĐỘ|KHẨU|MÃ|ONG|THIẾT|MÍA)\b")
 _CELL_GAP = re.compile(r"[\t|]| {4}")
 _WATERMARK_GAP = re.compile(r"[\n\r\u2013\u2014/-]")
 _WATERMARK_LEAD = re.compile(r"^\s*(TÀI LIỆU|VĂN BẢN)\s")
+# What stands around a stamp at the head of an official paper.
+_HEAD = re.compile(
+    r"(?i)(số|bản số|v/v|(hỏa|hoả|thượng)? ?(tốc|khẩn)|dự thảo|ubnd|hđnd|[ủu][yỷ] ban|hội đồng|tỉnh"
+    r"|thành phố|xã|phường|sở|ban|văn phòng|báo cáo|tờ trình|nghị quyết|quyết định|kế hoạch"
+    r"|thông báo|biên bản|kết luận|công văn|phụ lục)\b"
+)
+HEAD_LINES = 10
 LEVELS = 3
 
 
@@ -29,10 +36,44 @@ def has_stamp(lines: list[Line], recognised: bool = False) -> bool:
     boxes = [join_boxes(line) for line in lines]
     if any(_DECLARED.fullmatch(box.text) for box in boxes):
         return True
-    stamp = _RECOGNISED if recognised else _TYPED
-    results = [box for box in boxes if stamp.fullmatch(_bare(box.text))]
-    levels = {len(_bare(box.text)) for box in results if not _is_half_a_word(box, boxes)}
+    levels = {len(_bare(box.text)) for box in _marks(boxes, recognised)}
     return 0 < len(levels) < LEVELS  # all levels on one page head the columns of a table
+
+
+def is_doubtful(lines: list[Line], recognised: bool = False) -> bool:
+    """Return whether the stamp that `has_stamp` found may be the word for honey, or a name.
+
+    That is a bare "MẬT" among the entries of a list or table, or far below the page's head.
+    """
+    boxes = [join_boxes(line) for line in lines]
+    return not any(_DECLARED.fullmatch(box.text) for box in boxes) and all(
+        len(_bare(mark.text)) == len("MẬT") and _is_in_the_text(mark, boxes)
+        for mark in _marks(boxes, recognised)
+    )
+
+
+def _marks(boxes: list[Box], recognised: bool) -> list[Box]:
+    """Return the lines that say nothing but a level of secrecy."""
+    stamp = _RECOGNISED if recognised else _TYPED
+    marks = (box for box in boxes if stamp.fullmatch(_bare(box.text)))
+    return [box for box in marks if not _is_half_a_word(box, boxes)]
+
+
+def _is_in_the_text(mark: Box, boxes: list[Box]) -> bool:
+    """Return whether a line stands below a page's head, or next to another short entry."""
+    if sum(box.bottom < mark.top for box in boxes) > HEAD_LINES:
+        return True
+    others = (box for box in boxes if box != mark and any(map(str.isalnum, box.text)))
+    entries = (box for box in others if len(box.text.split()) <= 4 and not _HEAD.match(box.text))
+    return any(
+        box.is_level_with(mark)
+        or (abs(box.middle - mark.middle) < 4 * mark.height and _in_one_column(box, mark))
+        for box in entries
+    )
+
+
+def _in_one_column(box: Box, other: Box) -> bool:
+    return box.left < other.right and other.left < box.right
 
 
 def has_stamp_in_text(lines: list[str]) -> bool:

@@ -3,16 +3,27 @@
 Both hold the same two temporary files.
 """
 
+import mmap
+import re
 import shutil
 from typing import IO, TYPE_CHECKING, Any
 
+from hub.errors import UserError
 from office.documents.content import Area, Findings, Word
 from office.documents.rendering import packages, photos
 from office.documents.rendering.messages import RenderedPage, Survey
 from office.documents.rendering.pdf import Pdf, unlock
+from office.kit.picture_metadata import without_notes
 
 if TYPE_CHECKING:
     from office.documents.rendering.cleaning.pdf import Cleaner
+
+# A loose picture; or a JPEG, a PNG or a PDF's image in a file, also in the hexadecimal of RTF.
+_PICTURE = re.compile(
+    rb"\A(GIF8|II\*|MM\0\*|RIFF|.{4}ftyp)|\xff\xd8\xff[\xdb\xe0-\xef\xfe]|\x89PNG\r\n"
+    rb"|/Image\b|\\(jpeg|png)blip",
+    re.DOTALL,
+)
 
 
 class Tasks:
@@ -61,8 +72,34 @@ class Tasks:
         """Render one page of the open PDF, counted from 1, and read its words."""
         return self._pdf.page(number, with_ocr)
 
-    def hides_content(self, number: int) -> bool:
-        return self._pdf.hides_content(number)
+    def conceals(self, number: int) -> tuple[bool, bool]:
+        """Return whether a page hides content, and whether its layout cuts some off."""
+        return self._pdf.conceals(number)
+
+    def may_hold_pictures(self) -> bool:
+        """Return whether the source's bytes suggest that it is or holds a picture."""
+        with mmap.mmap(self._source.fileno(), 0, access=mmap.ACCESS_READ) as content:
+            return bool(_PICTURE.search(content))
+
+    def clean_pictures(self, type: str) -> tuple[bool, bool]:
+        """Write a picture or zipped office file without what its pictures hide.
+
+        Return whether there was anything, and whether the source is signed.
+        """
+        from office.documents.rendering.cleaning import package_pictures
+
+        if is_package := type not in ("jpg", "png"):
+            packages.check_package(self._source)
+        self._source.seek(0)
+        content = self._source.read()
+        if is_package:
+            cleaned = package_pictures.with_clean_pictures(content)
+        else:
+            cleaned = without_notes(content).content
+        if cleaned == content:
+            return False, False
+        packages.overwrite(self._made, cleaned)
+        return True, is_package and package_pictures.is_signed_package(content)
 
     def strip(self) -> Findings:
         """Begin a cleaned copy of the open PDF, and return the hidden content that was found.
@@ -93,6 +130,14 @@ class Tasks:
         self._cleaner.replace_page(
             number, picture_page(tiles, placed, self._pdf.long_side(number), areas), is_exact
         )
+
+    def redraw_page(self, number: int) -> None:
+        """Replace a page of the cleaned copy by a new picture of it."""
+        page = self._pdf.page(number, with_ocr=False)
+        if not page.picture:
+            raise UserError("pipeline.stamped_page", page=number)
+        words = [word for paragraph in page.paragraphs for word in paragraph]
+        self.replace_page(number, page.tiles or [[page.picture]], words, [])
 
     def save(self, marked: bool) -> bool:
         """Write the cleaned copy, `marked` as a copy if wanted.

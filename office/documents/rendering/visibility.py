@@ -23,7 +23,6 @@ from pypdfium2 import raw
 from office.documents.rendering.geometry import (
     Rect,
     area_of,
-    clipped_bounds,
     intersection,
     is_unpainted,
     overflows,
@@ -73,17 +72,11 @@ class Visibility:
         return is_text or self._crops_image() or self._covers_image()
 
     def trims_content(self) -> bool:
-        """Return whether layout cuts something off, as a narrow cell or a cropped picture does."""
-        images = [self._parts[n] for n in self._images if not self._in_stamp(self._parts[n].rect)]
-        cropped = (
-            share_within(part.rect, intersection(clipped_bounds(part), self._bounds)) < 0.95
-            for part in images
-            if _is_thick(part.rect)
-        )
+        """Return whether layout hides something, as a narrow cell or an overlaid picture does."""
         overflowing = (
             letter.text.isalnum() and overflows(self._parts[letter.part]) for letter in self._hidden
         )
-        return any(cropped) or any(overflowing) or bool(self._shades_on_images)
+        return any(overflowing) or bool(self._shades_on_images)
 
     def recognised_text(self) -> set[int]:
         """Return the parts that a copier's OCR wrote: invisible text, or text under the scan.

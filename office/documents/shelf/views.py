@@ -18,10 +18,10 @@ from office.documents.access import findable, reader_of, select_versions, to_app
 from office.documents.compare.summary import stored_places
 from office.documents.page_responses import picture_of
 from office.documents.page_tiles import tile_digests, tile_grids
+from office.documents.redaction.outbound import send_outbound
 from office.documents.rules import State
 from office.documents.shelf.lists import describe_document, shelf_of, withdrawal_of
 from office.documents.tables import VersionWithOutline, openings, pages, versions
-from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.responses import compressed_json, json_errors, json_response
 from office.kit.shortcuts import or_404
@@ -106,7 +106,7 @@ def pdf(request: PageRequest) -> Response:
         row = get_version(connection, request)
     if not row.pdf:
         raise NotFound
-    return send_file(request, row.pdf, f"{PurePath(row.name).stem}.pdf")
+    return send_outbound(request, row.pdf, f"{PurePath(row.name).stem}.pdf")
 
 
 @json_errors

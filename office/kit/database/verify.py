@@ -19,7 +19,7 @@ from hub.record.replay import VerificationError
 from office.kit.database.migrate import applied_migrations, find_migrations, load_metadata
 from office.kit.database.rows import change_digest, decode, encode, primary_key_of
 from office.kit.database.tables import changed_rows, changes, redactions
-from office.kit.files.tables import attachments, files
+from office.kit.files.tables import NOT_BACKED_UP, attachments, files
 
 BATCH_SIZE = 500
 
@@ -146,6 +146,8 @@ def needed_files(connection: Connection) -> frozenset[str]:
     digests: set[str] = set()
     for table in load_metadata().tables.values():
         for key in table.foreign_keys:
+            if NOT_BACKED_UP in key.parent.info:
+                continue
             if table.name in existing and key.references(files) and _has(connection, key.parent):
                 digests.update(filter(None, connection.scalars(select(key.parent).distinct())))
     return frozenset(digests - _erased_files(connection) if digests else ())

@@ -16,7 +16,14 @@ from office.kit.database.migrate import load_metadata
 from office.kit.database.records import fetch_all
 from office.kit.files.content import is_intact, storage_key
 from office.kit.files.store import PARTS, open_store, store_errors
-from office.kit.files.tables import StoredAttachment, StoredFile, attachments, files, uploads
+from office.kit.files.tables import (
+    NOT_BACKED_UP,
+    StoredAttachment,
+    StoredFile,
+    attachments,
+    files,
+    uploads,
+)
 from office.kit.files.uploads import part_key
 from office.kit.jobs import Job, JobKind, Outcome
 from office.kit.pieces import pieces
@@ -26,15 +33,16 @@ UNUSED_RETENTION = 30 * DAY  # how long a removed file can be restored
 PLACE_DIGITS = 7  # of a digest, which say how far a check has come
 
 
-def is_used() -> ColumnElement[bool]:
-    """Return the condition that a row of any table points to the file."""
-    keys = (key for table in load_metadata().tables.values() for key in table.foreign_keys)
+def is_used(besides: str = "") -> ColumnElement[bool]:
+    """Return the condition that a row points to the file, in a column not marked `besides`."""
+    every = (key for table in load_metadata().tables.values() for key in table.foreign_keys)
+    keys = (key for key in every if besides not in key.parent.info)
     return or_(*(exists().where(key.parent == key.column) for key in keys if key.references(files)))
 
 
 def is_needed() -> ColumnElement[bool]:
     """Return the condition that the file's content must be in the store."""
-    return is_used() & files.c.erased.is_(None)
+    return is_used(besides=NOT_BACKED_UP) & files.c.erased.is_(None)
 
 
 def clean_up(job: Job) -> Outcome:

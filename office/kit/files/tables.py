@@ -8,6 +8,8 @@ from db.tables import office
 from office.kit import citizen_words
 from office.kit.database.records import Record
 
+NOT_BACKED_UP = "not_backed_up"  # in a column's `info`: it keeps its file on this server only
+
 # A file is kept as long as any foreign key points to its digest.
 files = Table(
     "file",

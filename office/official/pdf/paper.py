@@ -17,6 +17,7 @@ from fpdf.fonts import HarfBuzzFont
 
 from office.kit.fonts import font_path, supported_characters
 from office.kit.pdf import A4PdfWriter
+from office.kit.picture_metadata import without_notes
 from office.official.document import Official, Printout
 from office.official.pdf.archival import add_field, to_archival_pdf
 from office.official.pdf.ballots import MARGIN, BallotLayout, lay_out_ballot
@@ -131,7 +132,8 @@ class _Pages(A4PdfWriter):
             from office.official.pictures import opaque  # its decoders take 6 MB
 
             picture, (x, y, width, height) = strip.picture
-            png = io.BytesIO(picture.png if picture.png[:2] == JPEG else opaque(picture.png) or b"")
+            bare = without_notes(picture.png).content
+            png = io.BytesIO(bare if bare[:2] == JPEG else opaque(bare) or b"")
             self.image(png, left + x, top + y, width, height, alt_text=picture.description)
 
     def _underline(self, words: list[Word], top: float, left: float) -> None:

@@ -19,7 +19,7 @@ _SIGNS = {
     "nested": (("tc/tbl", ""), ("tc//blip", "")),
     "colours": (("r/rPr/color", "val"), ("r/rPr/highlight", "val"), ("shd", "fill")),
     "struck": (("r/rPr/strike", "val"), ("r/rPr/dstrike", "val"), ("r/rPr/vanish", "val")),
-    "cropped": (*(("srcRect", side) for side in "ltrb"), ("xfrm", "rot")),
+    "cropped": (("xfrm", "rot"),),
 }
 _TRACKED = re.compile(rb"<(?:\w+:)?(?:ins|del|moveFrom|moveTo|cellIns|cellDel)\s")
 _SWITCHES = {"struck"}  # on without a value

@@ -16,6 +16,7 @@ from msgspec.structs import replace
 
 from hub.errors import UserError
 from office.kit.fonts import clean_for_print
+from office.kit.images import crop_of
 from office.kit.old_fonts import Passage, Run, to_unicode
 from office.kit.tables.formats import DAMAGED, signatures
 from office.kit.tables.formats.book import Span, join_spans
@@ -29,7 +30,7 @@ from office.kit.tables.problems import Unreadable
 from office.kit.word_text import gaps
 from office.official.addressees import join_addressees
 from office.official.document import Block, Paragraph, Picture, Style, Table
-from office.official.pictures import opaque
+from office.official.pictures import cropped, opaque
 from office.official.word import keys
 from office.official.word.body import ParsedBlock, body_of
 from office.official.word.losses import mark_gaps
@@ -203,11 +204,12 @@ class Reader:
         return Paragraph(gaps.PICTURE)
 
     def _picture_file(self, drawing: Element) -> bytes:
-        """Return the bytes of a drawing's picture, or none if it is missing or over the limit."""
+        """Return what a drawing shows of its picture, or nothing if it is missing or too many."""
         link = self._links.get(child(drawing, ".//blip").get("embed", ""))
         self._pictures += 1
         wanted = link and link.part in self._package and self._pictures <= PICTURES_LIMIT
-        return self._package.read(link.part) if link and wanted else b""
+        crop = crop_of(drawing.find(".//srcRect"))
+        return cropped(self._package.read(link.part), crop) if link and wanted else b""
 
     def _text(self, spans: list[Span]) -> str:
         """Return the spans' words in Unicode, as Word shows them."""

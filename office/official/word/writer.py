@@ -20,6 +20,7 @@ from docx.shared import Mm
 
 from hub.catalogue import text
 from office.kit.fonts import clean_for_print
+from office.kit.picture_metadata import without_notes
 from office.official import texts
 from office.official.addressees import SALUTATION, addressees_in, list_lines, recipient_lines
 from office.official.document import Block, Official, Origin, Paragraph, Picture, Printout, Table
@@ -196,7 +197,9 @@ def _cell(cell: PlacedCell, widths: Sequence[float], look: styles.WordStyle, set
 def _picture(file: Document, picture: Picture) -> str:
     """Add a picture to the file, and return the run that shows it."""
     width, height = fit_size(picture.png, min(picture.width or LINE, LINE))
-    inline = file.part.new_pic_inline(io.BytesIO(picture.png), Mm(width), Mm(height))
+    inline = file.part.new_pic_inline(
+        io.BytesIO(without_notes(picture.png).content), Mm(width), Mm(height)
+    )
     inline.attrib.update({"distL": "0", "distR": "0"})
     inline.docPr.set("descr", clean_for_print(picture.description))
     return f"<w:r><w:drawing>{inline.xml}</w:drawing></w:r>"

@@ -15,9 +15,9 @@ from hub.errors import NOT_FOUND, NotFound, UserError
 from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines
 from office.deadlines.rules import rule_on
+from office.documents.redaction.outbound import send_outbound
 from office.kit.changes import Change, change
 from office.kit.confirm import read_reason
-from office.kit.files.content import send_file
 from office.kit.files.evidence import IMAGE_TYPES
 from office.kit.formats import parse_id
 from office.kit.shortcuts import or_404
@@ -182,7 +182,7 @@ def download_enclosure(request: PageRequest) -> Response:
         enclosed = enclosures.list_enclosed(connection, answerer(request).petition(connection))
     wanted = parse_id(request.path["file"])
     file = or_404(next((file for file in enclosed if file.id == wanted), None))
-    return send_file(request, file.file, file.name)
+    return send_outbound(request, file.file, file.name)
 
 
 def download_letter(request: PageRequest) -> Response:
@@ -191,7 +191,7 @@ def download_letter(request: PageRequest) -> Response:
         paper = store.find_transfer_paper(connection, answerer(request).petition(connection))
     if not (paper and paper.pdf):
         raise NotFound
-    return send_file(request, paper.pdf, f"{paper.notation}.pdf")
+    return send_outbound(request, paper.pdf, f"{paper.notation}.pdf")
 
 
 def decline(request: PageRequest) -> Response:

@@ -4,6 +4,8 @@ The thing is a resolution, promise, conclusion or petition. The reports are thos
 the answers to a petition. A chosen file is called a proof.
 """
 
+from collections.abc import Mapping
+
 from sqlalchemy import Connection, select
 from starlette.responses import Response
 
@@ -18,6 +20,7 @@ from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.petitions.answering.evidence import EVIDENCE as OF_ANSWERS
 from office.petitions.tables import petitions
+from office.privacy.detection import require_confirmation
 from office.privacy.reporters import mask_personal_data
 from office.publishing.editions import count_change
 from office.publishing.kinds import kinds
@@ -25,6 +28,7 @@ from office.publishing.outcomes.proofs import FIT, public_copy
 from office.publishing.outcomes.tables import proofs
 from office.publishing.outcomes.work import last_reports
 from office.publishing.panel import ONE
+from office.publishing.personal_passages import passages_of_file
 from office.publishing.petitions.drafts import GIVEN
 from office.publishing.petitions.shapes import PETITIONS
 from office.record.resolutions.text.pieces import tidy
@@ -72,8 +76,12 @@ def _answers_with_files(
     return [(row.body, row.notation, list(OF_ANSWERS.of(connection, [row.id]))) for row in given]
 
 
-def choose(request: PageRequest, error: UserError | None = None) -> Response:
-    """Show the files that can be published as proof."""
+def choose(
+    request: PageRequest,
+    error: UserError | None = None,
+    passages: Mapping[int, Mapping[str, int]] | None = None,
+) -> Response:
+    """Show the files that can be published as proof, and any `passages` to be confirmed."""
     offered = ProofChoices(request)
     ticked = (
         request.form_lists.get("file", ()) if error else [str(entry) for entry in offered.chosen]
@@ -84,6 +92,7 @@ def choose(request: PageRequest, error: UserError | None = None) -> Response:
         refusal=error,
         offered=offered,
         ticked=ticked,
+        passages=passages or {},
         typed=request.form,
         fit=FIT,
         size=AttachmentPanel.size,
@@ -95,12 +104,20 @@ def save(request: PageRequest) -> Response:
     """Save the ticked files as the public proofs, in place of the earlier choice."""
     offered, ticked = ProofChoices(request), request.form_lists.get("file", ())
     wanted = [file for file in offered.files if str(file.id) in ticked]
+    passages: dict[int, dict[str, int]] = {}
     try:
         if sum(row.id not in offered.chosen for row in wanted) > MOST_NEW:
             raise UserError("outcomes.too_many_proofs", limit=MOST_NEW)
         rows = [_proof_values(request, offered, row) for row in wanted]
+        office, settings = request.site.office, request.site.auth.settings
+        passages = {
+            file.id: passages_of_file(office, settings, file.file)
+            for file in wanted
+            if file.type == "pdf" and file.id not in offered.chosen
+        }
+        require_confirmation([text for found in passages.values() for text in found], request.form)
     except UserError as error:
-        return choose(request, error)
+        return choose(request, error, passages)
     with write(request.site.office) as connection:
         connection.execute(proofs.delete().where(offered.is_offered))
         if rows:

@@ -14,6 +14,7 @@ from sqlalchemy import Connection, Engine, Table, Text, cast, select
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.settings import Settings
+from office.documents.redaction.outbound import outbound_file
 from office.feedback.photos.metadata import clean_photo
 from office.kit.files.content import read_stored_file, save_file
 from office.kit.files.evidence import IMAGE_TYPES
@@ -67,22 +68,17 @@ def public_copy(
 ) -> str:
     """Store a cleaned copy of an attachment, and return its digest.
 
-    A photo loses what its camera has noted. A PDF with hidden content is refused.
+    A photo is also made small. A PDF that cannot be opened is refused.
     """
-    from office.documents.redaction.inspection import cleaned_attachment  # rarely needed
-
     if attached.type in IMAGE_TYPES:
         return save_file(
             office, settings, BytesIO(clean_photo(read_stored_file(settings, attached.file))), now
         )
     try:
-        file, problems = cleaned_attachment(office, settings, attached.file, now)
-        if not problems:
-            return file
-        reason = " ".join(text(language, remark.key, **remark.values) for remark in problems)
+        return outbound_file(office, settings, attached.file)
     except UserError as error:
         reason = text(language, error.reason, **error.values)
-    raise UserError("redaction.attachment_refused", name=attached.name, why=reason)
+        raise UserError("redaction.attachment_refused", name=attached.name, why=reason) from None
 
 
 def lapsed_choices(connection: Connection) -> list[int]:

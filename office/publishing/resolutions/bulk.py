@@ -25,7 +25,7 @@ from office.kit.jobs.tables import ACTIVE, StoredJob, jobs
 from office.publishing import editions
 from office.publishing.resolutions.drafts import PUBLISHABLE, Register, drafts
 from office.publishing.resolutions.library_texts import flagged_paragraphs
-from office.publishing.resolutions.offers import draft_of
+from office.publishing.resolutions.offers import draft_of, passages_of_resolution
 from office.publishing.resolutions.shapes import RESOLUTIONS, PublishedResolution
 from office.publishing.secrecy import refuse_secrets
 from office.publishing.status import PublicationStatus
@@ -130,6 +130,7 @@ def _publish(job: Job[ActsArgs]) -> Outcome:
                 act.key: draft_of(act)
                 for act in drafts(connection, today, keys & known.keys())
                 if not any(flagged_paragraphs(connection, act, known[act.key].key))
+                and not passages_of_resolution(job.office, job.settings, act)
             }
         with change(job.office, _acting_user(job), job.now) as tx:
             job.require_lease(tx.connection)

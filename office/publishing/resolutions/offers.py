@@ -5,12 +5,14 @@ stored as a new public version (an edition).
 """
 
 from msgspec.structs import replace
-from sqlalchemy import Connection
+from sqlalchemy import Connection, Engine
 
+from hub.settings import Settings
 from hub.web.requests import PageRequest
 from office.publishing.editions import EditionDraft
 from office.publishing.kinds import Kind, Offer, make_offers
 from office.publishing.outcomes.work import files_of
+from office.publishing.personal_passages import passages_of_file
 from office.publishing.resolutions.drafts import Register, drafts
 from office.publishing.resolutions.library_texts import flagged_paragraphs, with_text
 from office.publishing.resolutions.shapes import RESOLUTIONS, PublishedResolution, Wording
@@ -35,12 +37,30 @@ def add_library_texts(request: PageRequest, chosen: list[Offer]) -> list[Offer]:
     """
     with request.site.office.connect() as connection:
         acts = Register(connection, request.today, [offer.key for offer in chosen]).open
-        return [
+        expanded = [
             _with_text(connection, offer, acts[offer.key].key)
             if offer.key in acts
             else replace(offer, draft=None)
             for offer in chosen
         ]
+    return [_with_passages(request, offer) for offer in expanded]
+
+
+def _with_passages(request: PageRequest, offer: Offer) -> Offer:
+    """Return the offer with the passages of its PDFs that may give a private person's data."""
+    if not (offer.draft and isinstance(content := offer.draft.content, PublishedResolution)):
+        return offer
+    passages = passages_of_resolution(request.site.office, request.site.auth.settings, content)
+    flagged = dict.fromkeys(passages, "publishing.file_text")
+    return replace(offer, fixed_texts={**offer.fixed_texts, **flagged})
+
+
+def passages_of_resolution(
+    office: Engine, settings: Settings, it: PublishedResolution
+) -> list[str]:
+    """Return the flagged passages of a resolution's signed PDF and its letter of correction."""
+    pdfs = filter(None, (it.pdf, it.correction.pdf if it.correction else ""))
+    return [passage for pdf in pdfs for passage in passages_of_file(office, settings, pdf)]
 
 
 def _with_text(connection: Connection, offer: Offer, act: str) -> Offer:

@@ -43,9 +43,7 @@ def file_notes(
     bars, documents = {row.id: row.bars for row in redacted}, {row.document for row in redacted}
     result = {}
     for paper in papers:
-        warnings, is_original = remarks.warnings(paper.remarks), paper.file == paper.source
-        if remarks.SIGNED_COPY in warnings and is_original:
-            warnings = [Remark("redaction.signed_original")]
+        warnings = remarks.warnings(paper.remarks)
         if remarks.SIGNED_AUTHOR in warnings and paper.file != paper.pdf:
             warnings.remove(remarks.SIGNED_AUTHOR)
         if paper.id in bars:

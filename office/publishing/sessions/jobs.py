@@ -25,6 +25,7 @@ from office.kit.demo_hooks import demo_hooks
 from office.kit.files.content import save_file
 from office.kit.jobs import Job, JobKind, Outcome, Retry
 from office.publishing.editions import EditionDraft, EditionHead, prepare
+from office.publishing.personal_passages import flagged_pages
 from office.publishing.sessions.choices import (
     Choice,
     OfferedVersion,
@@ -65,12 +66,25 @@ def prepare_session(job: Job, session: int, choice: Choice) -> EditionHead:
     secrets = secrets_of(job.office, session)
     account = strictly_open_account(job.settings, job.office, session, choice.without)
     draft = draft_of(job, account, choice)
+    choice = replace(choice, flagged=_flagged(job, session, choice))
     with write(job.office) as connection:
         job.require_lease(connection)
         if secrets_of(job.office, session) != secrets:
             raise Retry("publishing.secret_meanwhile")
         keep_choice(connection, session, replace(choice, upto=account.export.head.number))
         return prepare(connection, SESSIONS, str(session), draft)
+
+
+def _flagged(job: Job, session: int, choice: Choice) -> dict[int, list[int]]:
+    """Return by chosen version the pages that may give a private person's data."""
+    with job.office.connect() as connection:
+        papers = [paper for paper in on_offer(connection, session) if paper.id in choice.documents]
+    found = {}
+    for done, paper in enumerate(papers):
+        job.progress(done, len(papers))
+        with job.office.connect() as connection:
+            found[paper.id] = flagged_pages(connection, paper.rendition)
+    return {version: pages for version, pages in found.items() if pages}
 
 
 def draft_of(job: Job, account: Account, choice: Choice) -> EditionDraft:

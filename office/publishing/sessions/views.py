@@ -32,10 +32,12 @@ from office.kit.jobs.display import describe
 from office.kit.jobs.queue import latest_job
 from office.kit.jobs.tables import ACTIVE, jobs
 from office.kit.rendering import render
+from office.privacy.detection import require_confirmation
 from office.publishing import editions
 from office.publishing.editions import EditionHead
 from office.publishing.kinds import Kind, Offer
 from office.publishing.panel import about, hour_of
+from office.publishing.personal_passages import passages_on
 from office.publishing.sessions.choices import (
     Choice,
     OfferedVersion,
@@ -124,6 +126,7 @@ def preview(request: PageRequest, error: UserError | None = None) -> Response:
         if ready:
             ticked = ticked_resolutions(connection, ready[0].content, request.now)
             values["resolutions"] = ticked
+            values["passages"] = _passages(connection, context, ready[0].content)
             values["unticked"] = count_unpublished(connection, context.number, besides=ticked)
         if public and ready:
             new = ready[0].content
@@ -146,6 +149,8 @@ def publish(request: PageRequest) -> Response:
     try:
         with change(request.site.office, request.acting_user, request.now) as tx:
             head, edition = _as_seen(tx.connection, request, context)
+            passages = _passages(tx.connection, context, edition).values()
+            require_confirmation([text for found in passages for text in found], request.form)
             shows_at = hour_of(request)
             publish_resolutions(tx, edition, shows_at)
             release_session(tx, head, edition, shows_at)
@@ -195,6 +200,20 @@ def _as_seen(
     if outdated:
         raise UserError("publishing.outdated", title=outdated[0])
     return heads[0], edition
+
+
+def _passages(
+    connection: Connection, context: SessionContext, edition: Session
+) -> dict[int, dict[str, int]]:
+    """Return by document the passages that may give a private person's data, with their pages."""
+    flagged = _proposed(connection, context).flagged
+    wanted = flagged.keys() & {document.id for document in edition.documents}
+    papers = on_offer(connection, context.number) if wanted else []
+    return {
+        paper.id: passages_on(connection, paper.rendition, flagged[paper.id])
+        for paper in papers
+        if paper.id in wanted
+    }
 
 
 def _agenda_lines(connection: Connection, context: SessionContext) -> tuple[AgendaLine, ...]:

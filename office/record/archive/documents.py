@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from office.documents.access import Reader, not_withheld, select_versions
-from office.documents.redaction.remarks import hidden_content
+from office.documents.redaction.remarks import SIGNED_COPY, hidden_content
 from office.documents.rules import State
 from office.documents.tables import VersionDetails, documents, pages, versions
 from office.kit.database.records import fetch_all
@@ -41,7 +41,8 @@ def issued_versions(writer: ArchiveWriter) -> list[VersionDetails]:
 def add_document(writer: ArchiveWriter, version: VersionDetails) -> None:
     """Copy a version's original file and its PDF into the archive, and list it.
 
-    The open archive leaves out an original that has hidden content.
+    A signed original goes in as it is. The open archive has other files without hidden content,
+    and leaves out an original that cannot be cleaned.
     """
     place = writer.account.places.get(version.item)
     stem = f"{place or 0:03}-{version.document}-v{version.number}-{slug(version.title)}"
@@ -50,8 +51,10 @@ def add_document(writer: ArchiveWriter, version: VersionDetails) -> None:
         extensions
     ):  # a PDF made anew for the tablets
         extensions[version.source] = "original.pdf"
-    if writer.account.part is not Part.WHOLE and hidden_content(version.remarks):
-        extensions = {version.pdf: "pdf"}
+    if writer.account.part is not Part.WHOLE:
+        hidden = hidden_content(version.remarks)
+        wanted = {version.pdf: "pdf"} if hidden and SIGNED_COPY not in hidden else extensions
+        extensions = {writer.cleaned(digest): end for digest, end in wanted.items() if digest}
     path = f"{Group.DOCUMENTS}/{stem}"
     holding = ArchivedPaper(
         group=Group.DOCUMENTS,

@@ -12,6 +12,7 @@ from sqlalchemy import Engine
 from hub.errors import UserError
 from hub.meeting.sitting.names import fold
 from hub.settings import Settings
+from office.documents.redaction.outbound import outbound_original
 from office.kit.files.content import hash_chunks, storage_key
 from office.kit.files.store import open_store, require_disk_space, store_errors
 from office.record.account import Account
@@ -60,6 +61,7 @@ class ArchiveWriter:
     folder: Path
     holdings: list[ArchivedPaper] = field(default_factory=list)
     digests: dict[str, str] = field(default_factory=dict)  # of the written files, by path
+    copies: dict[str, str | None] = field(default_factory=dict)  # see `cleaned`
 
     @property
     def language(self) -> str:
@@ -80,6 +82,11 @@ class ArchiveWriter:
         self.room_for(path, len(content)).write_bytes(content)
         self.digests[path] = hash_chunks([content])
         return path
+
+    def cleaned(self, digest: str) -> str | None:
+        """Return the file that the open archive holds for a stored one, or None if it has none."""
+        self.copies[digest] = outbound_original(self.office, self.settings, digest)
+        return self.copies[digest]
 
     def copy_stored(self, path: str, digest: str) -> str:
         """Copy a file from the store, and return its path in the archive.

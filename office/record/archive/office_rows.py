@@ -48,7 +48,7 @@ def write_rows(
     with writer.office.connect() as connection:
         result = {
             paper_items: _rows(connection, paper_items.c.session, [session]),
-            **_documents(connection, issued),
+            **_documents(connection, issued, writer.copies),
             **_papers(connection, writer, digests),
             **_transcripts(connection, session, spoken),
         }
@@ -75,13 +75,17 @@ def _ids(rows: Rows) -> list[int]:
     return [row["id"] for row in rows]
 
 
-def _documents(connection: Connection, issued: Sequence[VersionDetails]) -> dict[Table, Rows]:
+def _documents(
+    connection: Connection, issued: Sequence[VersionDetails], copies: dict[str, str | None]
+) -> dict[Table, Rows]:
     """Return the rows of these versions and their documents. A rendition is named by its file."""
     ids, files = {entry.document for entry in issued}, {entry.id: entry for entry in issued}
     rows = _rows(connection, versions.c.id, files)
     for row in rows:
         version = files[row["id"]]
-        row["rendition"] = {"digest": version.source or version.pdf, "name": version.name}
+        source, pdf = version.source or "", version.pdf or ""
+        held = copies.get(source) or copies.get(pdf)  # the open archive has them cleaned
+        row["rendition"] = {"digest": held or source or pdf, "name": version.name}
     return {
         documents: _rows(connection, documents.c.id, ids),
         recipients: _rows(connection, recipients.c.document, ids),

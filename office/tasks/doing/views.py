@@ -11,8 +11,8 @@ from starlette.responses import Response
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
 from hub.web.requests import PageRequest
+from office.documents.redaction.outbound import send_outbound
 from office.kit.changes import Change, Revision, change, revisions
-from office.kit.files.content import send_file
 from office.kit.files.evidence import IMAGE_TYPES, StoredFiles, send_attachment
 from office.kit.formats import format_number, parse_id
 from office.kit.hooks import Slot
@@ -47,7 +47,7 @@ def asking_paper(request: PageRequest) -> Response:
         asking = outgoing.c.id == role.task.paper, outgoing.c.state == State.ISSUED
         [first] = truthy_or_404(load_editions(connection, *asking, *not_withheld()))
         paper = first.current
-    return send_file(request, or_404(paper.pdf), paper.notation.replace("/", "-"))
+    return send_outbound(request, or_404(paper.pdf), paper.notation.replace("/", "-"))
 
 
 def page(

@@ -9,8 +9,8 @@ from starlette.responses import Response
 
 from hub.errors import NotFound, UserError
 from hub.web.requests import PageRequest
+from office.documents.redaction.outbound import send_outbound
 from office.kit.changes import change
-from office.kit.files.content import send_file
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.paperwork.drafts import say
@@ -61,4 +61,4 @@ def paper(request: PageRequest) -> Response:
         step = get_step(request, escalation)
         edition = or_404(get_edition(connection, step.paper or 0)).current
     name = f"{say(f'escalation.rung_{step.rung}')} {escalation.task.code}.pdf"
-    return send_file(request, or_404(edition.pdf), name)
+    return send_outbound(request, or_404(edition.pdf), name)

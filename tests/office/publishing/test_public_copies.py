@@ -13,6 +13,7 @@ from office.documents.operations import issue
 from office.documents.pipeline import erase
 from office.documents.pipeline.queue import RENDER
 from office.documents.redaction.copies import MAKE_COPY
+from office.documents.redaction.outbound import outbound_file, outbound_original
 from office.documents.redaction.tables import audits, public_copies
 from office.kit.files.content import read_stored_file, storage_key
 from office.kit.files.store import open_store
@@ -35,6 +36,7 @@ from tests.office.documents.redaction.files import (
     set_author,
     sign,
     text_of,
+    with_photo,
 )
 from tests.office.documents.redaction.importing import issue_file, issue_uncleaned, rendition_of
 from tests.office.publishing.council import PAGE, PREVIEW
@@ -99,7 +101,7 @@ def test_a_passage_blacked_out_after_publishing_leaves_every_version(council):
     assert not (open_store(papers.settings).root / storage_key(row.file)).exists()
 
 
-def test_a_signed_file_goes_out_as_a_marked_copy_or_by_choice_as_it_is(council):
+def test_a_signed_file_goes_out_as_a_marked_copy_only_if_it_hides_something(council):
     hiding, named = build(f"{line()} {BOX} f", edit=sign), build("", edit=all_of(sign, set_author))
     first, second = (issue_file(council.papers, one) for one in (hiding, named))
     page = council.clerk.open(PAGE).text
@@ -112,9 +114,8 @@ def test_a_signed_file_goes_out_as_a_marked_copy_or_by_choice_as_it_is(council):
     decide(council, first, act="original")
     decide(council, second, act="make")
     work_off(council.papers, MAKE_COPY)
-    assert "Ai cũng lấy ra được" in council.clerk.open(PAGE).text
     publish(council, first, second)
-    assert public_pdf(council, first) == hiding
+    assert public_pdf(council, first) == copies[0]
     for copy in (*copies, public_pdf(council, second)):
         assert "BẢN SAO" in text_of(copy)
         assert SECRET.encode() not in everything_in(copy)
@@ -173,3 +174,36 @@ def test_published_documents_are_checked_after_the_upgrade(council):
     assert council.reads(f"/sessions/1/documents/{old[0]}?version=1").status_code == 404
     for version in (cleaned, old[2]):
         assert SECRET.encode() not in everything_in(public_pdf(council, version))
+
+
+def test_no_camera_note_reaches_the_portal_whenever_it_was_published(council):
+    papers, shown = council.papers, "q 200 0 0 200 100 300 cm /Photo Do Q"
+    versions = [
+        issue_file(papers, build(shown, edit=with_photo())),
+        issue_file(papers, build(shown, edit=all_of(with_photo(), sign))),
+        issue_uncleaned(papers, build(shown + line("cu"), edit=with_photo()), "Bản cũ"),
+    ]
+    publish(council, *versions)
+    copies = [public_pdf(council, version) for version in versions]
+    assert [SECRET.encode() in copy for copy in copies] == [False] * 3
+    assert ["BẢN SAO" in text_of(copy) for copy in copies] == [False, True, False]
+    assert [[one.size for one in images_in(copy)] for copy in copies] == [[(96, 96)]] * 3
+
+    signed, old = (rendition_of(papers, version) for version in versions[1:])
+    assert outbound_original(papers.office, papers.settings, signed.source) == signed.source
+    copy = outbound_file(papers.office, papers.settings, old.pdf)
+    erase(papers.office, papers.settings, old.id)
+    assert not (open_store(papers.settings).root / storage_key(copy)).exists()
+
+
+def test_an_id_number_in_a_document_is_confirmed_or_blacked_out_first(council):
+    version = issue_file(council.papers, build("", line("So CCCD 001085012345")))
+    assert council.publishes(council.previews(document=str(version))).status_code == 400
+    assert "<mark>CCCD 001085012345</mark>" in council.clerk.open(PREVIEW).text
+    assert f"{public_copy_path(version)}?page=2" in council.clerk.page
+    token = re.search(r'name="confirmed" value="(\w+)"', council.clerk.page)[1]
+    seen = council.previews(document=str(version))
+    assert council.publishes(seen, confirmed=token).status_code == 303
+
+    decide(council, version, act="phrase", phrase="001085012345")
+    publish(council, version)

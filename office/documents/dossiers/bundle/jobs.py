@@ -3,10 +3,13 @@
 An order is the request for a ZIP, and a member is one file in it.
 """
 
+from collections.abc import Iterator
 from tempfile import TemporaryFile
 from typing import IO
 from urllib.parse import urlencode
 from zipfile import ZipFile, ZipInfo
+
+from msgspec.structs import replace
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -15,6 +18,7 @@ from hub.settings import Settings
 from office.documents.dossiers import paths
 from office.documents.dossiers.bundle.contents import Member, Order, line_of, members_of, name_of
 from office.documents.dossiers.bundle.storage import drop_bundles
+from office.documents.redaction.outbound import outbound_file, outbound_original
 from office.kit.files.content import storage_key
 from office.kit.files.store import open_store, require_disk_space, store_errors
 from office.kit.jobs import Job, JobKind, Outcome, Retry
@@ -37,7 +41,7 @@ def _pack(job: Job[Order]) -> Outcome:
     name, scratch = name_of(order, members), job.settings.data_dir  # /tmp may be memory
     require_disk_space(job.settings, scratch, 2 * sum(member.size for member in members))
     with store_errors(), TemporaryFile(dir=scratch) as whole:
-        _write(job, order, members, whole)
+        _write(job, order, list(_cleaned(job, members)), whole)
         whole.seek(0)
         open_store(job.settings).put(storage_key(name), whole)
     # An erasure that came meanwhile has not found this ZIP to delete it.
@@ -50,6 +54,23 @@ def _pack(job: Job[Order]) -> Outcome:
 def _members(job: Job, order: Order) -> list[Member]:
     with job.office.connect() as connection:
         return members_of(connection, order)
+
+
+def _cleaned(job: Job, members: list[Member]) -> Iterator[Member]:
+    """Yield the members with their cleaned files, without an original that cannot be cleaned.
+
+    Nor is one needed that, once cleaned, is the PDF itself.
+    """
+    for done, member in enumerate(members):
+        job.progress(done, len(members))
+        if member.digest == member.version.pdf:
+            yield replace(
+                member, digest=outbound_file(job.office, job.settings, member.digest, job)
+            )
+            continue
+        file = outbound_original(job.office, job.settings, member.digest)
+        if file and file != member.version.pdf:
+            yield replace(member, digest=file)
 
 
 def _write(job: Job, order: Order, members: list[Member], whole: IO[bytes]) -> None:

@@ -19,6 +19,7 @@ class Archive:
     def __init__(self, package: ZipFile) -> None:
         self._package = package
         self.changed: dict[str, Element] = {}
+        self.replaced: dict[str, bytes] = {}  # parts that are no XML
 
     def names(self, pattern: str) -> list[str]:
         return [name for name in self._package.namelist() if re.fullmatch(pattern, name)]
@@ -34,7 +35,7 @@ class Archive:
                 yield name, self.changed[name] if name in self.changed else self._parse(name)
 
     def repack(self) -> bytes:
-        """Return the whole file with its `changed` parts replaced."""
+        """Return the whole file with its `changed` and `replaced` parts."""
         from lxml import etree
 
         with ZipFile(content := io.BytesIO(), "w") as target:
@@ -42,14 +43,16 @@ class Archive:
                 if name in self.changed:
                     xml = etree.tostring(self.changed[name], encoding="UTF-8", xml_declaration=True)
                     target.writestr(name, xml)
+                elif name in self.replaced:
+                    target.writestr(name, self.replaced[name])
                 else:
                     self._copy(name, target)
         return content.getvalue()
 
     def _matches(self, name: str, pattern: str) -> bool:
-        return bool(re.search(pattern.encode(), self._read(name)))
+        return bool(re.search(pattern.encode(), self.read(name)))
 
-    def _read(self, name: str) -> bytes:
+    def read(self, name: str) -> bytes:
         with self._package.open(name) as part:
             # Without a size, a part that lies about its own would be inflated whole.
             return part.read(self._package.getinfo(name).file_size)
@@ -58,7 +61,7 @@ class Archive:
         from lxml import etree
 
         parser = etree.XMLParser(huge_tree=True, resolve_entities=False, remove_comments=True)
-        return etree.fromstring(self._read(name), parser)
+        return etree.fromstring(self.read(name), parser)
 
     def _copy(self, name: str, target: ZipFile) -> None:
         """Copy a part unchanged. It is compressed again only if that saves much space."""

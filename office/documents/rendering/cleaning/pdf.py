@@ -12,6 +12,12 @@ import pypdfium2 as pdfium
 from pikepdf import Dictionary, Name, Stream, sanitize
 
 from office.documents.content import Findings, Hidden
+from office.documents.rendering.cleaning.pdf_pictures import clean_pictures
+from office.documents.rendering.cleaning.pdf_placements import (
+    annotations_of,
+    appearance_of,
+    is_signature,
+)
 
 _COMMENTS = ("/Text", "/Caret", "/Sound")
 _SHOW_THEIR_CONTENTS = ("/FreeText", "/Link", "/Widget", "/Popup", "/FileAttachment")
@@ -34,13 +40,18 @@ class Cleaner:
         self._streams = _count_streams(self._pdf)
         self._sources: list[pikepdf.Pdf] = []  # what is copied from them is read on saving
         self._kinds: set[Hidden] = set()
+        self._has_signatures = True  # until they have become drawings
         self._is_changed = "/Prev" in self._pdf.trailer
 
     def strip(self) -> Findings:
-        """Remove properties, comments, attachments, scripts and deleted pages, and return what was
-        found.
+        """Remove properties, comments, attachments, scripts, deleted pages and what pictures hide,
+        and return what was found.
         """
         pdf, pages = self._pdf, dict(enumerate(self._pdf.pages, 1))
+        pictures = clean_pictures(pdf)
+        self._is_changed |= pictures.changed
+        if pictures.hid_something:
+            self._kinds.add(Hidden.PICTURES)
         objects = [entry for entry in pdf.objects if isinstance(entry, Dictionary | Stream)]
         values = (entry.get("/V") for entry in objects)
         signed = any(isinstance(value, Dictionary) and "/ByteRange" in value for value in values)
@@ -51,7 +62,11 @@ class Cleaner:
         layers = _layers_switched_off(pdf)
         hiding = [n for n, page in pages.items() if _hides_field_or_layer(page.obj, layers)]
         with_fields = [
-            n for n, page in pages.items() if any(map(_is_field, _annotations(page.obj)))
+            n
+            for n, page in pages.items()
+            if any(
+                _is_field(entry) and not is_signature(entry) for entry in annotations_of(page.obj)
+            )
         ]
         redrawn = bool(pdf.Root.get("/AcroForm", Dictionary()).get("/NeedAppearances"))
         undrawn = [n for n in with_fields if _has_undrawn_value(pages[n].obj, redrawn)]
@@ -63,7 +78,9 @@ class Cleaner:
         sanitize.remove_javascript(pdf)
         sanitize.remove_multimedia(pdf)
         self._empty_deleted_pages(objects)
-        return Findings(sorted(self._kinds), signed, hiding, with_fields, undrawn)
+        return Findings(
+            sorted(self._kinds), signed, hiding, with_fields, [*undrawn, *pictures.uncut]
+        )
 
     def has_exact_text(self, number: int) -> bool:
         """Return whether a page was replaced earlier, with invisible words exactly over their
@@ -121,6 +138,10 @@ class Cleaner:
         page's text.
         """
         root, self._is_changed = self._pdf.Root, True
+        if self._has_signatures:
+            self._has_signatures = False
+            for page in self._pdf.pages:
+                _draw_signatures(page)
         self._remove(root, *set(root.keys()) - {"/Type", "/Pages", "/Lang", "/OCProperties"})
 
     def _strip_properties(self, objects: list[Any]) -> None:
@@ -140,7 +161,7 @@ class Cleaner:
 
         What is drawn on the page stays, without its note and author.
         """
-        annotations, kept = _annotations(page), []
+        annotations, kept = annotations_of(page), []
         for annotation in annotations:
             kind = str(annotation.get("/Subtype"))
             has_hiding_flag = int(annotation.get("/F", 0)) & _NOT_SHOWN
@@ -178,6 +199,26 @@ class Cleaner:
                 self._is_changed = True
 
 
+def _draw_signatures(page: pikepdf.Page) -> None:
+    """Replace a page's signature fields by drawings of what they show."""
+    annotations = annotations_of(page.obj)
+    if not any(map(is_signature, annotations)):
+        return
+    page.obj.Annots = pikepdf.Array([entry for entry in annotations if not is_signature(entry)])
+    commands = [b"\nQ"]
+    for field in filter(is_signature, annotations):
+        if (drawn := appearance_of(field)) and not int(field.get("/F", 0)) & _NOT_SHOWN:
+            form, matrix = drawn
+            form.Subtype = Name.Form
+            name = Name(f"/Signature{form.objgen[0]}")
+            page.add_resource(form, Name.XObject, name)
+            commands.append(b"q %s cm %s Do Q" % (matrix.encode(), name.unparse()))
+        for key in list(field.keys()):  # tags may still refer to it
+            del field[key]
+    page.contents_add(b"q\n", prepend=True)
+    page.contents_add(b" ".join(commands))
+
+
 def _open(file: IO[bytes]) -> pikepdf.Pdf:
     try:
         return pikepdf.open(cast("BinaryIO", file), access_mode=pikepdf.AccessMode.mmap)
@@ -193,13 +234,6 @@ def _count_streams(pdf: pikepdf.Pdf) -> int:
     return sum(stream.get("/Type") not in (Name.ObjStm, Name.XRef) for stream in streams)
 
 
-def _annotations(page: Any) -> list[Any]:
-    listed = page.get("/Annots")
-    if not isinstance(listed, pikepdf.Array):
-        return []
-    return [entry for entry in listed.as_list() if isinstance(entry, Dictionary)]
-
-
 def _is_field(annotation: Any) -> bool:
     return bool(annotation.get("/Subtype") == Name.Widget)
 
@@ -212,7 +246,9 @@ def _typed_value(field: Any) -> str:
 
 def _has_undrawn_value(page: Any, redrawn: bool) -> bool:
     """Return whether a reader would draw a field's non-ASCII value itself, and so lose letters."""
-    fields = (annotation for annotation in _annotations(page) if redrawn or "/AP" not in annotation)
+    fields = (
+        annotation for annotation in annotations_of(page) if redrawn or "/AP" not in annotation
+    )
     return not all(_typed_value(field).isascii() for field in fields if _is_field(field))
 
 
@@ -227,7 +263,7 @@ def _layers_switched_off(pdf: Any) -> set[tuple[int, int]]:
 
 def _hides_field_or_layer(page: Any, layers: set[tuple[int, int]]) -> bool:
     """Return whether a page has a hidden field with a value, or uses one of these layers."""
-    fields = filter(_is_field, _annotations(page))
+    fields = filter(_is_field, annotations_of(page))
     if any(int(field.get("/F", 0)) & _NOT_SHOWN and _typed_value(field) for field in fields):
         return True
     if not layers:

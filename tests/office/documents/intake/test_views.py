@@ -5,6 +5,8 @@ from sqlalchemy import select
 
 from db.engine import write
 from hub.auth.service import MINUTE
+from office.documents.pipeline.holding import held_path
+from office.documents.pipeline.tables import unfinished
 from office.documents.rules import Kind
 from office.documents.tables import documents, paper_items, renditions, versions
 from office.kit.database.migrate import load_metadata
@@ -25,6 +27,7 @@ from tests.office.documents.intake.files import (
     zipped,
 )
 from tests.office.documents.intake.mails import mailed
+from tests.office.documents.pipeline.samples import GOODS, pdf_of
 from tests.office.kit.files.sending import patch
 
 pytestmark = [ON_BOTH, pytest.mark.timeout(240)]
@@ -98,6 +101,23 @@ def test_of_two_files_with_one_text_enter_keeps_one_whatever_was_done_first(
     intake.clerk.fill_in(intake.form())
     assert "Cần người xem lại 0" in intake.view()
     assert intake.rows(documents, "title") == [(VAGUE,)]
+
+
+@pytest.mark.slow
+def test_only_its_uploader_releases_a_file_with_a_doubtful_mark(intake: Intake) -> None:
+    intake.upload("nong san.pdf", pdf_of(GOODS))
+    intake.work()
+    assert held_path(1) in intake.clerk.open(f"{INTAKE}?view=failed").text
+    assert held_path(1) in intake.clerk.open("/office").text
+    [(uploader,)] = intake.rows(unfinished, "held_for")
+    for person, status in (("somebody else", 404), (uploader, 303)):
+        with write(intake.office) as connection:
+            connection.execute(unfinished.update().values(held_for=person))
+        if person == uploader:
+            assert "nong san.pdf" in intake.clerk.open(held_path(1)).text
+        assert intake.post(held_path(1), act="release").status_code == status
+    intake.work()
+    assert intake.rows(renditions, "state") == [("ready",)]
 
 
 @pytest.mark.slow

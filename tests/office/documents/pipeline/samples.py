@@ -140,3 +140,15 @@ def share_found(truth: str, text: str) -> float:
 def _font(style: str, size: int) -> ImageFont.FreeTypeFont:
     require("liberation fonts")
     return ImageFont.truetype(SERIF.format(style), size)
+
+
+GOODS = ("CHÈ", "MẬT", "GẠO")
+
+
+def pdf_of(*pages):
+    pdf = blank_pdf()
+    for lines in pages:
+        pdf.add_page()
+        for row, words in enumerate(lines):
+            pdf.text(70, 80 + 20 * row, words)
+    return bytes(pdf.output())

@@ -110,3 +110,31 @@ def lightest_in_area(image):
     """Return the lightest shade at the place of `line` on the picture of a whole page."""
     area = (round(side * image.width / 595) for side in (72, 842 - 608, 120, 842 - 600))
     return image.crop(tuple(area)).getextrema()[1]
+
+
+def halves():
+    """Return a picture whose left half is grey and whose right half has stripes."""
+    picture = Image.new("RGB", (96, 96), "grey")
+    for top in range(0, 96, 16):
+        picture.paste("white", (56, top, 96, top + 8))
+    return picture
+
+
+def photo():
+    """Return a phone's JPEG, with a position and the photographer's name."""
+    exif = Image.Exif()
+    exif[0x013B] = SECRET
+    exif.get_ifd(0x8825).update({1: "N", 2: (21.0, 1.0, 42.5)})
+    halves().save(content := BytesIO(), "JPEG", exif=exif, quality=90)
+    return content.getvalue()
+
+
+def with_photo(content=None, filter=Name.DCTDecode):
+    """Return an edit that gives the pages the picture `/Photo`."""
+
+    def edit(pdf):
+        form = {"Subtype": Name.Image, "ColorSpace": Name.DeviceRGB, "BitsPerComponent": 8}
+        image = pdf.make_stream(content or photo(), Width=96, Height=96, Filter=filter, **form)
+        pdf.pages[0].Resources.XObject = Dictionary(Photo=image)
+
+    return edit

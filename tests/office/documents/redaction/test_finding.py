@@ -77,7 +77,7 @@ ORDINARY = {
 
 
 def hides(content):
-    return Pdf(BytesIO(content)).hides_content(1)
+    return Pdf(BytesIO(content)).conceals(1)[0]
 
 
 def read(content):
