@@ -46,7 +46,7 @@ class Choice(Struct, frozen=True, kw_only=True):
     minutes: bool = False
     declined: frozenset[int] = frozenset()  # signed resolutions that the clerk unticked
     upto: int = 0  # the journal's last event when it was made
-    flagged: dict[int, list[int]] = {}  # by version, the pages that had personal data then
+    flagged: tuple[tuple[int, list[int]], ...] = ()  # versions, and their pages with personal data
 
 
 def proposed_choice(connection: Connection, session: int, *, of_a_body: bool) -> Choice:

@@ -66,7 +66,7 @@ def prepare_session(job: Job, session: int, choice: Choice) -> EditionHead:
     secrets = secrets_of(job.office, session)
     account = strictly_open_account(job.settings, job.office, session, choice.without)
     draft = draft_of(job, account, choice)
-    choice = replace(choice, flagged=_flagged(job, session, choice))
+    choice = replace(choice, flagged=tuple(_flagged(job, session, choice).items()))
     with write(job.office) as connection:
         job.require_lease(connection)
         if secrets_of(job.office, session) != secrets:

@@ -206,7 +206,7 @@ def _passages(
     connection: Connection, context: SessionContext, edition: Session
 ) -> dict[int, dict[str, int]]:
     """Return by document the passages that may give a private person's data, with their pages."""
-    flagged = _proposed(connection, context).flagged
+    flagged = dict(_proposed(connection, context).flagged)
     wanted = flagged.keys() & {document.id for document in edition.documents}
     papers = on_offer(connection, context.number) if wanted else []
     return {

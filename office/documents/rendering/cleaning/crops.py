@@ -33,7 +33,8 @@ def paint_over(picture: Image.Image, view: Image.Image) -> bool:
     unseen = unseen_part(view, picture.size)
     if is_blank(picture, unseen):
         return False
-    picture.paste(Image.new(picture.mode, picture.size), mask=unseen)
+    colour = "white" if picture.mode in ("1", "L", "RGB", "RGBA") else 0
+    picture.paste(Image.new(picture.mode, picture.size, colour), mask=unseen)
     return True
 
 

@@ -27,7 +27,7 @@ from tests.office.documents.intake.files import (
     zipped,
 )
 from tests.office.documents.intake.mails import mailed
-from tests.office.documents.pipeline.samples import GOODS, pdf_of
+from tests.office.documents.pipeline.samples import GOODS, pdf_with_lines
 from tests.office.kit.files.sending import patch
 
 pytestmark = [ON_BOTH, pytest.mark.timeout(240)]
@@ -105,11 +105,12 @@ def test_of_two_files_with_one_text_enter_keeps_one_whatever_was_done_first(
 
 @pytest.mark.slow
 def test_only_its_uploader_releases_a_file_with_a_doubtful_mark(intake: Intake) -> None:
-    intake.upload("nong san.pdf", pdf_of(GOODS))
+    intake.upload("nong san.pdf", pdf_with_lines(GOODS))
     intake.work()
     assert held_path(1) in intake.clerk.open(f"{INTAKE}?view=failed").text
     assert held_path(1) in intake.clerk.open("/office").text
-    [(uploader,)] = intake.rows(unfinished, "held_for")
+    with intake.office.connect() as connection:
+        uploader = connection.execute(unfinished.select()).one().held_for
     for person, status in (("somebody else", 404), (uploader, 303)):
         with write(intake.office) as connection:
             connection.execute(unfinished.update().values(held_for=person))

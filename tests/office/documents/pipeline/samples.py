@@ -145,7 +145,7 @@ def _font(style: str, size: int) -> ImageFont.FreeTypeFont:
 GOODS = ("CHÈ", "MẬT", "GẠO")
 
 
-def pdf_of(*pages):
+def pdf_with_lines(*pages):
     pdf = blank_pdf()
     for lines in pages:
         pdf.add_page()

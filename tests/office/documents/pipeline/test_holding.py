@@ -8,7 +8,7 @@ from office.documents.rendering.layout import Box
 from office.documents.rendering.stamps import has_stamp, is_doubtful
 from office.kit.database.verify import needed_files
 from tests.office.documents.pipeline.mill import said
-from tests.office.documents.pipeline.samples import GOODS, pdf_of
+from tests.office.documents.pipeline.samples import GOODS, pdf_with_lines
 
 
 @pytest.mark.parametrize(
@@ -30,7 +30,7 @@ def test_only_a_bare_word_in_the_text_is_doubtful(lines, expected):
 
 @pytest.mark.slow
 def test_a_held_file_is_in_no_page_search_or_backup_and_can_be_erased(mill):
-    held = mill.made(pdf_of(["Danh mục zzhang"], GOODS))
+    held = mill.made(pdf_with_lines(["Danh mục zzhang"], GOODS))
     assert (held.state, said(held), held.source, held.pdf) == ("failed", ["held"], None, None)
     assert (mill.pages(held.id), mill.traces("zzhang")) == ([], [])
     with mill.office.connect() as connection:
@@ -41,4 +41,4 @@ def test_a_held_file_is_in_no_page_search_or_backup_and_can_be_erased(mill):
     erase(mill.office, mill.settings, held.id)
     with pytest.raises(FileNotFoundError):
         mill.file(work.held_file)
-    assert mill.made(pdf_of(GOODS, ["TỐI MẬT"])).state == "erased"
+    assert mill.made(pdf_with_lines(GOODS, ["TỐI MẬT"])).state == "erased"

@@ -61,6 +61,11 @@ def difference(before, after):
     return ImageChops.difference(picture_of(before), picture_of(after)).getextrema()[1]
 
 
+def has_stripes(picture):
+    darkest, lightest = picture.crop((60, 0, 96, 96)).getextrema()
+    return lightest - darkest > 80
+
+
 def segment(kind, body):
     return bytes([0xFF, kind]) + (len(body) + 2).to_bytes(2) + body
 
@@ -143,7 +148,7 @@ def test_a_picture_in_a_pdf_loses_its_notes_and_no_pixel(kind):
     assert MARK not in unpacked(copy)
     assert difference(content, copy) == 0
     [image] = images_in(copy)
-    assert image.crop((60, 0, 96, 96)).getextrema()[1] > 200
+    assert has_stripes(image)
 
 
 RAW = zlib.compress(halves().tobytes())
@@ -163,7 +168,7 @@ def test_what_is_cropped_away_in_a_pdf_is_gone(kind):
     content = CROPPED[kind]()
     found, copy = cleaned(content)
     [before], [after] = images_in(content), images_in(copy)
-    assert [it.crop((60, 0, 96, 96)).getextrema()[1] > 200 for it in (before, after)] == [
+    assert [has_stripes(it) for it in (before, after)] == [
         True,
         False,
     ]
@@ -215,8 +220,8 @@ def test_a_picture_in_an_office_file_loses_notes_and_cropped_parts(make, is_crop
         [content] = [package.read(name) for name in package.namelist() if "/image1." in name]
     picture = Image.open(BytesIO(content)).convert("L")
     assert MARK not in content
-    assert (picture.crop((60, 0, 96, 96)).getextrema()[1] < 30) is is_cropped
-    assert picture.crop((0, 0, 40, 96)).getextrema()[0] > 80
+    assert has_stripes(picture) is not is_cropped
+    assert picture.crop((0, 0, 40, 96)).getextrema()[1] < 160
 
 
 def test_a_paper_takes_a_pasted_picture_as_it_was_cropped():
