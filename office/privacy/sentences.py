@@ -8,12 +8,13 @@ import re
 from collections.abc import Iterator
 from itertools import pairwise
 
-from office.privacy.vocabulary import LONGEST_PHRASE, Phrase, phrases, spelling
+from office.privacy.vocabulary import APOSTROPHES, LONGEST_PHRASE, Phrase, phrases, spelling
 
 _ABBREVIATION = re.compile(r"(?i)[^\W\d]|tp|tx|tt|mrs?|ms")
 _END = re.compile(r"(?i)(?<!\b[^\W\d])(?<!\b(?:tp|tx|tt|mr|ms))(?<!\bmrs)[.!?]\s+|\n\s*\n")
-_WORD = re.compile(r"[^\W\d_]+|\d+")
-_JOINT = re.compile(r"[\s_]*|[-./'’]")
+_WORD = re.compile(rf"[^\W\d_{APOSTROPHES}]+|\d+")
+_JOINT = re.compile(rf"[\s_]*|[-./{APOSTROPHES}]")
+_AFTER_MARK = re.compile(rf" ?[{APOSTROPHES}] ?")
 _OPENING = re.compile(r"[\n.!?:;“\"(–-]")
 
 
@@ -38,7 +39,12 @@ class Sentence:
         if not 0 < at < len(self.words):
             return False
         is_abbreviated = self.gaps[at] == ". " and _ABBREVIATION.fullmatch(self.words[at - 1])
-        return bool(is_abbreviated or _JOINT.fullmatch(self.gaps[at]))
+        return bool(is_abbreviated or _JOINT.fullmatch(self.gaps[at])) or self.is_mark(at - 1)
+
+    def is_mark(self, at: int) -> bool:
+        """Return whether a word is the letter before the apostrophe in `H'Nhung` or `K' Brẻo`."""
+        is_letter = self.word(at).upper() in ("H", "K", "Y") and at + 1 < len(self.words)
+        return is_letter and bool(_AFTER_MARK.fullmatch(self.gaps[at + 1]))
 
     def is_adjacent(self, at: int) -> bool:
         """Return whether a word is joined to the one before it, on the same line."""
@@ -73,6 +79,10 @@ class Sentence:
         """Return the length of the list's longest phrase that starts here, or 0."""
         return next((size for size in range(LONGEST_PHRASE, 0, -1) if self.has(name, at, size)), 0)
 
+    def has_phrase(self, name: str, at: int) -> bool:
+        """Return whether a phrase of the list, of any length, starts here."""
+        return self.phrase_length(name, at) > 0
+
     def follows(self, name: str, at: int) -> bool:
         """Return whether a phrase of the list stands before a word, with at most a colon."""
         sizes = range(1, LONGEST_PHRASE + 1)
@@ -81,7 +91,7 @@ class Sentence:
 
     def precedes(self, name: str, end: int) -> bool:
         """Return whether a phrase of the list goes on from the words before `end`."""
-        return self.is_joined(end) and self.phrase_length(name, end) > 0
+        return self.is_joined(end) and self.has_phrase(name, end)
 
     def begins_compound(self, at: int) -> bool:
         """Return whether this word and the next form an ordinary word of two syllables."""

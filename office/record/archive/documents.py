@@ -44,6 +44,9 @@ def add_document(writer: ArchiveWriter, version: VersionDetails) -> None:
     A signed original goes in as it is. The open archive has other files without hidden content,
     and leaves out an original that cannot be cleaned.
     """
+    if version.id in writer.private_versions:
+        writer.left_out.add(version.title)
+        return
     place = writer.account.places.get(version.item)
     stem = f"{place or 0:03}-{version.document}-v{version.number}-{slug(version.title)}"
     extensions = {version.source: slug(version.name.rpartition(".")[2]), version.pdf: "pdf"}

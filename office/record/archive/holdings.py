@@ -62,6 +62,10 @@ class ArchiveWriter:
     holdings: list[ArchivedPaper] = field(default_factory=list)
     digests: dict[str, str] = field(default_factory=dict)  # of the written files, by path
     copies: dict[str, str | None] = field(default_factory=dict)  # see `cleaned`
+    # The ids of the papers and versions that state personal reasons, and the titles left out.
+    private_papers: frozenset[int] = frozenset()
+    private_versions: frozenset[int] = frozenset()
+    left_out: set[str] = field(default_factory=set)
 
     @property
     def language(self) -> str:
