@@ -14,7 +14,14 @@ from office.petitions.tables import answers
 from office.publishing import editions
 from office.publishing.outcomes.tables import proofs
 from office.tasks.tables import reports
-from tests.office.documents.redaction.files import build, hiding_everywhere
+from tests.office.documents.redaction.files import (
+    BOX,
+    SECRET,
+    build,
+    everything_in,
+    line,
+    with_photo,
+)
 from tests.office.petitions.likeness.said import raised
 from tests.portal.outcomes import give, publish, read, sweep
 from tests.portal.resolutions.test_resolutions import KEY, PAGE, issue
@@ -116,13 +123,19 @@ def test_the_file_of_an_answer_is_public_only_by_a_tick(public, street):
 
 
 @pytest.mark.slow
-def test_a_pdf_with_hidden_content_is_refused_with_the_cause(public, street, monkeypatch):
-    monkeypatch.setattr("tests.office.tasks.workshop.PDF", hiding_everywhere())
+def test_a_pdf_is_cleaned_and_its_id_number_confirmed(public, street, monkeypatch):
+    pages = line("So CCCD 001085012345"), f"{line()} {BOX} f 200 0 0 200 9 9 cm /Photo Do"
+    monkeypatch.setattr("tests.office.tasks.workshop.PDF", build(*pages, edit=with_photo()))
     issue(street, "a", "Về đê điều")
-    clerk = street.house.clerk
-    clerk.browser.cookies["nt-language"] = "vi"
-    assert choose(clerk, reported(public, street)["bien-ban.pdf"][0]) == 400
-    assert "Trang 1, 2 có chữ hoặc hình bị che" in clerk.refusal()
+    clerk, id = street.house.clerk, reported(public, street)["bien-ban.pdf"][0]
+    assert choose(clerk, id) == 400
+    assert "<mark>CCCD 001085012345</mark>" in clerk.page
+    [token] = html.fromstring(clerk.page).xpath("//input[@name='confirmed']/@value")
+    assert clerk.fill_in(FORM, confirmed=token).status_code == 303
+    publish(public, "resolutions", KEY)
+    guest = public.guest()
+    [link] = html.fromstring(guest.open(PAGE).text).xpath("//ul[@class='proofs']//a/@href")
+    assert SECRET.encode() not in everything_in(guest.browser.get(link).content)
 
 
 @pytest.mark.slow
