@@ -20,7 +20,7 @@ from hub.settings import Settings
 from hub.web.requests import PageRequest
 from office.documents.redaction.tables import OutboundFile, outbound_files
 from office.kit.database.records import fetch_first
-from office.kit.files.content import send_file, stored_content
+from office.kit.files.content import inspect_file, send_file, stored_content
 from office.kit.files.file_types import with_extension
 from office.kit.files.tables import files
 from office.kit.jobs import Job, JobKind, Retry, enqueue
@@ -34,6 +34,13 @@ _BUSY = "redaction.being_cleaned"
 _TURNS = BoundedSemaphore(2)  # anybody may ask the portal for a file
 
 type Progress = Callable[[int, int], None]
+
+
+class _Damaged(UserError):
+    """A stored file differs from its digest, so a check would say nothing about the repaired one."""
+
+    def __init__(self) -> None:
+        super().__init__("files.missing")
 
 
 class FileArgs(Struct, frozen=True):
@@ -58,6 +65,8 @@ def outbound_original(office: Engine, settings: Settings, digest: str) -> str | 
         found = _known(office, digest) or _examine(office, settings, digest, lambda *_: None, False)
     except Retry:
         raise
+    except _Damaged:
+        return digest  # the archive refuses it by name
     except UserError:
         return None
     if found.signed or not found.copy:
@@ -146,16 +155,19 @@ def _examine(
 ) -> OutboundFile:
     """Make a file's cleaned copy if it needs one, and remember the result."""
     found = OutboundFile(source=digest, copy=None, signed=False)
-    if _type_of(office, digest) in (*KEEPS_FORMAT, *BECOMES_PDF):
-        from office.documents.pipeline import workspace  # a hub need not load them
-        from office.documents.redaction.inspection import clean_file
+    if _type_of(office, digest) not in (*KEEPS_FORMAT, *BECOMES_PDF):
+        return found
+    from office.documents.pipeline import workspace  # a hub need not load them
+    from office.documents.redaction.inspection import clean_file
 
-        with workspace.open_bench(settings) as bench:
-            type = workspace.fetch(office, settings, bench, digest)
-            has_copy, is_signed = clean_file(bench, type, progress, may_convert=may_convert)
-            if has_copy:
-                copy = workspace.store(office, settings, bench.made, machine_time())
-                found = OutboundFile(source=digest, copy=copy, signed=is_signed)
+    with workspace.open_bench(settings) as bench:
+        type = workspace.fetch(office, settings, bench, digest)
+        if inspect_file(bench.source, 0).digest != digest:
+            raise _Damaged
+        has_copy, is_signed = clean_file(bench, type, progress, may_convert=may_convert)
+        if has_copy:
+            copy = workspace.store(office, settings, bench.made, machine_time())
+            found = OutboundFile(source=digest, copy=copy, signed=is_signed)
     with write(office) as connection:
         _note(connection, found)
         if found.copy:

@@ -17,6 +17,7 @@ from hub.settings import Settings
 from office.documents.content import GRID, Word
 from office.documents.operations import Facts, add_document, add_version, address, issue, move
 from office.documents.page_tiles import replace_tiles
+from office.documents.redaction.outbound import note_clean
 from office.documents.rules import State
 from office.documents.tables import documents, pages, renditions, versions
 from office.kit.changes import Change, change
@@ -75,6 +76,7 @@ class Papers:
         with write(self.office) as connection:
             new = renditions.insert().values(name="tai-lieu.pdf", state="ready", **made)
             id = connection.scalar(new.returning(renditions.c.id))
+            note_clean(connection, source)
             for row in rows:
                 new = pages.insert().values(rendition=id, **row)
                 index(connection, pages, connection.scalar(new.returning(pages.c.id)))
