@@ -37,7 +37,7 @@ type Progress = Callable[[int, int], None]
 
 
 class _Damaged(UserError):
-    """A stored file differs from its digest, so a check would say nothing about the repaired one."""
+    """A stored file differs from its digest. Checking it says nothing about the repaired one."""
 
     def __init__(self) -> None:
         super().__init__("files.missing")
