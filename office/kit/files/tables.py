@@ -9,11 +9,8 @@ from office.kit import citizen_words
 from office.kit.citizen_words import Whose
 from office.kit.database.records import Record
 
-<<<<<<< HEAD
 NOT_BACKED_UP = "not_backed_up"  # in a column's `info`: it keeps its file on this server only
-=======
 DISMISSED = 0  # as `used_at`: nobody wants the file back, so the next clean-up deletes it
->>>>>>> w/114
 
 # A file is kept as long as any foreign key points to its digest.
 files = Table(
