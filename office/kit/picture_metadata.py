@@ -88,18 +88,22 @@ def _exif_tags(tiff: bytes) -> Iterator[tuple[int, int]]:
     """Yield each tag with its value as a short number. A thumbnail or damage gives the tag -1."""
     order = "<" if tiff.startswith(b"II") else ">"
     try:
-        waiting = [struct.unpack_from(f"{order}I", tiff, 4)[0]]
-        for start in waiting:
-            end = start + 2 + 12 * struct.unpack_from(f"{order}H", tiff, start)[0]
-            for at in range(start + 2, end, 12):
-                tag, _, _, value = struct.unpack_from(f"{order}HHIH", tiff, at)
-                yield tag, value
-                if tag == _EXIF_DIRECTORY and len(waiting) == 1:
-                    waiting.append(struct.unpack_from(f"{order}I", tiff, at + 8)[0])
-            if any(tiff[end : end + 4]):
-                yield -1, 0
+        first = dict(_directory(tiff, order, struct.unpack_from(f"{order}I", tiff, 4)[0]))
+        yield from ((tag, value[0]) for tag, value in first.items())
+        if pointer := first.get(_EXIF_DIRECTORY):
+            yield from ((tag, value[0]) for tag, value in _directory(tiff, order, pointer[1]))
     except struct.error:
         yield -1, 0
+
+
+def _directory(tiff: bytes, order: str, start: int) -> Iterator[tuple[int, tuple[int, int]]]:
+    """Yield the tags of one Exif directory, each with its value as a short and a long number."""
+    end = start + 2 + 12 * struct.unpack_from(f"{order}H", tiff, start)[0]
+    for at in range(start + 2, end, 12):
+        tag, _, _, short = struct.unpack_from(f"{order}HHIH", tiff, at)
+        yield tag, (short, struct.unpack_from(f"{order}I", tiff, at + 8)[0])
+    if any(tiff[end : end + 4]):  # the next one describes a thumbnail
+        yield -1, (0, 0)
 
 
 def _bare_png(content: bytes) -> Bare:

@@ -101,10 +101,12 @@ def _open_xml_crops(archive: Archive) -> Iterator[tuple[str, Crop]]:
             for link in links
         }
         for _, root in archive.trees(re.escape(folder + file)):
-            for element in root.iter("{*}*"):
-                for key, id in element.attrib.items():
-                    if id in targets and key.endswith(("}embed", "}id", "}relid")):
-                        yield targets[id], _crop_at(element)
+            yield from (
+                (targets[id], _crop_at(element))
+                for element in root.iter("{*}*")
+                for key, id in element.attrib.items()
+                if id in targets and key.endswith(("}embed", "}id", "}relid"))
+            )
 
 
 def _crop_at(element: Element) -> Crop:

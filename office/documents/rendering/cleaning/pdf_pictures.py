@@ -6,6 +6,7 @@ A picture that is shown whole keeps every pixel. A view says which part of a pic
 import re
 import zlib
 from collections import defaultdict
+from collections.abc import Iterable, Iterator
 from io import BytesIO
 from typing import Any, NamedTuple
 
@@ -16,6 +17,7 @@ from PIL import Image
 
 from office.documents.rendering.cleaning import crops
 from office.documents.rendering.cleaning.pdf_placements import (
+    Placement,
     TooComplex,
     name_inline_pictures,
     placements_on,
@@ -66,28 +68,35 @@ def _remove_cropped(pdf: pikepdf.Pdf) -> tuple[bool, set[int]]:
     placed, uncut, was_cropped = defaultdict(list), set(), False
     for number, page in enumerate(pdf.pages, 1):
         try:
-            for placement in placements_on(page):
-                for picture in (
-                    placement.picture,
-                    *map(placement.picture.get, ("/SMask", "/Mask")),
-                ):
-                    if isinstance(picture, Stream):
-                        placed[picture.objgen].append((number, placement))
+            for id, placement in _with_masks(placements_on(page)):
+                placed[id].append((number, placement))
         except TooComplex, pikepdf.PdfError, ValueError, TypeError, IndexError:
             uncut.add(number)
     for id, uses in placed.items():
-        view = None
-        for _, placement in uses:
-            if (part := placement.view()) is None:
-                break
-            view = crops.joined(view, part)
-        else:
-            try:
-                was_cropped |= bool(view and _paint_over(pdf.get_object(id), view))
-            except _UNDECODED:
-                was_cropped = True
-                uncut.update(number for number, _ in uses)
+        view = _joined_view(placement for _, placement in uses)
+        try:
+            was_cropped |= view is not None and _paint_over(pdf.get_object(id), view)
+        except _UNDECODED:
+            was_cropped = True
+            uncut.update(number for number, _ in uses)
     return was_cropped, uncut
+
+
+def _with_masks(placements: Iterable[Placement]) -> Iterator[tuple[tuple[int, int], Placement]]:
+    """Yield each placement with the object id of its picture, and with those of its masks."""
+    for placement in placements:
+        parts = placement.picture, *map(placement.picture.get, ("/SMask", "/Mask"))
+        yield from ((part.objgen, placement) for part in parts if isinstance(part, Stream))
+
+
+def _joined_view(placements: Iterable[Placement]) -> Image.Image | None:
+    """Return what some placements show of their picture together, or None if one shows it all."""
+    view = None
+    for placement in placements:
+        if (part := placement.view()) is None:
+            return None
+        view = crops.joined(view, part)
+    return view
 
 
 def _paint_over(stream: Any, view: Image.Image) -> bool:
