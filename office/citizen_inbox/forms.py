@@ -14,8 +14,8 @@ from office.citizen_inbox.tables import ReceivedItem
 from office.delegate_messages.queries import recipients
 from office.feedback.intake import LONGEST_WORDS
 from office.feedback.screening.forms import KIND_WORDS, YES_NO
-from office.kit.forms import ChoiceField, Form, LongTextField, NameField, TextField
-from office.letters.forms import LONGEST_TEXT, NeutralSummaryField, placeholder
+from office.kit.forms import ChoiceField, Field, Form, LongTextField, NameField, TextField
+from office.letters.forms import LONGEST_TEXT, NeutralSummaryField, placeholder, require_neutral
 from office.letters.labels import KIND
 from office.petitions.online import OnlinePetitionForm
 from office.submissions.store import Content
@@ -35,6 +35,9 @@ class SealedLetterForm(Form):
 
     kind = ChoiceField(KIND.label, KIND.choices, required=True, width=6)
     summary = LongTextField("letters.neutral_shown", required=True)
+
+    def validate_summary(self, field: Field) -> None:
+        require_neutral(field, self)
 
 
 class ReportForm(Form):

@@ -31,7 +31,7 @@ from office.letters.rules import Source, first_eligibility
 from office.letters.sealing import letter_entered
 from office.petitions import online
 from office.petitions.directory import Directory
-from office.privacy.reporters import extract_reporter_name, mask_personal_data
+from office.privacy.reporters import mask_personal_data
 from office.submissions import store
 from office.submissions.files import files_of, read_sealed
 from office.submissions.retention import erase_content
@@ -77,8 +77,8 @@ def share_submission(
 ) -> None:
     """Make a submission refer to a writer, who also gets a name that was only in the words."""
     store.share_contact(connection, settings, item, writer)
-    name = extract_reporter_name(store.unseal(store.key_of(settings), item.content).text)
-    Identities(connection, settings).complete(writer, Writer(name=name))
+    words = store.unseal(store.key_of(settings), item.content).text
+    Identities(connection, settings).complete_from_words(writer, words)
 
 
 def enter_letter(
@@ -109,6 +109,7 @@ def enter_letter(
     evidence.keep_words(tx, settings, item, writer)
     if petition := tx.connection.scalar(select(message_table.c.petition).filter_by(id=item.id)):
         recall_to_letter(tx, petition, letter)
+    if petition or identities.one(writer).protected:  # which masks what was typed on the way
         letter_entered(tx, settings, letter)
 
 

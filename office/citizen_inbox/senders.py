@@ -92,6 +92,7 @@ def _mask_denouncers(tx: Change, settings: Settings, letter: Letter, sent: origi
     """
     connection = tx.connection
     matter = matters.matter_around(connection, petitions_behind(connection, letter.id), sent.cases)
+    matter.submissions.update(sent.submissions)
     theirs = matters.Matter(set(), set(), set(sent.submissions), set())
     people = matters.senders_in(connection, settings, theirs)
     people.append(Identities(connection, settings).contact(letter.writer))

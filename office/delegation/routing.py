@@ -83,6 +83,7 @@ ROWS: dict[str, Select[Any]] = {
     "/office/voter-meetings": _MEETING,
     "/office/voter-meetings/typing": _MEETING,
     "/my/meetings": _MEETING,
+    "/office/incoming": select(literal(COUNCIL_WORK)),
     "/office/letters": select(letters.c.workspace).filter_by(id=_ID),
     "/office/letters/writers": select(letters.c.workspace).filter_by(writer=_ID),
     "/office/supervision": _SUPERVISION,

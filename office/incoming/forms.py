@@ -5,6 +5,7 @@ from datetime import date
 from typing import Any
 
 from hub.clock import localtime, machine_time
+from office.kit.council.profile import module_on
 from office.kit.forms import (
     ChoiceField,
     DateField,
@@ -16,10 +17,12 @@ from office.kit.forms import (
     TextField,
 )
 from office.kit.forms.fields import EMPTY_INPUTS, check_not_before
+from office.privacy.summaries import points_at_anybody
 from office.registers.days import TURN_OF_YEAR
 from office.registers.forms import SecrecyField
 from office.registers.notation import tidy_notation
 
+_DENUNCIATION = re.compile(r"(?i)\b[đd][ơo]n (?:th[ưu] )?t[ốo] (?:c[áa]o|gi[áa]c)|^t[ốo] c[áa]o")
 USUAL = "usual"
 URGENCIES = {value: f"incoming.urgency_{value}" for value in (USUAL, "urgent", "very", "flash")}
 
@@ -67,6 +70,13 @@ class PaperForm(ArrivalForm):
     urgency = ChoiceField("incoming.urgency", URGENCIES, default=USUAL, width=2)
     secrecy = SecrecyField(width=2)
     note = LongTextField("incoming.note", longest=1000)
+
+    def validate_title(self, field: Field) -> None:
+        """Refuse a denunciation that names or locates a citizen: this register seals nobody."""
+        is_new = field.data != field.object_data and module_on("letters")
+        texts = (field.data, self.sender.data or "", self.note.data or "")
+        if is_new and _DENUNCIATION.search(field.data) and any(map(points_at_anybody, texts)):
+            raise Invalid(field, "incoming.is_denunciation")
 
     def validate_arrived(self, field: Field) -> None:
         """Refuse a day in another year, which would open a new book or move the serial.

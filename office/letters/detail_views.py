@@ -5,7 +5,7 @@ usually because they denounce somebody. A step is one recorded action on a citiz
 a transfer or a reminder. Some steps have a paper, an outgoing document that the clerk must number.
 """
 
-from sqlalchemy import Connection, func, select
+from sqlalchemy import Connection, select
 from starlette.responses import Response
 
 from hub.auth import accounts
@@ -119,6 +119,7 @@ def _about_writer(
     same_writer = _by_same_writer(connection, identities, shown.writer) if shown.writer else []
     course = papers.load_course(connection, letter, identities)
     linked_ids = {each.id for each in linked}
+    logged = list(connection.scalars(select(looks.c.field).filter_by(writer=shown.id)))
     return {
         "steps": course,
         "sent": [step.id for step in course if papers.first_of(course, step).act in TO_WRITER],
@@ -126,7 +127,8 @@ def _about_writer(
         "shown": shown,
         "originals": identities.originals(shown.id) if shown.writer else [],
         "permitted": has_permit(connection, request.session.person),
-        "looks": connection.scalar(select(func.count()).where(looks.c.writer == shown.id)),
+        "looks": len(logged) - logged.count("typed"),
+        "typed": logged.count("typed"),
         "scans": scans_of(connection, letter.id, None if shown.protected else identities.key),
         "linked": identities.masked(entry for entry in linked if entry.id != letter.id),
         "same": [entry for entry in same_writer if entry.id not in linked_ids][:OFFERED],

@@ -92,7 +92,9 @@ def _edit_form(request: PageRequest, connection: Connection) -> LetterForm:
     form.first = date(letter.year, 1, 1)
     form.today = min(localtime(request.now).date(), date(letter.year, 12, 31))
     form.connection, form.letter_id = connection, letter.id
-    if Identities(connection, request.site.auth.settings).one(letter.writer).protected:
+    shown = Identities(connection, request.site.auth.settings).one(letter.writer)
+    form.shown_writer = shown.writer
+    if shown.protected:
         del form["neutral"]  # its summary is the neutral one already
         form.summary.label.text = text(form.language, "letters.neutral_shown")
     return form

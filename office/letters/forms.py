@@ -28,8 +28,10 @@ from office.kit.forms.fields import Field, check_not_before
 from office.kit.lists import ListColumn
 from office.kit.tables.cells import format_value
 from office.letters import labels
-from office.letters.rules import CROWD, PROTECTED, Eligibility, Originals, Source
+from office.letters.rules import CROWD, PROTECTED, Eligibility, Kind, Originals, Source
 from office.letters.tables import letters
+from office.privacy.redaction import FIELDS, Writer, names_of
+from office.privacy.summaries import points_at, points_at_anybody
 
 MOST_PEOPLE = 100_000
 LONGEST_TEXT = 30_000  # a moved letter starts with the whole text of every merged petition
@@ -59,6 +61,35 @@ class NeutralSummaryField(LongTextField):
         if form["kind"].data in PROTECTED and not (self.data or self.process_errors):
             raise StopValidation(text(self.language, "letters.neutral_needed"))
         super().pre_validate(form)
+        if form["kind"].data in PROTECTED:
+            require_neutral(self, form)
+
+
+def require_neutral(field: Field, form: BaseForm) -> None:
+    """Refuse a denunciation's summary that may give its writer away.
+
+    A writer is checked for if the form has them, or its `shown_writer` does. If they are hidden,
+    that would confirm a guess, so any citizen's name and any street or hamlet is refused.
+    """
+    typed = Writer(**{name: form[name].data or "" for name in FIELDS if name in form})
+    writer = getattr(form, "shown_writer", None) or typed
+    if points_at(writer, field.data or ""):
+        raise StopValidation(text(field.language, "letters.neutral_tells"))
+    if not names_of(writer) and points_at_anybody(field.data or ""):
+        raise StopValidation(text(field.language, "letters.neutral_has_people"))
+
+
+class MoveForm(Form):
+    """Makes a letter of an entry in another register."""
+
+    kind = ChoiceField(
+        "triage.kind", {kind: f"letters.kind_{kind}" for kind in Kind}, required=True
+    )
+    name = TextField("letters.field_name")
+    address = TextField("letters.field_address")
+    phone = PhoneField("letters.field_phone")
+    summary = LongTextField("triage.summary", required=True, longest=LONGEST_TEXT)
+    neutral = NeutralSummaryField()
 
 
 class _DatedForm(Form):
@@ -106,6 +137,12 @@ class LetterForm(_ReceiptForm, _DatedForm):
     connection: Connection
     letter_id = 0  # of the letter that is being edited
     earlier_id: int | None = None
+    shown_writer: Writer | None = None  # of the letter that is being edited, unless protected
+
+    def validate_summary(self, field: Field) -> None:
+        """Check the changed summary of a protected letter, which is the neutral one."""
+        if "neutral" not in self and field.data != field.object_data:
+            require_neutral(field, self)
 
     def validate_received(self, field: Field) -> None:
         self.check_day(field)

@@ -15,14 +15,13 @@ from hub.settings import Settings
 from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
-from office.kit.forms import ChoiceField, Form, LongTextField, PhoneField, TextField
 from office.kit.registry import secrecy_slices
 from office.kit.rendering import render
 from office.letters import store as letters
 from office.letters.earlier_petitions import close_as_moved
-from office.letters.forms import LONGEST_TEXT, NeutralSummaryField
+from office.letters.forms import MoveForm
 from office.letters.identity import Identities, Writer, mask_writer
-from office.letters.rules import PROTECTED, Kind, Source, first_eligibility
+from office.letters.rules import PROTECTED, Source, first_eligibility
 from office.letters.sealing import letter_entered
 from office.petitions import store
 from office.petitions.answering.tables import declined
@@ -30,17 +29,7 @@ from office.petitions.likeness.lineage import family, release_merged
 from office.petitions.rules import Source as PetitionSource
 from office.petitions.tables import Petition
 from office.petitions.triage import queue
-
-
-class MoveForm(Form):
-    kind = ChoiceField(
-        "triage.kind", {kind: f"letters.kind_{kind}" for kind in Kind}, required=True
-    )
-    name = TextField("letters.field_name")
-    address = TextField("letters.field_address")
-    phone = PhoneField("letters.field_phone")
-    summary = LongTextField("triage.summary", required=True, longest=LONGEST_TEXT)
-    neutral = NeutralSummaryField()
+from office.privacy.reporters import writer_in
 
 
 def to_letters(request: PageRequest) -> Response:
@@ -55,7 +44,9 @@ def to_letters(request: PageRequest) -> Response:
         merged = family(connection, petition.id).merged
         sent = connection.scalar(select(declined.c.body).filter_by(petition=petition.id).limit(1))
     if not request.form:  # no kind is proposed, so that a second Enter moves nothing
-        form = MoveForm(language, None, {"summary": petition.text})
+        writer = writer_in(petition.text) if petition.source != PetitionSource.ONLINE else Writer()
+        stored = {"summary": petition.text, "name": writer.name, "address": writer.address}
+        form = MoveForm(language, None, stored)
     values = {"form": form, "row": petition, "merged": merged, "sent": sent}
     values["along"] = request.form.get("along")
     return render(request, "letters/from_petition.html", **values)

@@ -36,6 +36,7 @@ from office.letters.tables import (
     writers,
 )
 from office.privacy.redaction import FIELDS, Writer, mask_writer, names_of
+from office.privacy.reporters import writer_in
 
 __all__ = ["FIELDS", "Identities", "Writer", "WriterView", "mask_writer"]
 
@@ -89,6 +90,11 @@ class Identities:
         merged = {name: value or getattr(more, name) for name, value in known.items()}
         if merged != known:
             self.fill(id, Writer(**merged))
+
+    def complete_from_words(self, id: int, words: str) -> None:
+        """Give a writer without a name the one that their words have, with its address."""
+        if not self.has_name(id):
+            self.complete(id, writer_in(words))
 
     def absorb(self, id: int, copy: Writer) -> bool:
         """Fill a writer's empty fields from a copy. Return whether the copy then adds nothing."""

@@ -17,6 +17,7 @@ from office.letters import (
     annulment,
     detail_views,
     entry_views,
+    from_incoming,
     from_petition,
     identity_views,
     lists,
@@ -46,6 +47,7 @@ from office.letters.sealing import OVERWRITE
 from office.letters.store import PATH
 from office.letters.tables import Letter, letters, permits
 from office.petitions.permissions import KEEP as KEEP_PETITIONS
+from office.registers.permissions import KEEP as KEEP_REGISTERS
 
 READERS, KEEPERS, ONE = READ.allowed, KEEP.allowed, f"{PATH}/{{id}}"
 FIGURES = f"{PATH}?show=figures"
@@ -115,6 +117,12 @@ SLICE = Slice(
             KEEP_PETITIONS.allowed,
             from_petition.to_letters,
             from_petition.to_letters,
+        ),
+        Page(
+            "/office/incoming/{id}/letter",
+            KEEP_REGISTERS.allowed,
+            from_incoming.to_letters,
+            from_incoming.to_letters,
         ),
     ],
     entries=[

@@ -7,7 +7,7 @@ lower case without accents.
 
 import re
 import unicodedata
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from msgspec import Struct
 
@@ -19,6 +19,11 @@ _MAIL = re.compile(r"://\S*|(?<![\w.+-])([\w.+-]+)@(?:[\w-]+\.)+[A-Za-z]{2,}")
 _HOUSE = re.compile(r"(?i)^(?:(?:số|so|nhà|nha|sn)\W+)+(?=\d.* .* )")
 _STREET = "(?:duong|pho|ngo|ngach|hem|kiet|d)"
 _COMMUNE = re.compile(r"(?:xa|phuong|thi tran|thi xa|dac khu|huyen|quan|thanh pho|tp|tinh)\b")
+_LANE_KIND = "(?:to dan pho|khu pho|duong|pho|ngo|ngach|hem|kiet|thon|xom|ap|ban|lang|buon|tdp|to)"
+_LANE = re.compile(rf"(?:(?:so|nha|sn)\W+)*(?:\d[\w/]*\W*)?(?:({_LANE_KIND})\W+(?:so\W+)?)?")
+_ADDRESS_PARTS = re.compile(
+    r"[,;]| [-–] | (?=(?:xã|phường|thị trấn|huyện|quận|tỉnh|thôn|xóm|ấp|bản|buôn|tổ|đường) )"
+)
 SHORTEST_NUMBER = 6
 _TITLES = "(?i:ông|bà|anh|chị|cụ|cô|chú|bác|em|cháu|tên là|tôi là|đ/c|đồng chí)"
 _NUMBER = re.compile(r"[0-9](?:[ .-]?[0-9]){8,}")
@@ -45,27 +50,35 @@ def mask_writer(writer: Writer, text: str, *, protected: bool = False) -> str:
     """Return a text without the writer's names, numbers and address, however they are accented.
 
     A word that may be something else stays, since its gap would spell the name.
-    Of a `protected` writer, the family name goes even without the given name.
+    Of a `protected` writer, the family name goes even without the given name. So do their street
+    and hamlet, in a text that also has their name or numbers.
     """
-    text = _without_mail(writer, unicodedata.normalize("NFC", text))
+    text = typed = _without_mail(writer, unicodedata.normalize("NFC", text))
     for pattern in _patterns(writer):
         for match in reversed(list(re.finditer(pattern, _folded(text)))):
             text = text[: match.start()] + MASK + text[match.end() :]
-    for start, end, reading, _ in reversed(
-        find_mentions(names_of(writer), text, protected=protected)
-    ):
-        if reading is Reading.NAME:
-            text = text[:start] + MASK + text[end:]
+    mentions = find_mentions(names_of(writer), text, protected=protected)
+    spans = [(start, end) for start, end, reading, _ in mentions if reading is Reading.NAME]
+    if protected and (places := _place_spans(writer, text)):
+        # Beside their street, a doubtful word with a capital is no coincidence.
+        capitals = [(start, end) for start, end, *_ in mentions if text[start].isupper()]
+        spans += [span for span in capitals if not _overlaps(span, (*places, *spans))]
+        if spans or text != typed:
+            spans += [span for span in places if not _overlaps(span, spans)]
+    for start, end in sorted(spans, reverse=True):
+        text = text[:start] + MASK + text[end:]
     return text
 
 
 def doubtful_spans(writer: Writer, text: str) -> list[tuple[int, int]]:
-    """Return where a composed (NFC) text has words that may or may not be the writer's name.
+    """Return where a composed (NFC) text may or may not have the writer's name or street.
 
     The answer tells the name, so only somebody with the permit may learn it.
     """
     mentions = find_mentions(names_of(writer), text, protected=True)
-    return [(start, end) for start, end, reading, _ in mentions if reading is Reading.DOUBTFUL]
+    spans = [(start, end) for start, end, reading, _ in mentions if reading is Reading.DOUBTFUL]
+    places = _place_spans(writer, text)
+    return sorted([*places, *(span for span in spans if not _overlaps(span, places))])
 
 
 def restore_name(writer: Writer | None, text: str) -> str:
@@ -100,6 +113,28 @@ def _patterns(writer: Writer) -> Iterator[str]:
         figures = re.sub(r"\W", "", _folded(number)).lstrip("0")
         if len(figures) >= SHORTEST_NUMBER:
             yield r"(?:\+?84[ .-]?)?(?:0[ .-]?)*" + r"[\s.()-]{0,2}".join(figures)
+
+
+def _place_spans(writer: Writer, text: str) -> list[tuple[int, int]]:
+    """Return where a text has the writer's street or hamlet, which are smaller than a commune."""
+    patterns = []
+    for at, part in enumerate(_ADDRESS_PARTS.split(writer.address)):
+        lane = _LANE.match(folded := _folded(part).strip())
+        kind, name = (lane[1], folded[lane.end() :]) if lane else ("", folded)
+        words = re.findall(r"[^\W_]+", name)
+        is_lane = kind or (at == 0 and part != writer.address) or re.search(r"\d", part)
+        if words and is_lane and not _COMMUNE.match(name) and (kind or len(words) > 1):
+            # `thôn Đông` needs its kind, and `Trầm Hương` does not.
+            lead = rf"(?:{_LANE_KIND}\W+(?:so\W+)?){'?' if len(words) > 1 else ''}"
+            patterns.append(lead + r"[\W_]+".join(words))
+    if not patterns:
+        return []
+    found = re.finditer(rf"(?<![^\W_])(?:{'|'.join(patterns)})(?![^\W_])", _folded(text))
+    return [match.span() for match in found]
+
+
+def _overlaps(span: tuple[int, int], others: Iterable[tuple[int, int]]) -> bool:
+    return any(start < span[1] and span[0] < end for start, end in others)
 
 
 def _house_pattern(address: str) -> Iterator[str]:

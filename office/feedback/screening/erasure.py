@@ -4,9 +4,15 @@ A letter is a complaint or denunciation. Their register seals (encrypts) the rep
 writer is the encrypted identity of a person in it. The lead is the body (agency) that must answer.
 """
 
+from contextlib import suppress
+from datetime import timedelta
+
 from sqlalchemy import Connection, select
 
+from hub.auth.audit import ActingUser
 from hub.catalogue import LANGUAGES, text
+from hub.errors import UserError
+from hub.meeting.base import HUB_ACTOR
 from hub.settings import Settings
 from office.documents.pipeline.erasure import discard
 from office.documents.pipeline.traces import overwrite_deleted
@@ -21,11 +27,12 @@ from office.feedback.tables import (
     Reporter,
     answers,
     cases,
+    looks,
     photos,
     reporters,
     steps,
 )
-from office.kit.changes import Change, history, revisions
+from office.kit.changes import Change, change, history, revisions
 from office.kit.citizen_words import Whose, erase_rows
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import FilesArgs
@@ -37,9 +44,10 @@ from office.letters import store as letters
 from office.letters.earlier_petitions import erase_secret_petition
 from office.letters.identity import Identities, Writer
 from office.letters.rules import PROTECTED, Source, first_eligibility
-from office.letters.sealing import letter_entered
+from office.letters.sealing import OVERWRITE, letter_entered
+from office.letters.traces import replace_texts, sealed_note
 from office.privacy.detection import mask_flagged
-from office.privacy.reporters import extract_reporter_name, mask_personal_data, numbers_in
+from office.privacy.reporters import mask_personal_data, numbers_in
 
 
 def _finish(job: Job[FilesArgs]) -> None:
@@ -108,10 +116,9 @@ def share_report(connection: Connection, settings: Settings, case_id: int, write
     for first in store.list_reporters(connection, case_id)[:1]:
         identity.share_contact(connection, settings, first, writer)
         words = _words_of(first)
-        typed = Writer(
-            name=extract_reporter_name(words), representatives=_lines(*numbers_in(words))
-        )
-        Identities(connection, settings).complete(writer, typed)
+        identities = Identities(connection, settings)
+        identities.complete_from_words(writer, words)
+        identities.complete(writer, Writer(representatives=_lines(*numbers_in(words))))
 
 
 def seal_report(tx: Change, settings: Settings, case_id: int, letter: int) -> None:
@@ -133,7 +140,7 @@ def seal_report(tx: Change, settings: Settings, case_id: int, letter: int) -> No
         if other or words:
             identities.keep_statement(letter, reporter.id, other, words)
     edited = _lines(case.title, case.text, case.village, case.place)
-    identities.keep_originals(writer, [edited])
+    identities.keep_originals(writer, [edited, *_take_reasons(tx, case_id)])
     taken = select(photos.c.file).filter_by(feedback=case_id).order_by(photos.c.id)
     for number, digest in enumerate(connection.scalars(taken).all(), 1):
         scans.take_over(tx, settings, letter, digest, f"{number}.jpg")
@@ -141,6 +148,31 @@ def seal_report(tx: Change, settings: Settings, case_id: int, letter: int) -> No
     if not case.same_as:
         _close(tx, case_id, Reason.OUT_OF_SCOPE, "screening.told_letter")
     tx.insert(moved, feedback=case_id, letter=letter)
+
+
+def _take_reasons(tx: Change, case_id: int) -> set[str]:
+    """Take the reasons out of the log of looks at a report's contacts, and return them."""
+    ids = tx.connection.scalars(select(looks.c.id).filter_by(feedback=case_id)).all()
+    return {
+        reason for id in ids for reason in replace_texts(tx, looks, id, ["reason"], sealed_note())
+    }
+
+
+def _seal_left_reasons(job: Job) -> None:
+    """Seal the reasons that are still readable for reports that have moved to the letters."""
+    readable = select(looks.c.feedback).where(looks.c.reason != sealed_note())
+    with job.office.connect() as connection:
+        left = connection.execute(select(moved).where(moved.c.feedback.in_(readable))).all()
+    for move in left:
+        # A writer whose key is missing waits for it, and must not hold up the others.
+        with suppress(UserError), change(job.office, ActingUser(HUB_ACTOR, ""), job.now) as tx:
+            writer = letters.get_letter(tx.connection, move.letter).writer
+            reasons = _take_reasons(tx, move.feedback)
+            Identities(tx.connection, job.settings).keep_originals(writer, reasons)
+            enqueue(tx.connection, OVERWRITE)
+
+
+SEAL_REASONS = JobKind("screening.seal_reasons", _seal_left_reasons, every=timedelta(hours=1))
 
 
 def _words_of(reporter: Reporter) -> str:

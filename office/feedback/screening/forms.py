@@ -253,7 +253,7 @@ class RemindForm(CaseForm):
 class LetterForm(CaseForm):
     """Moves a report to the register of complaints and denunciations."""
 
-    unscreened = ("neutral",)  # the register of letters masks it
+    unscreened = ("neutral",)  # its field has a stricter check
     kind = ChoiceField("triage.kind", LETTERS, required=True)
     neutral = NeutralSummaryField()
 

@@ -26,7 +26,8 @@ from office.kit.tables.cells import tidy
 from office.letters.identity import REASON
 from office.letters.oversight import look_filters
 from office.letters.permissions import REVIEW
-from office.privacy.reporters import extract_reporter_name, mask_personal_data
+from office.privacy.detection import mask_everybody
+from office.privacy.reporters import writer_in
 
 OVERSEERS = REVIEW.allowed | {PostRole.OFFICE_HEAD}
 PAGE_SIZE = 100
@@ -57,7 +58,7 @@ def contact(request: PageRequest) -> Response:
 def _look(request: PageRequest) -> list[identity.Contact]:
     """Record a look, and return the case's contacts.
 
-    Leaders read the reasons, so the reporters' names and numbers are masked in it.
+    Leaders read the reasons, so the reporters and all other names and numbers are masked in it.
     """
     if len(reason := tidy(request.form.get("reason", ""))) not in REASON:
         raise UserError("letters.reason_needed", least=REASON[0], most=REASON[-1])
@@ -67,8 +68,8 @@ def _look(request: PageRequest) -> list[identity.Contact]:
         names = []
         for reporter in store.list_reporters(tx.connection, case_id):
             names.append(identity.contact_of(tx.connection, settings, reporter).name)
-            names.append(extract_reporter_name(reporter.said))
-        masked_reason = mask_personal_data(reason, "\n".join(filter(None, names)))
+            names.append(writer_in(reporter.said).name)
+        masked_reason = mask_everybody(reason, "\n".join(filter(None, names)))
         return identity.look(tx, settings, case_id, masked_reason)
 
 

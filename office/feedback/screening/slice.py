@@ -16,7 +16,7 @@ from office.feedback.screening import (
     today,
 )
 from office.feedback.screening.actions import ACTS
-from office.feedback.screening.erasure import FINISH
+from office.feedback.screening.erasure import FINISH, SEAL_REASONS
 from office.feedback.screening.jobs import END_WAITS, MEND_MERGES
 from office.feedback.screening.lists import EXPORTER, SHAPES
 from office.feedback.screening.mergers import on_unit_merged
@@ -60,7 +60,7 @@ SLICE = Slice(
         Entry(Area.VOTERS, "screening.looks", f"{PATH}/looks", action=True),
         Entry(Area.VOTERS, "screening.settings", SETTINGS, action=True),
     ],
-    jobs=[*list_views.JOBS, FINISH, END_WAITS, MEND_MERGES],
+    jobs=[*list_views.JOBS, FINISH, SEAL_REASONS, END_WAITS, MEND_MERGES],
     search=[
         TableSearch(
             "screening.title",

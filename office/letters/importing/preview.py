@@ -14,6 +14,7 @@ from office.kit.tables.problems import Problem
 from office.kit.tables.review import Question, SeenRow, SeenTable
 from office.letters.identity import FIELDS, Writer, mask_writer
 from office.privacy.redaction import MASK
+from office.privacy.summaries import points_at
 
 SEALED = (*FIELDS, "summary", "answer")
 _QUOTED = ("value", "words", "heading", "remark")
@@ -55,8 +56,9 @@ def _without_samples(table: SeenTable) -> SeenTable:
 
 def _masked_row(row: SeenRow, writer: Writer) -> SeenRow:
     """Mask a row's sealed cells whole, and its writer in the other cells."""
+    hidden = (*SEALED, "neutral") if points_at(writer, row.cells.get("neutral", "")) else SEALED
     cells = {
-        field: MASK if cell and field in SEALED else mask_writer(writer, cell, protected=True)
+        field: MASK if cell and field in hidden else mask_writer(writer, cell, protected=True)
         for field, cell in row.cells.items()
     }
     return replace(row, cells=cells, text=MASK)

@@ -18,6 +18,7 @@ from office.letters.identity import Identities, Writer, mask_writer
 from office.letters.operations import NewStep, record_earlier
 from office.letters.rules import PROTECTED, Act, Source, State, first_eligibility
 from office.letters.traces import sealed_note
+from office.privacy.summaries import points_at
 
 _AFTER_ANSWER: dict[str, tuple[Act, ...]] = {
     State.EVALUATED: (Act.ACCEPT,),
@@ -51,11 +52,13 @@ class OldLetter(Struct, frozen=True, kw_only=True):
 
 def add_old_letter(tx: Change, settings: Settings, old: OldLetter) -> int:
     """Register an imported letter with its past steps. Draft no paper and notify nobody."""
+    # An import cannot ask, so a summary that gives its writer away waits for a new one.
+    is_telling = old.kind in PROTECTED and points_at(old.writer, old.neutral)
     new = store.NewLetter(
         writer=old.writer,
         kind=old.kind,
         summary=old.summary,
-        neutral=old.neutral or placeholder(),
+        neutral=placeholder() if is_telling else old.neutral or placeholder(),
         received=old.received,
         people=old.people or 1,
         source=Source.UNKNOWN,
@@ -66,6 +69,9 @@ def add_old_letter(tx: Change, settings: Settings, old: OldLetter) -> int:
         identity=old.identity,
     )
     letter = store.receive(tx, settings, new)
+    if is_telling:
+        writer = store.get_letter(tx.connection, letter).writer
+        Identities(tx.connection, settings).keep_originals(writer, [old.neutral])
     _record_steps(tx, settings, letter, old)
     due = store.get_letter(tx.connection, letter).due
     store.amend(tx, letter, backlog=bool(due and due < localtime(tx.now).date()))

@@ -18,9 +18,10 @@ from office.kit.forms import (
     PhoneField,
     TextField,
 )
+from office.letters.forms import require_neutral
 from office.letters.reception.rules import Consent, Result
 from office.letters.reception.schedule_form import HourField
-from office.letters.rules import CROWD, Kind
+from office.letters.rules import CROWD, PROTECTED, Kind
 
 KINDS = {kind.value: f"letters.kind_{kind}" for kind in Kind}
 RESULTS = {result.value: f"reception.result_{result}" for result in Result}
@@ -37,6 +38,13 @@ class VisitorForm(Form):
     subject = TextField("reception.subject_alone", required=True, width=6, longest=300)
     people = NumberField("reception.people", required=True, default=1, width=1)
     representatives = LongTextField("reception.representatives", width=4, longest=1000)
+
+    def validate_subject(self, field: Field) -> None:
+        """Check a protected visitor's new matter. An earlier one is sealed, and not shown."""
+        is_hidden = "name" not in self
+        is_protected = is_hidden or ("kind" in self and self.kind.data in PROTECTED)
+        if is_protected and field.data != field.object_data:
+            require_neutral(field, self)
 
     def validate_people(self, field: Field) -> None:
         if not 1 <= field.data <= MOST_PEOPLE:

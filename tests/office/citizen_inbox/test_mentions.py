@@ -11,13 +11,17 @@ from office.citizen_inbox.receipts import reader_of_report
 from office.delegate_messages import operations as messages
 from office.delegate_messages import queries
 from office.delegate_messages.rules import TRACK
+from office.feedback import additions, dispatch
 from office.feedback import answers as case_answers
-from office.feedback import dispatch
 from office.feedback import store as cases
 from office.feedback.identity import Contact
+from office.feedback.screening.erasure import SEAL_REASONS
 from office.feedback.tables import answers as case_answer_table
+from office.feedback.tables import looks
 from office.kit.database.verify import verify_tables
 from office.kit.fingerprints import fingerprint_of
+from office.kit.jobs import enqueue
+from office.letters.tables import letters
 from office.petitions import store as register
 from office.petitions.answering.operations import notify_body
 from office.petitions.evaluation.operations import RETURNING, judge
@@ -302,3 +306,41 @@ def test_a_merged_reporter_alone_reads_the_masked_answer_of_a_private_case(citiz
     page = look_up(citizen.guest, f"{paths[0]}#k={KEY}")
     assert ("Sẽ làm quý III, đã báo […]." in page, "Zzrieng" in page) == (True, False)
     assert not any("quý III" in citizen.guest.open(path).text for path in paths)
+
+
+@pytest.mark.slow
+def test_a_report_in_the_third_person_leaves_no_name_and_is_not_anonymous(house, street):
+    said, clerk = "Bà Sầm Thị Liễu ở thôn Nà Ca tố cáo việc thu phí.", house.clerk
+    case = street.reported(said=said, contact=Contact(phone="0912345678"))
+    fill(clerk, f"/office/feedback/{case}/contact", reason="Gọi bà Sầm Thị Liễu ở Nà Ca hỏi lại")
+    assert tables_with(house, "Liễu") == ["feedback_reporter"]
+    move = f"/office/feedback/{case}/letter?skip="
+    assert (
+        fill(clerk, move, kind="denunciation", neutral="Thu phí ở thôn Nà Ca.").status_code == 400
+    )
+    clerk.follow(fill(clerk, move, kind="denunciation", neutral="Thu phí sai."))
+    assert tables_with(house, "Liễu|Nà Ca") == []
+    assert house.rows(letters, "eligibility") == [("unsigned",)]
+    with street.change() as tx:  # as an earlier release left it
+        tx.connection.execute(looks.update().values(reason="Gọi bà Liễu"))
+        enqueue(tx.connection, SEAL_REASONS)
+    house.work()
+    assert tables_with(house, "Liễu") == []
+
+
+@pytest.mark.slow
+def test_only_the_reporter_rereads_her_remark(citizen, street):
+    case, remark = street.routed(key=KEY), "Hố đã rộng thêm, gọi ông Tám."
+    street.do(additions.add, case, remark)
+    path = f"/feedback/{street.case(case).code}"
+    assert remark not in citizen.guest.open(path).text
+    assert remark in look_up(citizen.guest, f"{path}#k={KEY}")
+
+
+@pytest.mark.slow
+def test_a_work_phone_is_public_and_the_senders_own_is_on_his_receipt(citizen, street):
+    code, call = petition(citizen, CU), "Liên hệ bác sĩ Lê Văn Tám, điện thoại 0238 3812 345."
+    accept(street, f"Đã gọi số 0912345678. {call}")
+    publish(street)
+    assert f"Đã gọi số 0912345678. {call}" in look_up(citizen.guest, code)
+    assert f"Đã gọi số […]. {call}" in citizen.guest.open("/petitions/KN-0001").text

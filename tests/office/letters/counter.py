@@ -1,11 +1,16 @@
 """What a clerk does with letters, for tests. The hall's day is Monday 30 November 2026."""
 
+from datetime import date
+
 from hub.auth.service import Door
+from office.kit.changes import change
+from office.letters import store
 from office.letters.rules import PROTECTED
-from tests.hub.auth.hall import ADMIN, CLERK
+from office.privacy.redaction import Writer
+from tests.hub.auth.hall import ADMIN, CLERK, THE_HUB
 from tests.office.registers.desk import fill
 
-PATH = "/office/letters"
+PATH, DAY = "/office/letters", date(2026, 11, 30)
 WRITER = {
     "name": "Kiều Thị Xuyến",
     "address": "Số 77 ngõ Quạt, xã Ưu Lộc",
@@ -20,6 +25,15 @@ def receive(clerk, kind="complaint", **more):
     if kind in PROTECTED:
         typed.setdefault("neutral", typed["summary"])
     return fill(clerk, f"{PATH}/new", **typed)
+
+
+def receive_unchecked(backoffice, summary: str, **writer) -> None:
+    """Store a denunciation with a summary that the form refuses, as an earlier release took it."""
+    new = store.NewLetter(
+        writer=Writer(**WRITER | writer), kind="denunciation", summary=summary, received=DAY
+    )
+    with change(backoffice.office, THE_HUB, backoffice.now) as tx:
+        store.receive(tx, backoffice.doors.settings, new)
 
 
 def do(clerk, letter: int, act: str, **typed):

@@ -16,7 +16,16 @@ from office.letters.identity import Identities
 from office.letters.tables import letters, looks, scans, writers
 from tests.hub.auth.hall import ADMIN, CLERK
 from tests.office.kit.register.stock import on_sqlite
-from tests.office.letters.counter import PATH, WHY, WRITER, did, do, permit, receive
+from tests.office.letters.counter import (
+    PATH,
+    WHY,
+    WRITER,
+    did,
+    do,
+    permit,
+    receive,
+    receive_unchecked,
+)
 from tests.office.registers import desk
 from tests.office.registers.desk import fill, read
 from tests.office.secretariat import read_pdf
@@ -125,7 +134,7 @@ def test_a_form_shown_again_keeps_the_denouncer_without_showing_them(backoffice)
         answer = receive(clerk, **{"kind": "denunciation", "summary": NAMING, **typed})
         assert not tells(answer.text), typed
     assert "Họ tên (đã giữ)" in clerk.text()
-    clerk.follow(clerk.fill_in(f"{PATH}/new", people="1"))
+    clerk.follow(clerk.fill_in(f"{PATH}/new", people="1", neutral="Có sai phạm."))
     assert "5 ngày làm việc, hết Thứ Hai 7/12/2026" in clerk.text()
     assert not tells(do(clerk, 1, "file", text=NAMING, check="1").text)
     assert backoffice.rows(looks, "id") == []
@@ -141,7 +150,7 @@ def test_a_form_shown_again_keeps_the_denouncer_without_showing_them(backoffice)
 @on_sqlite
 def test_a_name_learnt_later_is_struck_and_only_a_permit_ends_the_protection(backoffice):
     clerk, nobody = backoffice.clerk, dict.fromkeys(WRITER, "")
-    receive(clerk, "mixed", summary=NAMING, eligibility="anonymous", **nobody)
+    receive_unchecked(backoffice, NAMING, **nobody)
     did(clerk, 1, "file", text=NAMING, signer="Hồ Viết Lực")
     permit(backoffice)
     assert not tells(fill(clerk, f"{LOOK}/edit", reason="ngắn", **WRITER).text)

@@ -175,7 +175,7 @@ def enter_letters(clerk: Visitor, written: Written) -> None:
     ).content
     kinds = (BY_LETTER, "denunciation"), (RECLASSED, "complaint"), (ORDINARY, "feedback")
     for id, (one, kind) in enumerate(kinds, 1):
-        fill(clerk, new, **one._asdict(), kind=kind, summary=told_by(one), neutral=told_by(one))
+        fill(clerk, new, **one._asdict(), kind=kind, summary=told_by(one), neutral=MATTER)
         scan = f"Đơn của {one.name} {one.phone}.txt", told_by(one).encode()
         assert clerk.hand_in(f"{PATH}/{id}/scans", *scan).status_code == 303
         step = {"body": BODY, "signer": "Trần Đức Lưu", "text": f"Theo đơn của {one.name}"}
@@ -206,7 +206,8 @@ def receive_visitors(clerk: Visitor, written: Written) -> None:
     ).content
     kinds = (IN_PERSON, "denunciation"), (CORRECTED, "complaint"), (ORDINARY, "feedback")
     for id, (one, kind) in enumerate(kinds, 1):
-        said = {"subject": told_by(one), "point": f"Nhà {one.name}", "representatives": one.name}
+        subject = MATTER if kind == "denunciation" else told_by(one)
+        said = {"subject": subject, "point": f"Nhà {one.name}", "representatives": one.name}
         fill(clerk, arrival, **one._asdict(), **said, kind=kind)
         clerk.send(f"{VISITS}/{id}/turn?called")
         heard = {"said": told_by(one), "papers": f"Căn cước {one.id_number}", "body": BODY}

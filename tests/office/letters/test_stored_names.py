@@ -17,7 +17,7 @@ from office.letters.reception.paths import DAYS, REGISTER, VISITS
 from office.letters.reception.tables import visits
 from office.letters.tables import letters, looks, steps, writers
 from tests.hub.auth.hall import THE_HUB
-from tests.office.letters.counter import PATH, WRITER, did, permit, receive
+from tests.office.letters.counter import PATH, WRITER, did, permit, receive, receive_unchecked
 from tests.office.letters.reception.test_visits import arrive, hear, plan, turn
 from tests.office.letters.test_identity import written
 from tests.office.members.council import words_of
@@ -28,7 +28,7 @@ from tests.office.registers.desk import fill
 @pytest.mark.both_databases
 def test_pages_papers_and_the_export_mask_a_stored_name(backoffice):
     clerk = backoffice.clerk
-    receive(clerk, "denunciation", summary="Xuyen kể.")
+    receive_unchecked(backoffice, "Xuyen kể.")
     assert backoffice.rows(letters, "summary") == [("[…] kể.",)]
     did(clerk, 1, "transfer", body="Sở Y tế", text="Xem xét.", signer="Lê Văn An")
     with write(backoffice.office) as connection:
@@ -61,6 +61,7 @@ def stored_earlier(backoffice, monkeypatch):
     permit(backoffice)
     with monkeypatch.context() as patch:
         patch.setattr("office.privacy.redaction.find_mentions", lambda *_, **__: [])
+        patch.setattr("office.letters.forms.points_at_anybody", lambda _: False)
         arrive(clerk, name=WRITER["name"], kind="denunciation", subject="Thị Xuyến kể về kè.")
         turn(clerk, 1, "called")
         assert hear(clerk, 1, said="Thị Xuyến nói.", result="taken") == 303
@@ -106,13 +107,16 @@ def test_a_stored_name_leaves_search_history_forms_reception_and_the_slip(backof
 
 @pytest.mark.slow
 @pytest.mark.both_databases
-def test_a_text_is_masked_again_when_its_letter_becomes_a_denunciation(backoffice):
+def test_a_family_name_is_gone_when_its_letter_becomes_a_denunciation(backoffice):
     receive(backoffice.clerk, summary="Nhà họ Kiều kể.")
     mask_names(backoffice)
     assert backoffice.rows(letters, "summary") == [("Nhà họ Kiều kể.",)]
     fill(backoffice.clerk, f"{PATH}/1/edit", kind="denunciation", neutral="Nhà họ Kiều kể.")
+    assert "Nhà họ Kiều kể." in backoffice.clerk.text()  # refused: the writer is not hidden yet
+    backoffice.clerk.follow(backoffice.clerk.fill_in(f"{PATH}/1/edit", neutral="Về kè."))
     mask_names(backoffice)
-    assert backoffice.rows(letters, "summary") == [("Nhà họ […] kể.",)]
+    assert backoffice.rows(letters, "summary") == [("Về kè.",)]
+    assert "Kiều" not in written(backoffice)
 
 
 @pytest.mark.slow

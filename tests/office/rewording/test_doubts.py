@@ -16,7 +16,7 @@ from office.rewording.tables import entries
 from tests.hub.auth.hall import THE_HUB
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.letters.counter import PATH as LETTERS
-from tests.office.letters.counter import WHY, did, permit, receive
+from tests.office.letters.counter import WHY, did, permit, receive_unchecked
 from tests.office.letters.test_identity import written
 
 SUMMARY = "Thu tiền sai ở Công ty Hòa Phát. Biên lai do Trường giữ."
@@ -37,7 +37,7 @@ def look(clerk, entry=1):
 @pytest.fixture
 def clerk(backoffice):
     for name in ("Bùi Xuân Trường", "Đỗ Văn Công"):
-        receive(backoffice.clerk, "denunciation", name=name, summary=SUMMARY)
+        receive_unchecked(backoffice, SUMMARY, name=name)
     review(backoffice)
     return backoffice.clerk
 
@@ -91,7 +91,7 @@ def test_a_kept_text_stays_off_the_list_and_a_new_one_comes(backoffice, clerk):
 @pytest.mark.slow
 def test_the_councils_own_body_is_never_masked(backoffice):
     clerk, body = backoffice.clerk, "Ban quản lý Nguyễn Văn Huyên"
-    receive(clerk, "denunciation", name="Nguyễn Văn Huyên", summary=f"Về {body}.")
+    receive_unchecked(backoffice, f"Về {body}.", name="Nguyễn Văn Huyên")
     with change(backoffice.office, THE_HUB, backoffice.now) as tx:
         row = {"kind": "department", "name": body, "first_day": None}
         tx.insert(unit, **row, **derived_values(unit, row))

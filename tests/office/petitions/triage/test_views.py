@@ -180,7 +180,7 @@ def test_a_denunciation_leaves_no_word_with_the_petitions(backoffice, tmp_path):
     own = f"/office/petitions/{part}"
     assert "có thể là đơn thư" in clerk.open(f"{own}/triage").text
     assert clerk.follow(clerk.fill_in(f"{own}/triage")) == f"{own}/letter"  # as proposed
-    typed = {"kind": "denunciation", "name": "Lý Thị Quyên", "neutral": "Lý Thị Quyên tố cáo."}
+    typed = {"kind": "denunciation", "name": "Lý Thị Quyên", "neutral": "Về một cán bộ."}
     for _ in range(2):
         assert where(clerk.fill_in(f"{own}/letter", along="yes", **typed)) == "/office/letters/1"
     assert backoffice.rows(letters, "kind", "received") == [("denunciation", SAID["received"])]
