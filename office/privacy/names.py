@@ -131,7 +131,8 @@ def _name_after_title(clause: Clause, at: int) -> int:
     if not clause.follows("titles", at):
         return 0
     if _has_title(clause, at):
-        return _capitals(clause, at) or int(clause.has("given", at))
+        is_verb = clause.has("compounds", at, 2) and not clause.has("compounds", at + 1, 2)
+        return _capitals(clause, at) or int(clause.has("given", at) and not is_verb)  # `bà liên hệ`
     # `ba Lan` or `ba do thi lan`: an ambiguous title needs more evidence.
     if _is_ordinary(clause, at - 1) or _follows_place(clause, at):
         return 0

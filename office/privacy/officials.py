@@ -7,6 +7,7 @@ the text, and a quoted name such as "posts" is a word list in `contexts.toml`.
 import re
 from bisect import bisect_left
 from collections.abc import Collection, Iterator
+from itertools import count
 
 from office.privacy.redaction import MASK
 from office.privacy.sentences import Sentence, sentence_spans
@@ -40,7 +41,9 @@ def official_spans(
             elif (post := _post_before(sentence, own[0], citizens, officials)) is None:
                 is_official = False
             elif span in numbers:
-                is_official = _is_work_phone(sentence, post, text[slice(*span)], officials)
+                is_official = _is_work_phone(
+                    sentence, post, text[slice(*span)], citizens, officials
+                )
             else:
                 is_workplace = sentence.has_phrase("workplaces", post)
                 is_official = is_workplace and sentence.follows("before_workplace", post)
@@ -55,26 +58,46 @@ def _words_in(sentence: Sentence, span: Span) -> range:
 
 def _is_official(sentence: Sentence, name: range) -> bool:
     """Return whether a post stands beside a name, and the sentence is not about their own life."""
-    first, end = name[0], name[-1] + 1
-    post = next((at for at in _details_before(sentence, first) if _is_post(sentence, at)), None)
-    is_own = post is not None and all(map(sentence.is_joined, range(post + 1, first + 1)))
-    if post is not None and is_own and not sentence.has("particles", first - 1):
-        first = post
-    elif not any(_follows_name(sentence, at, end) for at in (end - 1, end, end + 1)):
+    end = name[-1] + 1
+    has_title = sentence.follows("titles", name[0]) and not sentence.follows("posts", name[0])
+    first = name[0] - has_title
+    rest = next(at for at in count(end) if not _is_detail(sentence, at))
+    if (post := _post_of(sentence, first, name[0])) is not None:
+        first = post - sentence.follows("titles", post)
+    elif not _has_apposition(sentence, first, end, rest):
         return False
-    first -= sentence.has("titles", first - 1)
-    if sentence.follows("before_citizen", first):
-        return False
-    rest = range(end, min(end + LONGEST_POST, len(sentence.words)))
-    return not any(sentence.has_phrase("after_citizen", at) for at in rest)
+    verbs = (rest, rest + sentence.has("particles", rest))  # `bị`, or `đang bị`
+    is_private = any(sentence.has_phrase("after_citizen", at) for at in verbs)
+    return not (is_private or sentence.follows("before_citizen", first))
 
 
-def _follows_name(sentence: Sentence, at: int, end: int) -> bool:
-    """Return whether the post of the name before `end` starts here: `Lê Hoa, trưởng trạm`."""
-    if at > end and sentence.word(end) not in ("là", "la"):
-        return False
-    is_apart = at < len(sentence.words) and (";" in sentence.gaps[at] or "\n" in sentence.gaps[at])
-    return _is_post(sentence, at) and not is_apart and not sentence.has("comrades", at, 2)
+def _post_of(sentence: Sentence, title: int, name: int) -> int | None:
+    """Return where the post before a name starts: `bác sĩ Lê Hoa`, `cán bộ phụ trách: bà Hoa`."""
+    is_introduced = sentence.gaps[title].strip() == ":" or sentence.follows("being", title)
+    if not is_introduced and (title < name or sentence.has("particles", name - 1)):
+        return None
+    post = next((at for at in _details_before(sentence, title) if _is_post(sentence, at)), None)
+    last = title - is_introduced
+    is_joined = post is not None and all(map(sentence.is_joined, range(post + 1, last + 1)))
+    return post if is_joined else None
+
+
+def _has_apposition(sentence: Sentence, first: int, end: int, rest: int) -> bool:
+    """Return whether the words from `end` to `rest` give the post of the name before them.
+
+    In `bà Lan, cán bộ xã đã hướng dẫn`, the post begins another clause.
+    """
+    if sentence.has("being", end):
+        return _is_post(sentence, end + 1)
+    if _is_post(sentence, end - 1):  # the flag has run on over `Chủ` in `Lê Hoa Chủ tịch`
+        return True
+    gap = sentence.gaps[end].strip()
+    is_contact = sentence.follows("before_work_phone", first)
+    has_post = _is_post(sentence, end) or (is_contact and sentence.has_phrase("workplaces", end))
+    is_closed = rest == len(sentence.words) or any(
+        map(str.strip, sentence.gaps[end + 1 : rest + 1])
+    )
+    return has_post and gap in ("", ",", "(", "-", "–") and (is_closed or is_contact)
 
 
 def _is_post(sentence: Sentence, at: int) -> bool:
@@ -96,7 +119,7 @@ def _is_detail(sentence: Sentence, at: int) -> bool:
     lists = ("posts", "workplaces", "post_details")
     if any(sentence.phrase_length(name, at - back) > back for name in lists for back in range(3)):
         return True
-    if sentence.has("titles", at):
+    if sentence.has("titles", at) or at >= len(sentence.words):
         return False
     is_second = sentence.word(at - 1).istitle() and sentence.begins_compound(at - 1)
     return is_second or (sentence.word(at)[0].isupper() and at > 0)
@@ -106,22 +129,34 @@ def _post_before(
     sentence: Sentence, at: int, citizens: Collection[int], officials: Collection[int]
 ) -> int | None:
     """Return where the official or the office begins whose contact starts at this word."""
+    details = list(_details_before(sentence, at))
     found = None
-    for index in _details_before(sentence, at):
+    for index in (*details, at - len(details) - 1):
         if index in citizens:
             return None
-        if index in officials:
+        if index in officials and MASK not in sentence.gaps[index + 1]:
             return index
-        if _is_post(sentence, index) or sentence.has_phrase("workplaces", index):
-            found = index
+        is_office = _is_post(sentence, index) or sentence.has_phrase("workplaces", index)
+        found = index if is_office and index in details else found
     return found
 
 
-def _is_work_phone(sentence: Sentence, post: int, number: str, officials: Collection[int]) -> bool:
+def _is_work_phone(
+    sentence: Sentence,
+    post: int,
+    number: str,
+    citizens: Collection[int],
+    officials: Collection[int],
+) -> bool:
     """Return whether a number after an office is its own. A mobile one needs a name or a call."""
     digits = re.sub(r"\D", "", number.replace("+84", "0"))
     if not _PHONE.fullmatch(digits) or re.search(r"[^\W\d]", number):
         return False
     is_hotline = any(sentence.has_phrase("hotlines", at) for at in range(post, post + LONGEST_POST))
-    is_named = post in officials or is_hotline or digits[1] == "2"
-    return is_named or sentence.follows("before_work_phone", post)
+    is_landline = digits[1] == "2" and not citizens and MASK not in "".join(sentence.gaps)
+    return (
+        post in officials
+        or is_hotline
+        or is_landline
+        or sentence.follows("before_work_phone", post)
+    )

@@ -22,7 +22,8 @@ _COMMUNE = re.compile(r"(?:xa|phuong|thi tran|thi xa|dac khu|huyen|quan|thanh ph
 _LANE_KIND = "(?:to dan pho|khu pho|duong|pho|ngo|ngach|hem|kiet|thon|xom|ap|ban|lang|buon|tdp|to)"
 _LANE = re.compile(rf"(?:(?:so|nha|sn)\W+)*(?:\d[\w/]*\W*)?(?:({_LANE_KIND})\W+(?:so\W+)?)?")
 _ADDRESS_PARTS = re.compile(
-    r"[,;]| [-–] | (?=(?:xã|phường|thị trấn|huyện|quận|tỉnh|thôn|xóm|ấp|bản|buôn|tổ|đường) )"
+    r"[,;]| [-–] | (?=(?:x[ãa]|ph[ưu][ờo]ng|th[ịi] tr[ấa]n|huy[ệe]n|qu[ậa]n|t[ỉi]nh|th[ôo]n|x[óo]m"
+    r"|[ấa]p|b[ảa]n|bu[ôo]n|t[ổo]|[đd][ưu][ờo]ng|Xã|Thôn|Xóm|Ấp) )"
 )
 SHORTEST_NUMBER = 6
 _TITLES = "(?i:ông|bà|anh|chị|cụ|cô|chú|bác|em|cháu|tên là|tôi là|đ/c|đồng chí)"
