@@ -18,6 +18,7 @@ from hub.meeting.base import HALL
 from hub.meeting.kinds import AttendanceKind, Outcome
 from hub.meeting.people import Sex
 from hub.meeting.sitting.attendance import ABSENT
+from hub.meeting.sitting.closed_business import ClosedBusiness
 from hub.meeting.sitting.namesakes import with_words
 from hub.meeting.state.election_state import Nomination
 from hub.meeting.state.host_state import Host, Note
@@ -28,6 +29,7 @@ from hub.meeting.votes.descriptions import Description
 from hub.record.shapes import Export, ItemRecord, PersonRecord, SittingRecord
 from hub.record.vote_shapes import VoteRecord
 from office.official.document import Paragraph, Table
+from office.record.personal_reasons import Reasons
 
 Counted = Paragraph | Table  # of the counting committee's record
 
@@ -158,6 +160,7 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
     places: dict[str, int]  # of the items in the programme, from 1
     secret: frozenset[str]  # items of which only the place is told
     has_closed_part: bool
+    closed: ClosedBusiness = ClosedBusiness()  # what this part leaves out
     host: Host | None = None
     rolls: dict[str, Roll] = {}  # by opened sitting
     suspended: tuple[str, ...] = ()  # now
@@ -182,7 +185,7 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
     outages: dict[int, str] = {}  # by `VoteInterrupted`: the last moment recorded before it
     losses: dict[int, Loss] = {}  # by `EventsLost`
     unboxed: frozenset[str] = frozenset()  # the votes whose secret ballots a loss took
-    takeovers: dict[int, str] = {}  # the reasons for those `handovers` that were taken, by event
+    personal_reasons: Reasons = {}  # only their traces, to clear stored texts of them
     notes: tuple[Note, ...] = ()
     link_guests: tuple[str, ...] = ()  # the typed names of all who were let into the call
 

@@ -77,6 +77,7 @@ class PublishedDocument(Struct, frozen=True, kw_only=True):
     file: str  # the digest of a kept PDF
     replaces: tuple[int, ...] = ()  # its public predecessors, which earlier editions keep
     correction: Correction | UnsetType = UNSET  # set on reading
+    disclosed: bool | UnsetType = UNSET  # a clerk has confirmed it as closed business
 
     @property
     def path(self) -> str:
@@ -259,6 +260,7 @@ class Minutes(Struct, frozen=True):
     lines: tuple[str, ...]
     signed: bool
     questions: tuple[str, ...] = ()  # the ids of those that it quotes
+    screened: bool = False  # for personal reasons; see `earlier_minutes.py`
 
 
 class Session(Struct, frozen=True, kw_only=True, dict=True):

@@ -35,6 +35,8 @@ def check(reading: Reading, stored: Sequence[Edition[Session]]) -> Iterator[Sess
     changes, withdrawn = key_changes(connection), questions_taken_back(connection)
     for edition in stored:
         session = speeches.applied_to(edition)
+        if session.minutes and not session.minutes.screened:
+            session = replace(session, minutes=None)
         session = without_overturned(session, results.get(session.id, ()))
         session = _with_present_promises(dossiers.applied_to(session), wordings)
         quoted = session.minutes.questions if session.minutes else ()
@@ -77,11 +79,15 @@ class _Dossiers:
         self._copies = {paper.id: paper for paper in copied}
         self._gone |= _uncovering(connection, copied)
         self._corrections = _corrections(connection)
+        closed = select(versions.c.id).join(documents).where(own, papers.IS_CLOSED)
+        self._closed = set(connection.scalars(closed))
 
     def applied_to(self, session: Session) -> Session:
         """Return a session with the documents that the public may read now."""
         shown, awaited = [], []
         for document in session.documents:
+            if document.id in self._closed and not document.disclosed:
+                continue
             if document.id in self._wrong_scans:
                 awaited.append(document)
             elif document.id not in self._gone and (current := self._current(document)):
