@@ -1,11 +1,10 @@
 """A denunciation's form asks for a neutral summary, and every road hides the writer."""
 
-import re
-
 import pytest
 
 from office.citizen_inbox.forms import LetterForm
 from office.letters.forms import MoveForm
+from office.letters.tables import letters
 from office.privacy.redaction import Writer, doubtful_spans, mask_writer
 from office.privacy.reporters import writer_in
 from tests.office.citizen_inbox.test_mentions import tables_with
@@ -98,6 +97,6 @@ def test_an_incoming_paper_moves_to_the_letters_without_a_trace(backoffice):
     assert f'href="{IN}/1/letter"' in clerk.page
     clerk.follow(fill(clerk, f"{IN}/1/letter", kind="denunciation", neutral="Thu phí sai."))
     backoffice.work()
-    assert not re.search("Liễu|nặc danh", read(clerk, f"{PATH}/1"), re.IGNORECASE)
+    assert backoffice.rows(letters, "summary", "eligibility") == [("Thu phí sai.", "eligible")]
     assert "Đã chuyển sang sổ đơn thư" in read(clerk, f"{IN}/1")
     assert tables_with(backoffice, "(?i)Liễu|lieu") == []
