@@ -8,7 +8,7 @@ from tests.office.privacy.confirming import tick_on
 
 @pytest.mark.slow
 def test_the_voter_is_masked_and_anybody_else_needs_the_tick(council):
-    council.write("Đề nghị sửa cầu.", name="Kiều Thị Thắm")
+    council.start().write("Đề nghị sửa cầu.", name="Kiều Thị Thắm")
     delegate, path = council.delegate(), "/my/messages/1/petition"
     delegate.open(path)
     typed = "Bà Kiều Thị Thắm và ông Lò Văn Pản đề nghị sửa cầu."
