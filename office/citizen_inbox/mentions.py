@@ -9,41 +9,56 @@ matter, `whose` says what that key refers to, and `fate` what an erasure does to
 """
 
 import re
+from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator, Mapping
 from functools import partial
 from itertools import pairwise
 from typing import Any
 from unicodedata import normalize
 
-from msgspec import json
 from msgspec.structs import replace
-from sqlalchemy import Connection, Text, cast, or_, select
+from sqlalchemy import Connection, Executable, Text, cast, or_, select, union
 
 from hub.auth.keys import Key
-from hub.meeting.sitting.names import fold
 from hub.settings import Settings
+from office.citizen_inbox.file_names import attached_to, mask_file_names
 from office.citizen_inbox.matters import Matter
+from office.citizen_inbox.quotations import Quotations
+from office.citizen_inbox.tables import items
+from office.citizen_inbox.unissued_papers import (
+    NOT_IN_BOOK,
+    erase_editions,
+    mask_drafts,
+    papers_of,
+    subjects_about,
+)
 from office.consultations.tables import comments
 from office.feedback.rules import format_code
-from office.feedback.tables import cases
-from office.kit.changes import Change
+from office.feedback.tables import cases, reporters
+from office.kit.changes import Change, created_at
 from office.kit.citizen_words import Declaration, Fate, Whose, declarations, erase_rows
-from office.kit.database.rows import primary_key_of
-from office.kit.database.tables import changed_rows
 from office.kit.jobs import enqueue
-from office.kit.redaction import redact_texts
+from office.kit.jobs.args import FilesArgs
+from office.kit.lists.stored_exports import delete_exports
+from office.kit.notices.tables import notice
+from office.kit.redaction import ids_ever, redact_matching, redact_texts
 from office.kit.text import gist
 from office.letters.sealing import OVERWRITE
-from office.letters.tables import letters, steps
+from office.letters.tables import letters
+from office.outgoing.tables import outgoing
 from office.petitions.quotes import rewrite_quotes
 from office.petitions.tables import petitions
 from office.privacy.addresses import street_length
 from office.privacy.detection import flagged_kinds, segments
+from office.privacy.generality import personal_sentences
+from office.privacy.mentions import given_names
 from office.privacy.readers import Reader, without_person
 from office.privacy.redaction import MASK, Writer
 from office.publishing.petitions.redaction import mask_published
 from office.submissions import store
+from office.submissions.retention import FINISH
 from office.submissions.subjects import REPORTER, SUBMISSION, name_of
+from office.submissions.tables import submissions
 from office.tasks.tables import tasks
 
 type _Scope = Mapping[Whose, Collection[Any]]
@@ -53,13 +68,21 @@ _SHORTEST_COPY = 6  # words; a shorter text may be somebody else's by chance
 
 
 class Mask:
-    """Masks some people and `details` in a text, and remembers the texts that it has read."""
+    """Masks some people and `details` in a text, and remembers the texts that it has read.
 
-    def __init__(self, people: Collection[Writer], details: Collection[str] = ()) -> None:
+    The `conditions`, such as an illness, stay in a sentence that is about nobody.
+    """
+
+    def __init__(
+        self,
+        people: Collection[Writer],
+        details: Collection[str] = (),
+        conditions: Collection[str] = (),
+    ) -> None:
         self._people = people
-        phrases = "|".join(map(re.escape, sorted(details, key=len, reverse=True)))
-        self._details = re.compile(rf"(?i)(?<!\w)(?:{phrases})(?!\w)") if details else None
+        self._details, self._conditions = _pattern_of(details), _pattern_of(conditions)
         self.results: dict[str, str] = {}
+        self.quotations = Quotations()  # sentences that go as a whole
 
     @classmethod
     def of_sender(cls, sender: Reader) -> Mask:
@@ -68,11 +91,11 @@ class Mask:
         If they gave no name, any name in their words may be theirs.
         """
         people, details = [sender.own] if sender.own != Writer() else [], set()
-        given = fold(sender.own.name).split()[-1:]
+        given, conditions = given_names(sender.own.name), set[str]()
         parts = segments(sender.words)
         for (found, kind), following in pairwise(parts):
-            # A name counts if it ends in the sender's given name, or if they gave none.
-            if kind == "name" and given in ([], fold(found).split()[-1:]):
+            # A name counts if it has the sender's given name, or if they gave none.
+            if kind == "name" and (not given or given & given_names(found)):
                 people.append(Writer(name=found))
             elif kind == "address" and (street := street_length(following.text)):
                 house = re.sub(r"^\D+(?=\d)", "", found) + following.text[:street]
@@ -81,9 +104,11 @@ class Mask:
             elif kind == "number":
                 people.append(Writer(phone=found))
                 details.add(found)
+            elif kind == "health" and not re.search(r"\d", found):
+                conditions.add(found)
             elif kind not in ("", "name"):
                 details.add(found)
-        return cls(list(dict.fromkeys(people)), details)
+        return cls(list(dict.fromkeys(people)), details, conditions)
 
     @property
     def changed(self) -> dict[str, str]:
@@ -92,22 +117,44 @@ class Mask:
 
     def __call__(self, original: str) -> str:
         if original not in self.results:
-            masked = original
+            masked = self.quotations.remove_from(original)
             for person in self._people:
                 masked = without_person(person, masked)
             if self._details and self._details.search(composed := normalize("NFC", masked)):
                 masked = self._details.sub(MASK, composed)
+            if self._conditions and self._conditions.search(composed := normalize("NFC", masked)):
+                masked = _masked_if_personal(self._conditions, composed)
             self.results[original] = masked
         return self.results[original]
 
 
+def _pattern_of(phrases: Collection[str]) -> re.Pattern[str] | None:
+    """Return a pattern that finds any of the phrases, the longest first."""
+    choice = "|".join(map(re.escape, sorted(phrases, key=len, reverse=True)))
+    return re.compile(rf"(?i)(?<!\w)(?:{choice})(?!\w)") if phrases else None
+
+
+def _masked_if_personal(pattern: re.Pattern[str], text: str) -> str:
+    """Mask what a pattern finds in the sentences that may be about one person."""
+    for start, end in reversed(list(personal_sentences(text))):
+        text = text[:start] + pattern.sub(MASK, text[start:end]) + text[end:]
+    return text
+
+
 def mask_matter(
     tx: Change, settings: Settings, matter: Matter, mask: Mask, letter_ids: Collection[int] = ()
-) -> None:
-    """Pass a matter's texts through a mask, with their history, notices and published copies."""
+) -> list[str]:
+    """Pass a matter's texts through a mask, with their history, notices and published copies.
+
+    Exports and papers without a number cannot be masked, so they are deleted. Return the catalogue
+    keys that say what became of files.
+    """
     connection, seal = tx.connection, store.key_of(settings)
     scope = _scope_of(connection, matter, letter_ids)
     rewrite_quotes(connection, matter.petitions, mask)  # while their old wording is still known
+    mask_drafts(connection, subjects_about(connection, matter.petitions, scope[Whose.TASK]), mask)
+    rows = _rows_of(connection, scope)
+    outcome = {"citizen_inbox.masked_file_names": mask_file_names(tx, rows, mask)}
     declared = declarations(Fate.MASKED, Fate.PLACE)
     for declaration in declared:
         if declaration.whose not in scope:
@@ -115,8 +162,7 @@ def mask_matter(
         rewrite = partial(
             _masked_place if declaration.fate is Fate.PLACE else _masked_value, seal, mask
         )
-        for id in _rows_ever(connection, declaration, scope[declaration.whose]):
-            redact_texts(tx, declaration.key.table, id, declaration.names, rewrite)
+        redact_matching(tx, declaration.key, scope[declaration.whose], declaration.names, rewrite)
     codes = _codes_of(connection, scope)
     for code in codes[Whose.PETITION]:
         mask_published(tx, code, mask, mask.changed)
@@ -124,12 +170,25 @@ def mask_matter(
     for declaration in declared:
         if declaration.whose is Whose.CODE:
             _mask_notices(tx, declaration, all_codes, mask)
+    _mask_notices_of_papers(tx, scope[Whose.PAPER], mask)
     if changed := mask.changed:
         for declaration in declared:
             if declaration.whose is Whose.ANYBODY:
                 _mask_copies(tx, declaration, changed)
         erase_rows(connection, Whose.PETITION, matter.petitions)  # what was computed from them
         enqueue(connection, OVERWRITE)
+    copies = [original for original, _ in _long_enough(mask.changed)]
+    since = _begun_at(connection, matter)
+    editions = erase_editions(tx, settings, scope[Whose.EDITION], mask, copies, since)
+    exports, digests = delete_exports(connection, rows, mask)
+    if exports or digests:
+        enqueue(connection, FINISH, FilesArgs(tuple(sorted(digests))))
+    outcome |= {
+        "citizen_inbox.erased_editions": editions,
+        "citizen_inbox.erased_exports": bool(exports),
+        "citizen_inbox.kept_files": bool(scope[Whose.FILE]),
+    }
+    return [key for key, applies in outcome.items() if applies]
 
 
 def texts_of(
@@ -154,22 +213,50 @@ def _scope_of(connection: Connection, matter: Matter, letter_ids: Collection[int
     subjects = {f"petition:{id}" for id in matter.petitions} | {f"case:{id}" for id in matter.cases}
     subjects |= {name_of(SUBMISSION, id) for id in matter.submissions}
     subjects |= {name_of(REPORTER, id) for id in matter.reporters}
-    linked = {
+    linked: dict[Whose, Executable] = {
         Whose.TASK: select(tasks.c.id).where(tasks.c.subject.in_(subjects)),
         Whose.ANSWER: select(comments.c.answer).where(
             comments.c.submission.in_(matter.submissions)
         ),
-        Whose.WRITER: select(letters.c.writer).where(letters.c.id.in_(letter_ids)),
-        Whose.PAPER: select(steps.c.paper).where(steps.c.letter.in_(letter_ids)),
+        Whose.WRITER: union(
+            select(letters.c.writer).where(letters.c.id.in_(letter_ids)),
+            select(items.c.writer).where(items.c.id.in_(matter.submissions)),
+            select(submissions.c.sender).where(submissions.c.id.in_(matter.submissions)),
+            select(reporters.c.sender).where(reporters.c.id.in_(matter.reporters)),
+        ),
     }
-    return {
+    rejoined = ids_ever(connection, petitions.c.parent, matter.petitions)
+    scope: dict[Whose, Collection[Any]] = {
         Whose.SUBMISSION: matter.submissions,
-        Whose.PETITION: matter.petitions,
+        Whose.PETITION: {*matter.petitions, *rejoined},
         Whose.CASE: matter.cases,
         Whose.LETTER: letter_ids,
         Whose.SUBJECT: subjects,
         **{whose: set(filter(None, connection.scalars(query))) for whose, query in linked.items()},
     }
+    about = subjects_about(connection, matter.petitions, scope[Whose.TASK])
+    scope[Whose.PAPER] = papers_of(connection, about, letter_ids)
+    unnumbered = select(outgoing.c.id).where(outgoing.c.id.in_(scope[Whose.PAPER]), NOT_IN_BOOK)
+    scope[Whose.EDITION] = connection.scalars(unnumbered).all()
+    scope[Whose.FILE] = attached_to(connection, _rows_of(connection, scope))
+    return scope
+
+
+def _rows_of(connection: Connection, scope: _Scope) -> dict[str, set[int]]:
+    """Return the ids of a matter's rows, deleted ones too, by the name of their table."""
+    rows = defaultdict[str, set[int]](set)
+    for declared in declarations(Fate.MASKED):
+        if values := scope.get(declared.whose):
+            rows[declared.key.table.name].update(ids_ever(connection, declared.key, values))
+    return dict(rows)
+
+
+def _begun_at(connection: Connection, matter: Matter) -> int:
+    """Return when the first part of a matter arrived. Nothing older can quote it."""
+    times = [created_at(connection, petitions, id) for id in matter.petitions]
+    times += (created_at(connection, cases, id) for id in matter.cases)
+    sent = select(submissions.c.at).where(submissions.c.id.in_(matter.submissions))
+    return min([*times, *connection.scalars(sent)], default=0)
 
 
 def _codes_of(connection: Connection, scope: _Scope) -> dict[Whose, list[str]]:
@@ -182,24 +269,10 @@ def _codes_of(connection: Connection, scope: _Scope) -> dict[Whose, list[str]]:
     return codes | {Whose.CASE: [*map(format_code, codes[Whose.CASE])]}
 
 
-def _rows_ever(connection: Connection, declared: Declaration, ids: Collection[Any]) -> list[int]:
-    """Return the ids of the matching rows, deleted ones too.
-
-    An undo deletes a row, but the change log keeps its words.
-    """
-    if not ids:
-        return []
-    column, key = declared.key, primary_key_of(declared.key.table)
-    found = set(connection.scalars(select(key).where(column.in_(ids))))
-    deleted = select(changed_rows.c.before).filter_by(table_name=column.table.name, after=None)
-    rows = map(json.decode, connection.scalars(deleted))
-    return sorted(found | {row[key.name] for row in rows if row.get(column.name) in ids})
-
-
 def _masked_value(seal: Key, mask: Mask, value: Any) -> Any:
-    """Mask a text, or the text of a sealed `Content`."""
-    if isinstance(value, str):
-        return mask(value)
+    """Mask a text, a list of texts, or the text of a sealed `Content`."""
+    if isinstance(value, str | list):
+        return _in_each_text(mask, value)
     if not seal.can_unseal(value):
         return value
     content = store.unseal(seal, value)
@@ -209,6 +282,8 @@ def _masked_value(seal: Key, mask: Mask, value: Any) -> Any:
 
 def _masked_place(_seal: Key, mask: Mask, place: str) -> str:
     """Mask a place, unless it is a bare place name, which often reads like a person's."""
+    if place in mask.quotations.sentences:
+        return MASK
     return mask(place) if flagged_kinds([f"xã {place}"]) else place
 
 
@@ -227,10 +302,23 @@ def _mask_notices(tx: Change, declared: Declaration, codes: Collection[str], mas
             redact_texts(tx, table, id, declared.names, masked)
 
 
+def _mask_notices_of_papers(tx: Change, papers: Collection[int], mask: Mask) -> None:
+    """Mask the titles and reasons in the notices about these papers, which quote no code."""
+    pages = select(outgoing.c.link).where(outgoing.c.id.in_(papers))
+    links = [f"/office/{page}/{id}" for id in papers for page in ("signing", "outgoing")]
+    links += filter(None, tx.connection.scalars(pages))
+    redact_matching(tx, notice.c.link, links, ["facts"], partial(_in_each_text, mask))
+
+
+def _long_enough(changed: Mapping[str, str]) -> list[tuple[str, str]]:
+    """Return the masked texts of which a copy is no chance, with their masks, the longest first."""
+    pairs = [pair for pair in changed.items() if len(pair[0].split()) >= _SHORTEST_COPY]
+    return sorted(pairs, key=lambda pair: -len(pair[0]))
+
+
 def _mask_copies(tx: Change, declared: Declaration, changed: Mapping[str, str]) -> None:
     """Replace the exact copies of the texts that were masked."""
-    pairs = [pair for pair in changed.items() if len(pair[0].split()) >= _SHORTEST_COPY]
-    pairs.sort(key=lambda pair: -len(pair[0]))
+    pairs = _long_enough(changed)
 
     def replaced(text: str) -> str:
         for original, left in pairs:

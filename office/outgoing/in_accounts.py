@@ -18,14 +18,15 @@ from hub.meeting.kinds import Mark
 from hub.settings import Settings
 from hub.web.requests import PageRequest
 from office.documents.pipeline.erasure import HUB
+from office.documents.redaction.outbound import send_outbound
 from office.kit.changes import Change, change
 from office.kit.database.live import read_live
-from office.kit.files.content import send_file
 from office.kit.formats import parse_id
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import PaperArgs
 from office.kit.notices.inbox import has_notice, notify
 from office.kit.notices.readers import able_to_sign_in
+from office.outgoing.closed import is_closed_paper
 from office.outgoing.errata import NEEDLESS_ERRATA
 from office.outgoing.operations import State
 from office.outgoing.own_people import OwnPeople
@@ -56,7 +57,7 @@ def may_send_automatically(connection: Connection, paper: int) -> bool:
     """
     query = select(outgoing.c.subject).filter_by(id=paper).where(*not_withheld())
     query = query.where(outgoing.c.pdf.is_not(None), NOT_ABOUT_LETTER, ~ON_SECRET_ITEM)
-    query = query.where(outgoing.c.id.not_in(NEEDLESS_ERRATA))
+    query = query.where(outgoing.c.id.not_in(NEEDLESS_ERRATA), ~is_closed_paper())
     is_deliverable_kind = outgoing.c.kind.not_in(EXCLUDED_KINDS) & ~outgoing.c.series.startswith(
         f"{DELEGATION}/"
     )
@@ -158,7 +159,7 @@ def download(request: PageRequest) -> Response:
         if not (was_notified and paper and may_send_automatically(connection, id)):
             raise NotFound
     assert paper.pdf, "may_follow requires a PDF"
-    return send_file(request, paper.pdf, f"{paper.notation.replace('/', '-')}.pdf", inline=True)
+    return send_outbound(request, paper.pdf, f"{paper.notation.replace('/', '-')}.pdf", inline=True)
 
 
 DELIVER = JobKind("outgoing.delivering", _deliver, args=PaperArgs, quiet=True)

@@ -9,7 +9,7 @@ the portal.
 from collections.abc import Iterator
 from datetime import date
 
-from msgspec import Struct
+from msgspec import UNSET, Struct
 from msgspec.structs import replace
 from sqlalchemy import Connection
 
@@ -25,6 +25,7 @@ from office.kit.demo_hooks import demo_hooks
 from office.kit.files.content import save_file
 from office.kit.jobs import Job, JobKind, Outcome, Retry
 from office.publishing.editions import EditionDraft, EditionHead, prepare
+from office.publishing.personal_passages import flagged_pages
 from office.publishing.sessions.choices import (
     Choice,
     OfferedVersion,
@@ -65,12 +66,25 @@ def prepare_session(job: Job, session: int, choice: Choice) -> EditionHead:
     secrets = secrets_of(job.office, session)
     account = strictly_open_account(job.settings, job.office, session, choice.without)
     draft = draft_of(job, account, choice)
+    choice = replace(choice, flagged=tuple(_flagged(job, session, choice).items()))
     with write(job.office) as connection:
         job.require_lease(connection)
         if secrets_of(job.office, session) != secrets:
             raise Retry("publishing.secret_meanwhile")
         keep_choice(connection, session, replace(choice, upto=account.export.head.number))
         return prepare(connection, SESSIONS, str(session), draft)
+
+
+def _flagged(job: Job, session: int, choice: Choice) -> dict[int, list[int]]:
+    """Return by chosen version the pages that may give a private person's data."""
+    with job.office.connect() as connection:
+        papers = [paper for paper in on_offer(connection, session) if paper.id in choice.documents]
+    found = {}
+    for done, paper in enumerate(papers):
+        job.progress(done, len(papers))
+        with job.office.connect() as connection:
+            found[paper.id] = flagged_pages(connection, paper.rendition)
+    return {version: pages for version, pages in found.items() if pages}
 
 
 def draft_of(job: Job, account: Account, choice: Choice) -> EditionDraft:
@@ -111,7 +125,8 @@ def _public_papers(job: Job, session: Session, choice: Choice) -> list[OfferedVe
             ticked = [
                 entry for entry in on_offer(connection, session.id) if entry.id in choice.documents
             ]
-        return [entry for entry in ticked if not entry.item or entry.item in session.item_by_id]
+        meant = (entry for entry in ticked if not entry.is_closed or entry.id in choice.disclosed)
+        return [entry for entry in meant if not entry.item or entry.item in session.item_by_id]
 
     for paper in chosen():
         audit(job, paper.rendition)
@@ -171,6 +186,7 @@ def _minutes(connection: Connection, account: Account, session: Session) -> Minu
         tuple(line.text for line in lines),
         signed=bool(minutes.course.issued),
         questions=tuple(id for kind, _, id in keys if kind == "question"),
+        screened=True,
     )
 
 
@@ -181,7 +197,7 @@ def _document(paper: OfferedVersion, earlier: list[VersionDetails]) -> Published
         session=paper.session, id=paper.id, item=paper.item, kind=paper.kind,
         number=paper.document_number, day=paper.day, title=paper.title, body=paper.body,
         pages=paper.pages, size=paper.size, file=paper.file,
-        replaces=tuple(version.id for version in earlier),
+        replaces=tuple(version.id for version in earlier), disclosed=paper.is_closed or UNSET,
     )  # fmt: skip
 
 

@@ -7,8 +7,9 @@ rendition is an uploaded file as converted to PDF and pages for reading.
 from sqlalchemy import select
 
 from hub.catalogue import text
-from office.documents.access import Reader, not_withheld, select_versions
-from office.documents.redaction.remarks import hidden_content
+from office.documents.access import NOT_SECRET, select_versions
+from office.documents.closed import is_closed
+from office.documents.redaction.remarks import SIGNED_COPY, hidden_content
 from office.documents.rules import State
 from office.documents.tables import VersionDetails, documents, pages, versions
 from office.kit.database.records import fetch_all
@@ -19,14 +20,14 @@ from office.record.archive.holdings import ArchivedPaper, ArchiveWriter, Group, 
 def issued_versions(writer: ArchiveWriter) -> list[VersionDetails]:
     """Return the issued document versions that belong in the archive.
 
-    The open archive has those that all delegates received. The whole one also has those with
-    restricted recipients. Neither has a secret.
+    The open archive has those that all delegates received. The whole one also has closed business
+    and those with restricted recipients. Neither has a secret.
     """
     account = writer.account
-    not_secret = not_withheld(Reader(person="", roles=frozenset()))
     condition = (
-        (documents.c.session == account.session) & (versions.c.state == State.ISSUED) & not_secret
+        (documents.c.session == account.session) & (versions.c.state == State.ISSUED) & NOT_SECRET
     )
+    condition &= ~is_closed(account.session, account.closed)
     with writer.office.connect() as connection:
         query = select_versions(condition).order_by(documents.c.id, versions.c.number)
         issued = fetch_all(connection, VersionDetails, query)
@@ -41,8 +42,12 @@ def issued_versions(writer: ArchiveWriter) -> list[VersionDetails]:
 def add_document(writer: ArchiveWriter, version: VersionDetails) -> None:
     """Copy a version's original file and its PDF into the archive, and list it.
 
-    The open archive leaves out an original that has hidden content.
+    A signed original goes in as it is. The open archive has other files without hidden content,
+    and leaves out an original that cannot be cleaned.
     """
+    if version.id in writer.private_versions:
+        writer.left_out.add(version.title)
+        return
     place = writer.account.places.get(version.item)
     stem = f"{place or 0:03}-{version.document}-v{version.number}-{slug(version.title)}"
     extensions = {version.source: slug(version.name.rpartition(".")[2]), version.pdf: "pdf"}
@@ -50,8 +55,10 @@ def add_document(writer: ArchiveWriter, version: VersionDetails) -> None:
         extensions
     ):  # a PDF made anew for the tablets
         extensions[version.source] = "original.pdf"
-    if writer.account.part is not Part.WHOLE and hidden_content(version.remarks):
-        extensions = {version.pdf: "pdf"}
+    if writer.account.part is not Part.WHOLE:
+        hidden = hidden_content(version.remarks)
+        wanted = {version.pdf: "pdf"} if hidden and SIGNED_COPY not in hidden else extensions
+        extensions = {writer.cleaned(digest): end for digest, end in wanted.items() if digest}
     path = f"{Group.DOCUMENTS}/{stem}"
     holding = ArchivedPaper(
         group=Group.DOCUMENTS,
