@@ -177,7 +177,7 @@ def test_published_documents_are_checked_after_the_upgrade(council):
 
 
 def test_no_camera_note_reaches_the_portal_whenever_it_was_published(council):
-    papers, shown = council.papers, "q 200 0 0 200 100 300 cm /Photo Do Q"
+    papers, shown = council.papers, "q 200 0 0 200 100 300 cm /Photo Do Q "
     versions = [
         issue_file(papers, build(shown, edit=with_photo())),
         issue_file(papers, build(shown, edit=all_of(with_photo(), sign))),
