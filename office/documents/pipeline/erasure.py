@@ -8,7 +8,7 @@ import logging
 from collections.abc import Collection
 
 from msgspec import Struct, to_builtins
-from sqlalchemy import Connection, Engine, bindparam, select
+from sqlalchemy import Connection, Delete, Engine, bindparam, select
 
 from db.engine import write
 from hub.auth.audit import ActingUser
@@ -29,7 +29,7 @@ from office.kit.changes import Change, change
 from office.kit.database.records import fetch_all
 from office.kit.files.content import storage_key
 from office.kit.files.maintenance import is_used
-from office.kit.files.store import open_store, store_errors
+from office.kit.files.store import Store, open_store, store_errors
 from office.kit.files.tables import files
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.tables import jobs
@@ -103,14 +103,17 @@ def discard(office: Engine, settings: Settings, digests: Collection[str]) -> Non
     unused = files.delete().where(files.c.digest == bindparam("file"), ~is_used())
     for piece in pieces(digests):
         with write(office) as connection, store_errors():  # nobody saves the same in between
-            deleted = (
-                file for file in piece if connection.execute(unused, {"file": file}).rowcount
-            )
-            for digest in deleted:
-                store.delete(storage_key(digest))
-            copies = forget_deleted(connection, piece)
+            tried = [_delete_if_unused(connection, store, unused, file) for file in piece]
+            copies = forget_deleted(connection, tried)
         if copies:
             discard(office, settings, copies)
+
+
+def _delete_if_unused(connection: Connection, store: Store, unused: Delete, digest: str) -> str:
+    """Delete a file's content if the statement `unused` deletes its row. Return the digest."""
+    if connection.execute(unused, {"file": digest}).rowcount:
+        store.delete(storage_key(digest))
+    return digest
 
 
 def _whole_files(connection: Connection, rendition: Rendition) -> set[str]:
