@@ -261,7 +261,7 @@ def test_joining_a_report_does_not_tell_who_reported_it(house, street):
 
 @pytest.mark.slow
 def test_where_to_go_needs_a_tick_and_then_keeps_its_number(citizen, house, street):
-    case, where = street.reported(key=KEY), "Gọi anh Tuấn, điện lực, 0905111222."
+    case, where = street.reported(key=KEY), "Gọi anh Tuấn, thợ điện, 0905111222."
     path = f"/office/feedback/{case}/elsewhere?skip="
     held = fill(house.clerk, path, where_to=where)
     assert street.case(case).state == "received"
