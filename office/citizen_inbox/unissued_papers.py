@@ -11,7 +11,7 @@ from collections.abc import Callable, Collection, Iterable
 from io import BytesIO
 from zipfile import BadZipFile, ZipFile
 
-from sqlalchemy import Connection, or_, select
+from sqlalchemy import ColumnElement, Connection, or_, select
 
 from hub.errors import UserError
 from hub.settings import Settings
@@ -103,7 +103,7 @@ def erase_editions(
         return edition.id in own and any(mask(line) != line for line in paragraphs)
 
     has_file = outgoing.c.pdf.is_not(None) | outgoing.c.docx.is_not(None)
-    possible = outgoing.c.id.in_(own)
+    possible: ColumnElement[bool] = outgoing.c.id.in_(own)
     if quoted:
         possible |= outgoing.c.submitted_at >= since
     found = [*filter(holds_sender, load_editions(tx.connection, NOT_IN_BOOK, has_file, possible))]

@@ -62,7 +62,8 @@ def closed_marker(site: Site) -> tuple[object, ...]:
 
 def is_closed(session: int, closed: ClosedBusiness) -> ColumnElement[bool]:
     """Return the condition on a version and its document that it is among this closed business."""
-    parts = [documents.c.item.in_(sorted(closed.on_paper | closed.items.keys()))]
+    items = sorted(closed.on_paper | closed.items.keys())
+    parts: list[ColumnElement[bool]] = [documents.c.item.in_(items)]
     issued = func.coalesce(versions.c.issued_at, 0)
     for time in closed.times:
         within = (

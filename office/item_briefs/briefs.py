@@ -22,6 +22,7 @@ from office.documents.access import (
     reader_of,
 )
 from office.documents.appraised import appraised_items
+from office.documents.closed import is_stored_as_closed
 from office.documents.tables import documents, paper_items
 from office.item_briefs.extracts import load_versions, request_extracts
 from office.item_briefs.papers import ItemPapers
@@ -32,8 +33,13 @@ from office.item_briefs.tables import hidden_lines
 _NEGATES = re.compile(r"(?i)\b(?:không|chưa|trừ|miễn|cấm|bỏ|hết hiệu lực|dừng|chấm dứt)\b")
 
 
-def load_brief(request: PageRequest, item: str, language: str, *, preview: bool = False) -> Brief:
-    """Return the brief of an item in the request's session. A preview keeps the hidden lines."""
+def load_brief(
+    request: PageRequest, item: str, language: str, *, preview: bool = False, for_all: bool = False
+) -> Brief:
+    """Return the brief of an item in the request's session.
+
+    A preview keeps the hidden lines. A brief `for_all` quotes only what every reader may read.
+    """
     reader = reader_of(request)
     with request.site.office.connect() as connection:
         places = open_places(connection, reader, item)
@@ -44,6 +50,8 @@ def load_brief(request: PageRequest, item: str, language: str, *, preview: bool 
         )
         # In the council's session a committee's members have the same texts as everybody else.
         allowed = readable_in_meeting(reader) if len(places) > 1 else readable(reader)
+        if for_all:
+            allowed &= documents.c.to_all & ~is_stored_as_closed()
         papers = ItemPapers(
             request, connection, load_versions(connection, allowed & filed), language
         )

@@ -26,7 +26,7 @@ SLICE = Slice(
         Page(f"{MY}/briefs/{{session}}/pdf", MEMBERS | GUESTS, views.booklet, doors=SEAT_DOOR),
         replace(CHANGES, doors=SEAT_DOOR),
         Page(f"{SESSION}/documents/briefs", KEEPERS, views.preview, views.edit),
-        Page(f"{SESSION}/documents/briefs/pdf", KEEPERS, views.booklet),
+        Page(f"{SESSION}/documents/briefs/pdf", KEEPERS, views.handout),
     ],
     jobs=[PREPARE],
     changed=prepare_issued,

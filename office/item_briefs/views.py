@@ -4,6 +4,7 @@ A brief is a one-page digest of an agenda item, made of quotations from its pape
 records. A line is one entry in it. The booklet is a PDF of all of a meeting's briefs.
 """
 
+from functools import partial
 from typing import NamedTuple
 from urllib.parse import urlencode
 
@@ -182,13 +183,14 @@ def _agenda(request: PageRequest, context: SessionContext) -> list[AgendaLine]:
     ]
 
 
-def booklet(request: PageRequest) -> Response:
-    """Send the briefs of all items as one PDF."""
+def booklet(request: PageRequest, *, for_all: bool = False) -> Response:
+    """Send the briefs of all items as one PDF, the user's own or one to hand out."""
     context, language = get_session(request), request.user.language
+    brief_of = partial(load_brief, request, language=language, for_all=for_all)
     briefs = {
         f"{text(language, 'words.item', number=line.number)}. {line.title}": brief
         for line in _agenda(request, context)
-        if (brief := load_brief(request, line.id, language)).parts or brief.preparing
+        if (brief := brief_of(line.id)).parts or brief.preparing
     }
     if any(brief.preparing for brief in briefs.values()):
         raise UserError("item_briefs.booklet_preparing")
@@ -196,3 +198,8 @@ def booklet(request: PageRequest) -> Response:
         raise UserError("item_briefs.booklet_empty")
     paper = printout(request, context.meeting.session.name, briefs)
     return download(request, make_file(MAKERS["pdf"], paper), "diem-chinh.pdf")
+
+
+def handout(request: PageRequest) -> Response:
+    """Send the booklet that the office prints for everybody."""
+    return booklet(request, for_all=True)

@@ -93,7 +93,7 @@ def _fuller_names(text: str, sentence: Sentence, names: list[Sentence]) -> list[
     letters = {letters for letters, _ in sentence.spellings}
     names = [name for name in names if all(word in letters for word, _ in name.spellings)]
     part = text[sentence.start : sentence.end] if names else ""
-    found = []
+    found: list[Sentence] = []
     for start, end in sorted({span for clause in clauses(part) for span in name_spans(clause)}):
         readings = _possible_names(text, sentence, sentence.start + start, sentence.start + end)
         fitting = (full for full in readings if any(_includes(full, name) for name in names))

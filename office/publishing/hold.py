@@ -15,7 +15,7 @@ _LAST = select(acts.c.state).filter_by(kind="portal").order_by(acts.c.id.desc())
 
 def is_held(connection: Connection) -> bool:
     """Return whether the public must wait for what the council has published."""
-    return connection.scalar(_LAST) == State.PREPARED
+    return bool(connection.scalar(_LAST) == State.PREPARED)
 
 
 def set_held(tx: Change, held: bool) -> None:

@@ -113,7 +113,7 @@ def _page_texts(
     query = query if numbers is None else query.where(pages.c.number.in_(numbers))
     barred = select(*pages.c["number", "paragraphs"]).filter_by(rendition=rendition)
     barred = barred.where(pages.c.number.in_({bar.page for bar in bars}))
-    words = dict(connection.execute(barred).all()) if bars else {}
+    words = {row.number: row.paragraphs for row in connection.execute(barred)} if bars else {}
     for number, text in connection.execute(query.order_by(pages.c.number)).all():
         own = [bar for bar in bars if bar.page == number]
         yield number, _text_of(words[number], own) if own else text or ""

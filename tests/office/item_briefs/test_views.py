@@ -132,8 +132,9 @@ def test_it_says_why_it_has_gone_back_to_an_earlier_version(papers, delegate):
     assert parts(delegate)["decisions"]["notes"][1:] == []
 
 
-def test_a_paper_for_others_is_quoted_only_to_them(office, papers, delegate):
+def test_a_paper_for_others_is_quoted_only_to_them(office, papers, delegate, clerk):
     add(papers, FIRST, to=["A6"])
+    assert clerk.open(f"{LIST}/briefs/pdf").status_code == 400  # nothing that all may read
     assert parts(delegate) == {}
     assert not re.search("triệu|bão, lũ", delegate.open(OWN).text)
     assert "decisions" in parts(office.visitor("A6", Door.SEAT))

@@ -80,12 +80,13 @@ def repeat_restrictions(offices: Offices) -> Iterator[Finding]:
             }
         is_narrowed = not later.to_all and (ours.to_all or len(left) < len(named))
         offline = max(ours.offline, later.offline, key=_STRICTNESS.__getitem__)
-        if is_narrowed or offline != ours.offline:
-            with offices.change() as tx:
-                tx.update(documents, ours.id, offline=offline)
-                if is_narrowed:
-                    address(tx, ours.id, left)
-            yield Finding(Later.READERS, _subject(ours))
+        if not is_narrowed and offline == ours.offline:
+            continue
+        with offices.change() as tx:
+            tx.update(documents, ours.id, offline=offline)
+            if is_narrowed:
+                address(tx, ours.id, left)
+        yield Finding(Later.READERS, _subject(ours))
 
 
 def repeat_bars(offices: Offices) -> Iterator[Finding]:
@@ -98,7 +99,8 @@ def repeat_bars(offices: Offices) -> Iterator[Finding]:
     }
     ours = {row.rendition: set(convert(row.bars, list[Bar])) for row in offices.ours(*copies)}
     subjects = _subjects(offices)
-    for id, pdf in offices.ours(*files, where=renditions.c.pdf.is_not(None)):
+    for rendition in offices.ours(*files, where=renditions.c.pdf.is_not(None)):
+        id, pdf = rendition.id, rendition.pdf
         bars, later = ours.get(id, set()), theirs.get((id, pdf), set())
         if later <= bars:
             continue

@@ -111,24 +111,24 @@ def take_off_the_rest(offices: Offices) -> Iterator[Finding]:
         last = connection.scalar(select(func.max(stored.c.shows_at)))
     at = max(offices.now, last or 0)  # also what waits for its hour
     for kind in _KINDS:
-        if not (offices.continued or (kind.table is not None and offices.shared)):
-            continue
-        with offices.staged.connect() as connection:
-            ours = kind.read(connection, at)
-        theirs = kind.read(offices.newer, at) if ours else {}
-        knows = offices.knows(kind.table) if kind.table is not None else None
-        for id, shown in ours.items():
-            is_same = knows is None or knows(id)
-            if is_same and shown != theirs.get(id) and _words(shown) - _words(theirs.get(id)):
-                with offices.change() as tx:
-                    kind.take_off(tx, id)
-                path = kind.path.format(id)
-                # What is still public there waits for somebody to publish it again.
-                yield (
-                    Finding(Later.HIDDEN, path, False)
-                    if id in theirs
-                    else Finding(Later.PAGE, path)
-                )
+        if offices.continued or (kind.table is not None and offices.shared):
+            yield from _take_off(offices, kind, at)
+
+
+def _take_off(offices: Offices, kind: _Shown, at: int) -> Iterator[Finding]:
+    """Take off the things of one kind that show more at a time than in the newer office."""
+    with offices.staged.connect() as connection:
+        ours = kind.read(connection, at)
+    theirs = kind.read(offices.newer, at) if ours else {}
+    knows = offices.knows(kind.table) if kind.table is not None else None
+    for id, shown in ours.items():
+        is_same = knows is None or knows(id)
+        if is_same and shown != theirs.get(id) and _words(shown) - _words(theirs.get(id)):
+            with offices.change() as tx:
+                kind.take_off(tx, id)
+            path = kind.path.format(id)
+            # What is still public there waits for somebody to publish it again.
+            yield Finding(Later.HIDDEN, path, False) if id in theirs else Finding(Later.PAGE, path)
 
 
 def hold_portal(tx: Change) -> None:
