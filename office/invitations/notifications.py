@@ -24,8 +24,8 @@ from office.invitations.rules import OUTSIDE_PREFIX, Reply
 from office.invitations.tables import Announcement, Invitation, announcements, invitations, keys
 from office.kit.changes import Change, change
 from office.kit.notices import notify
-from office.kit.notices.inbox import delete_notices, delete_unread
 from office.kit.notices.mail import receiving_mailbox
+from office.kit.notices.withdrawal import delete_notices, delete_unread
 from office.kit.zalo.consent import person_recipient
 from office.kit.zalo.outbox import queue_message
 from office.meetings.operations import SITTING, host_of

@@ -15,7 +15,7 @@ from hub.settings import Settings
 from office.kit.changes import Change
 from office.kit.database.tables import changed_rows
 from office.kit.files.tables import attachments
-from office.kit.notices.inbox import delete_notices
+from office.kit.notices.withdrawal import delete_notices
 from office.kit.redaction import redact_rows
 from office.kit.registry import erase_subjects
 from office.letters import scans

@@ -21,7 +21,7 @@ from office.kit.acts import run_idempotent
 from office.kit.changes import Change
 from office.kit.files.tables import attachments
 from office.kit.jobs import enqueue
-from office.kit.notices.inbox import delete_notices
+from office.kit.notices.withdrawal import delete_notices
 from office.kit.redaction import redact_rows
 from office.kit.rendering import render
 from office.letters import scans, store

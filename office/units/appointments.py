@@ -14,9 +14,9 @@ from hub.errors import UserError
 from office.kit.changes import Change, history
 from office.kit.database.rows import Values
 from office.kit.notices import notify
-from office.kit.notices.inbox import delete_unread
 from office.kit.notices.mail import is_outdated
 from office.kit.notices.tables import Notice
+from office.kit.notices.withdrawal import delete_unread
 from office.kit.rights import Policy
 from office.kit.rights.ability import Action, require_able
 from office.kit.rights.actors import deputy_in_force, has_needed_mandate, post_in_force

@@ -13,7 +13,7 @@ from hub.clock import localtime
 from office.kit.changes import Change, history
 from office.kit.database.records import fetch_all, get_or_404
 from office.kit.notices import notify
-from office.kit.notices.inbox import delete_unread
+from office.kit.notices.withdrawal import delete_unread
 from office.kit.registry import slices
 from office.kit.rights.actors import people_in_units, post_is_held
 from office.kit.rights.tables import OUTSIDE_KINDS, HeldPost, Unit, post, unit

@@ -14,8 +14,8 @@ from sqlalchemy import Connection, Row, select
 
 from db.engine import chunked
 from office.kit.changes import Change
-from office.kit.notices.inbox import delete_notices
 from office.kit.notices.tables import notice
+from office.kit.notices.withdrawal import delete_notices
 from office.kit.registry import erase_subjects
 from office.kit.rights.tables import Unit
 from office.kit.subjects import Subject

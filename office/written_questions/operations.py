@@ -18,7 +18,7 @@ from office.deadlines.rules import Due, rule_on
 from office.kit.changes import Change
 from office.kit.files.evidence import StoredFiles
 from office.kit.notices import notify
-from office.kit.notices.inbox import delete_notices
+from office.kit.notices.withdrawal import delete_notices
 from office.kit.rights.bodies import Body
 from office.kit.tables.cells import format_value
 from office.outgoing.operations import active_edition

@@ -36,7 +36,7 @@ from office.kit.changes import Change, change, history, revisions
 from office.kit.citizen_words import Whose, erase_rows
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.args import FilesArgs
-from office.kit.notices.inbox import delete_notices
+from office.kit.notices.withdrawal import delete_notices
 from office.kit.redaction import redact_rows
 from office.kit.registry import erase_subjects
 from office.letters import scans

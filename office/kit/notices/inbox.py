@@ -1,6 +1,5 @@
 """Creates, lists and counts notices, and marks them as read."""
 
-from collections.abc import Callable, Collection
 from datetime import date
 from urllib.parse import urlsplit
 
@@ -87,19 +86,3 @@ def newest_notice(connection: Connection, person: str, path: str) -> int | None:
         (row.id for row in list_notices(connection, person) if urlsplit(row.link).path == path),
         None,
     )
-
-
-def delete_notices(connection: Connection, path: str, keys: Collection[str] = ()) -> None:
-    """Delete everybody's notices that lead to a page, or to a page below it.
-
-    With `keys`, only the notices with one of these keys are deleted.
-    """
-    about = (notice.c.link == path) | notice.c.link.startswith(f"{path}/")
-    connection.execute(delete(notice).where(about & notice.c.key.in_(keys) if keys else about))
-
-
-def delete_unread(connection: Connection, person: str, is_void: Callable[[Notice], bool]) -> None:
-    """Delete a person's unread notices whose matter no longer holds."""
-    unseen = (entry for entry in list_notices(connection, person) if entry.read_at is None)
-    if ids := [entry.id for entry in unseen if is_void(entry)]:
-        connection.execute(delete(notice).where(notice.c.id.in_(ids)))

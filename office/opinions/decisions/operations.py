@@ -16,7 +16,7 @@ from hub.meeting.state.host_state import Body
 from office.kit.changes import Change
 from office.kit.files.tables import attachments
 from office.kit.notices import notify
-from office.kit.notices.inbox import delete_notices
+from office.kit.notices.withdrawal import delete_notices
 from office.meetings.queries import member_titles
 from office.members.rules import Delegate
 from office.opinions.decisions import queries

@@ -14,7 +14,7 @@ from office.incoming import tables as arrivals
 from office.incoming.tables import IncomingPaper
 from office.kit.changes import Change
 from office.kit.database.records import get_or_404
-from office.kit.notices.inbox import delete_notices
+from office.kit.notices.withdrawal import delete_notices
 from office.kit.rights.bodies import Body
 from office.kit.subjects import Subject
 from office.petitions.directory import Directory
