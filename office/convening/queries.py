@@ -36,6 +36,7 @@ from office.convening.tables import (
     settings,
 )
 from office.documents.access import KEEPERS, Reader, readable, select_versions
+from office.documents.closed import is_stored_as_closed
 from office.documents.dossiers.folders import recipients_by_document, voters_left_out
 from office.documents.rules import Kind
 from office.documents.tables import VersionDetails, documents, paper_items, versions
@@ -226,9 +227,11 @@ def as_delegate(person: str) -> Reader:
     return Reader(person=person, roles=frozenset({Role.DELEGATE}))
 
 
-def papers_for(connection: Connection, reader: Reader, session: int) -> Papers:
+def papers_for(
+    connection: Connection, reader: Reader, session: int, *conditions: ColumnElement[bool]
+) -> Papers:
     """Return the newest version of each document issued to a reader, in its dossier's order."""
-    issued = select_versions(readable(reader) & (documents.c.session == session))
+    issued = select_versions(readable(reader) & (documents.c.session == session)).where(*conditions)
     rows = fetch_all(
         connection, VersionDetails, issued.order_by(versions.c.document, versions.c.number)
     )
@@ -243,7 +246,8 @@ def papers_for(connection: Connection, reader: Reader, session: int) -> Papers:
 
 def papers_for_all(connection: Connection, session: int, meeting: Meeting) -> Papers:
     """Return what every delegate can open, for the notice that names none of them."""
-    issued = papers_for(connection, Reader(person="", roles=KEEPERS), session)
+    keeper = Reader(person="", roles=KEEPERS)
+    issued = papers_for(connection, keeper, session, ~is_stored_as_closed())
     named = recipients_by_document(connection, chain.from_iterable(issued.values()))
     return {
         item: [
