@@ -24,6 +24,7 @@ type Crop = tuple[float, ...]
 WHOLE = (0.0, 0.0, 0.0, 0.0)
 _OTHER_FORMATS = re.compile(rb"II\*\0|MM\0\*|RIFF.{4}WEBP|GIF8.*(!\xfe|XMP Data)", re.DOTALL)
 _INCHES = {"in": 1, "cm": 1 / 2.54, "mm": 1 / 25.4, "pt": 1 / 72, "pc": 1 / 6, "px": 1 / 96}
+_AUTHORS = ("creator", "lastModifiedBy", "Manager", "initial-creator", "printed-by")
 _SIGNATURES = r"_xmlsignatures/.*|META-INF/documentsignatures\.xml"
 
 
@@ -33,7 +34,7 @@ def is_signed_package(content: bytes) -> bool:
 
 
 def with_clean_pictures(content: bytes, *, is_embedded: bool = False) -> bytes:
-    """Return a zipped office file with clean pictures, or the same bytes if they hide nothing."""
+    """Return a zipped office file with clean pictures and no authors, or else the same bytes."""
     with ZipFile(BytesIO(content)) as package:
         archive, shown = Archive(package), defaultdict(list)
         for name, crop in (*_open_xml_crops(archive), *_odf_crops(archive)):
@@ -46,7 +47,18 @@ def with_clean_pictures(content: bytes, *, is_embedded: bool = False) -> bytes:
                 cleaned = _clean(part, shown[name])
             if cleaned != part:
                 archive.replaced[name] = cleaned
-        return archive.repack() if archive.replaced else content
+        if not archive.names(_SIGNATURES):  # a name alone is no reason to break a signature
+            _remove_authors(archive)
+        return archive.repack() if archive.replaced or archive.changed else content
+
+
+def _remove_authors(archive: Archive) -> None:
+    """Empty the properties that name who wrote or last saved a file."""
+    for name, root in archive.trees(r"docProps/(core|app)\.xml|meta\.xml"):
+        for element in root.iter(*(f"{{*}}{tag}" for tag in _AUTHORS)):
+            if element.text:
+                element.text = None
+                archive.changed[name] = root
 
 
 def _clean(content: bytes, uses: list[Crop]) -> bytes:
