@@ -1,24 +1,11 @@
 """Every column that can hold text says whether a citizen's words may be in it."""
 
-from pathlib import Path
-
-from sqlalchemy import JSON, Column, Integer, LargeBinary, MetaData, String, Table, Text
+from sqlalchemy import JSON, Column, Integer, MetaData, String, Table, Text
 
 from office.kit import citizen_words
 from office.kit.citizen_words import Fate, Whose, declarations
 from office.kit.database.migrate import load_metadata
-
-# In any table, these hold a key, a state or an account.
-CODES = (
-    "id kind state status owner person actor workspace code digest key mark fingerprint language "
-    "notation type"
-)
-LINES = Path(__file__).with_name("no_citizen_words.txt").read_text().splitlines()
-WITHOUT = {
-    f"{table}.{name}"
-    for table, _, names in (line.partition(":") for line in LINES if not line.startswith("#"))
-    for name in names.split()
-}
+from tests.office.citizen_inbox.declared import WITHOUT, text_columns
 
 
 def undeclared(*tables: Table) -> set[str]:
@@ -26,10 +13,8 @@ def undeclared(*tables: Table) -> set[str]:
     return {
         f"{table.name}.{column.name}"
         for table in tables
-        for column in table.c
-        if isinstance(column.type, (String, JSON, LargeBinary))
-        and not (column.foreign_keys or "derive" in column.info or column.name in CODES.split())
-        and not any(column.name in it.names for it in table.info.get("citizen_words", ()))
+        for column in text_columns(table)
+        if not any(column.name in it.names for it in table.info.get("citizen_words", ()))
     }
 
 

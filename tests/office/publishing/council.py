@@ -20,8 +20,10 @@ from portal.application import application
 from portal.kit.bulletins import BulletinStore
 from portal.kit.portal import Portal
 from tests.office.documents.dossiers.sittings import work_off
-from tests.office.documents.papers import Papers
+from tests.office.documents.papers import Papers, papers_in
 from tests.office.publishing.published import Planted
+from tests.office.record.archive.issued import mark_secret
+from tests.office.record.archive.sessions import stored
 from tests.office.secretariat import ONE, Secretariat
 
 PAGE = f"{ONE}/publishing"
@@ -69,6 +71,16 @@ class Council:
         """Ask the portal as a citizen."""
         with portal_on(self.papers.office, self.papers.settings, soon(days_later)) as citizen:
             return citizen.get(path)
+
+
+@contextmanager
+def having_sat(office: Secretariat) -> Iterator[Council]:
+    """Give a council whose documents 1 to 4 belong to the items "nq", "cv", "kin" and "mat"."""
+    record = Planted(closed_stops_export=False).sit()
+    stored(office.hub.data, record)
+    mark_secret(office.hub.data, "mat")
+    with papers_in(office.hub.data) as papers:
+        yield Council(office, papers, record)
 
 
 def soon(days: int = 0) -> int:

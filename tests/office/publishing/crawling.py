@@ -4,7 +4,7 @@ import asyncio
 import html
 import io
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import product
 from urllib.parse import urljoin, urlsplit
 from zipfile import ZipFile
@@ -89,12 +89,14 @@ def first_event(citizen: TestClient, path: str) -> bytes:
     return events[0]
 
 
-def crawl(citizen: httpx.Client, paths: list[str]) -> dict[str, tuple[int, bytes]]:
+def crawl(
+    citizen: httpx.Client, paths: list[str], follows: Callable[[str], object] = bool
+) -> dict[str, tuple[int, bytes]]:
     found = {}
     while paths:
         if (path := paths.pop()) not in found:
             found[path] = answer_to(citizen, path)
-            paths += links_in(str(citizen.base_url.join(path)), found[path][1])
+            paths += filter(follows, links_in(str(citizen.base_url.join(path)), found[path][1]))
             assert len(found) < 3000
     return found
 
@@ -107,8 +109,12 @@ def links_in(address: str, content: bytes) -> Iterator[str]:
             yield f"{link.path}?{link.query}".rstrip("?")
 
 
-def _unpacked(content: bytes) -> bytes:
-    """Open a real PDF; most documents of these tests only begin like one."""
+def unpacked(content: bytes) -> bytes:
+    """Open a ZIP, Word or Excel file, or a real PDF. Most documents here only begin like one."""
+    if content.startswith(b"PK"):
+        with ZipFile(io.BytesIO(content)) as packed:
+            names = packed.namelist()
+            return b"\n".join(name.encode() + unpacked(packed.read(name)) for name in names)
     return (
         everything_in(content) if content.startswith(b"%PDF") and b"%%EOF" in content else content
     )
@@ -116,11 +122,6 @@ def _unpacked(content: bytes) -> bytes:
 
 def answer_to(citizen: httpx.Client, path: str) -> tuple[int, bytes]:
     answer = citizen.get(path)
-    content = DRAWN.sub(b"", _unpacked(answer.content))
-    if content.startswith(b"PK"):
-        with ZipFile(io.BytesIO(content)) as packed:
-            content = b"\n".join(
-                name.encode() + _unpacked(packed.read(name)) for name in packed.namelist()
-            )
+    content = DRAWN.sub(b"", unpacked(answer.content))
     named = (answer.headers.get(it, "") for it in ("content-disposition", "location"))
     return answer.status_code, " ".join(named).encode() + b"\n" + content

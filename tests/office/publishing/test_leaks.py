@@ -2,10 +2,18 @@
 
 The portal is crawled, and no answer may hold a planted word. Then it is asked the same again with
 all that is not marked public spoilt, or on a twin that has only the editions: no byte may differ.
+`marks/` follows a mark in every free text to all the other places where something leaves.
 """
 
 import io
+import os
 import re
+import shutil
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+from typing import NamedTuple
 
 import pytest
 from sqlalchemy import select
@@ -22,12 +30,14 @@ from office.ledger.sync import follow
 from office.publishing.kinds import kinds
 from office.publishing.tables import edition_files, editions
 from portal.application import pages
+from tests.browsing import ROOT
 from tests.days import day_ahead
+from tests.machine import needs
 from tests.migrated import lay_out
 from tests.office.documents.papers import Papers, papers_in
 from tests.office.documents.redaction.files import hiding_everywhere
 from tests.office.documents.redaction.importing import issue_file
-from tests.office.publishing.council import Council, portal_on, soon
+from tests.office.publishing.council import Council, having_sat, portal_on, soon
 from tests.office.publishing.crawling import answer_to, crawl, first_event, guesses, routes_of
 from tests.office.publishing.marked import spoil_the_compared, spoil_the_rest
 from tests.office.publishing.planting import amend_and_prove, data_key, give_tasks, plant
@@ -36,6 +46,8 @@ from tests.office.publishing.plants.citizen_inbox import COMPETENT_BODY
 from tests.office.publishing.published import ASKED, PLANTED, PROMISED
 from tests.office.record.archive.issued import issue_all
 from tests.office.record.archive.sessions import RESOLUTION
+from tests.office.secretariat import secretariat
+from tests.startup import error_log
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(240), pytest.mark.no_cover]
 EMBARGOED = "Báo cáo zzchuadengio"
@@ -60,6 +72,13 @@ NOT_CRAWLED = {
     "/broadcast/{seat}/{name}.ts": "sound and picture: tests/portal/broadcast",
     "/broadcast/{seat}/{run}-{mode}.m3u8": "sound and picture: tests/portal/broadcast",
 } | {route: reason for module in PLANTS for route, reason in module.NOT_CRAWLED.items()}
+
+
+class Everything(NamedTuple):
+    council: Council
+    codes: list[str]
+    paths: list[str]
+    copy: Path
 
 
 def publish_session(council: Council) -> None:
@@ -136,8 +155,31 @@ def publish_everything(council: Council) -> tuple[list[str], list[str]]:
     return codes, paths
 
 
-def test_every_route_sends_what_is_marked_public_and_nothing_else(council) -> None:
-    (codes, paths), papers = publish_everything(council), council.papers
+@pytest.fixture(scope="module")
+def everything(tmp_path_factory, bundled) -> Iterator[Everything]:
+    """A council that has published everything, and a copy of its data that no test spoils."""
+    with secretariat(tmp_path_factory.mktemp("hub")) as office, having_sat(office) as council:
+        codes, paths = publish_everything(council)
+        # Copying a database that is open in this process would drop its locks.
+        council.papers.office.dispose()
+        office.hub.engine.dispose()
+        copy = shutil.copytree(office.hub.data, tmp_path_factory.mktemp("marks") / "data")
+        yield Everything(council, codes, paths, copy)
+
+
+@needs("libreoffice")
+def test_a_mark_leaves_only_to_where_its_field_is_declared_to_go(everything) -> None:
+    command = [sys.executable, "-m", "tests.office.publishing.marks", everything.copy]
+    variables = {name: value for name, value in os.environ.items() if name != error_log.VARIABLE}
+    done = subprocess.run(
+        command, cwd=ROOT, env=variables, capture_output=True, text=True, timeout=600
+    )
+    assert done.returncode == 0, done.stderr
+
+
+def test_every_route_sends_what_is_marked_public_and_nothing_else(everything) -> None:
+    council, codes, paths, _ = everything
+    papers = council.papers
     live = next(it for it in bulletins(council)[::-1] if it.business)
     asked, key = (papers.office, papers.settings, soon(), live), data_key(papers)
     with portal_on(*asked) as citizen:

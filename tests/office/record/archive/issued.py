@@ -8,6 +8,7 @@ from sqlalchemy import select
 from office.documents.operations import mark_paper_item
 from office.official.document import Paragraph, Style
 from office.outgoing.tables import outgoing
+from office.record.account import Account
 from office.record.loader import account_in
 from office.record.minutes import submission as minutes
 from office.record.minutes.queries import minutes_of
@@ -17,7 +18,7 @@ from office.record.resolutions.store import find_resolution, store_text
 from office.record.resolutions.sync import follow
 from office.record.resolutions.text.pieces import Piece
 from tests.office.documents.dossiers.sittings import work_off
-from tests.office.documents.papers import papers_in
+from tests.office.documents.papers import Papers, papers_in
 from tests.office.kit.jobs.stored import enqueue_stored
 from tests.office.record.archive.sessions import Held
 from tests.office.signing.signed import signed_and_issued
@@ -34,27 +35,34 @@ SUBMIT_RESOLUTIONS = replace(resolutions.SUBMIT, name="tests.submitting_resoluti
 
 
 def issue_all(data: Path) -> None:
-    """Submit both by their own jobs, and sign and issue them with test certificates."""
+    """Give the resolution its text, and issue it and the minutes."""
     with papers_in(data) as papers:
-        office, settings = papers.office, papers.settings
-        account = account_in(settings, office, 1)
-        follow(office, settings, account, 0)
+        account = account_in(papers.settings, papers.office, 1)
+        follow(papers.office, papers.settings, account, 0)
         with papers.change() as tx:
             draft = [Piece(str(key), block) for key, block in enumerate(DRAFT)]
             store_text(tx.connection, find_resolution(tx.connection, 1, "nq").id, draft=draft)
-            seen = fingerprint_minutes(minutes_of(tx.connection, account, "vi").entries)
-            chosen = {"seen": seen, "recipients": "Lưu: VT", "signers": {}}
-            enqueue_stored(tx.connection, SUBMIT_MINUTES, {"session": 1, **chosen}, owner="S1")
-        # One after the other: a submitted resolution changes the minutes.
-        work_off(papers, SUBMIT_MINUTES)
-        with papers.change() as tx:
-            chosen = {"items": ["nq"], "address": ""}
-            enqueue_stored(tx.connection, SUBMIT_RESOLUTIONS, {"session": 1, **chosen}, owner="S1")
-        work_off(papers, SUBMIT_RESOLUTIONS)
-        with office.connect() as connection:
-            *_, first, second = connection.scalars(select(outgoing.c.id).order_by(outgoing.c.id))
-        signed_and_issued(office, settings, first)
-        signed_and_issued(office, settings, second)
+        submit_and_issue(papers, account, ["nq"])
+
+
+def submit_and_issue(papers: Papers, account: Account, items: list[str]) -> None:
+    """Submit minutes and resolutions by their own jobs, and sign them with test certificates."""
+    session = {"session": account.session}
+    with papers.change() as tx:
+        seen = fingerprint_minutes(minutes_of(tx.connection, account, "vi").entries)
+        chosen = {"seen": seen, "recipients": "Lưu: VT", "signers": {}}
+        enqueue_stored(tx.connection, SUBMIT_MINUTES, session | chosen, owner="S1")
+    # One after the other: a submitted resolution changes the minutes.
+    work_off(papers, SUBMIT_MINUTES)
+    with papers.change() as tx:
+        chosen = {"items": items, "address": ""}
+        enqueue_stored(tx.connection, SUBMIT_RESOLUTIONS, session | chosen, owner="S1")
+    work_off(papers, SUBMIT_RESOLUTIONS)
+    with papers.office.connect() as connection:
+        own = select(outgoing.c.id).filter_by(**session).order_by(outgoing.c.id)
+        submitted = connection.scalars(own).all()
+    for paper in submitted[-1 - len(items) :]:
+        signed_and_issued(papers.office, papers.settings, paper)
 
 
 def mark_secret(data: Path, item: str) -> None:

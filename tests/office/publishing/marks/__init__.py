@@ -1,0 +1,1 @@
+"""Plants a mark in every free text, and looks for the marks in all that leaves by default."""
