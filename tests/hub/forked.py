@@ -70,16 +70,23 @@ class ForkedProcess:
         self.send_signal(signal.SIGKILL)
 
 
-class ForkedHub(ForkedProcess):
+class ForkedParent(ForkedProcess):
+    """A function whose own children are forked from the same server."""
+
+    def __init__(self, function, arguments, environment) -> None:
+        start_server()
+        key = _server._forkserver_authkey
+        super().__init__(_run_parent, (function, arguments, key), environment)
+
+
+class ForkedHub(ForkedParent):
     """The command `nghitruong`. Its worker, file makers and table readers are forked too.
 
     The kit's own tests start those as the product does.
     """
 
     def __init__(self, arguments: Sequence[str], environment: Mapping[str, str]) -> None:
-        start_server()
-        key = _server._forkserver_authkey
-        super().__init__(_run_hub, (tuple(arguments), key), environment)
+        super().__init__(_run_hub, (tuple(arguments),), environment)
 
 
 def run_command(*arguments, **environment) -> subprocess.CompletedProcess[str]:
@@ -140,10 +147,14 @@ def _run(function, arguments, environment, streams) -> None:
         sys.exit(function(*arguments))
 
 
-def _run_hub(arguments, key) -> int:
+def _run_parent(function, arguments, key):
     _share_server()
     _server._forkserver_authkey = key
     multiprocessing.current_process().daemon = False  # or it may start no process
+    return function(*arguments)
+
+
+def _run_hub(arguments) -> int:
     FunctionChild._spawn = ForkedFunctionChild._spawn
     worker_process.run_watched = _run_watched
     return main(arguments)

@@ -9,8 +9,6 @@ import io
 import os
 import re
 import shutil
-import subprocess
-import sys
 from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
@@ -30,8 +28,8 @@ from office.ledger.sync import follow
 from office.publishing.kinds import kinds
 from office.publishing.tables import edition_files, editions
 from portal.application import pages
-from tests.browsing import ROOT
 from tests.days import day_ahead
+from tests.hub.forked import ForkedParent
 from tests.machine import needs
 from tests.migrated import lay_out
 from tests.office.documents.papers import Papers, papers_in
@@ -40,6 +38,7 @@ from tests.office.documents.redaction.importing import issue_file
 from tests.office.publishing.council import Council, having_sat, portal_on, soon
 from tests.office.publishing.crawling import answer_to, crawl, first_event, guesses, routes_of
 from tests.office.publishing.marked import spoil_the_compared, spoil_the_rest
+from tests.office.publishing.marks import following
 from tests.office.publishing.planting import amend_and_prove, data_key, give_tasks, plant
 from tests.office.publishing.plants import PLANTS
 from tests.office.publishing.plants.citizen_inbox import COMPETENT_BODY
@@ -169,12 +168,12 @@ def everything(tmp_path_factory, bundled) -> Iterator[Everything]:
 
 @needs("libreoffice")
 def test_a_mark_leaves_only_to_where_its_field_is_declared_to_go(everything) -> None:
-    command = [sys.executable, "-m", "tests.office.publishing.marks", everything.copy]
     variables = {name: value for name, value in os.environ.items() if name != error_log.VARIABLE}
-    done = subprocess.run(
-        command, cwd=ROOT, env=variables, capture_output=True, text=True, timeout=600
-    )
-    assert done.returncode == 0, done.stderr
+    process = ForkedParent(following.main, (everything.copy,), variables)
+    try:
+        assert process.wait(600) == 0, "the faults are in the captured stderr"
+    finally:
+        process.kill()
 
 
 def test_every_route_sends_what_is_marked_public_and_nothing_else(everything) -> None:

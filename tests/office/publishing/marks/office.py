@@ -6,6 +6,7 @@ from itertools import count
 from pathlib import Path
 from time import time_ns
 
+from db.engine import write
 from hub.auth.audit import ActingUser
 from hub.clock import localtime
 from hub.meeting.base import HUB_ACTOR, SECOND, Command, CommandContext
@@ -99,7 +100,7 @@ class Office(Script):
         return self.forms.query(f"SELECT max(id) FROM {table}")
 
     def mark_columns(self) -> None:
-        with self.server.office.begin() as connection:
+        with write(self.server.office) as connection:
             mark_columns(connection)
 
     def _make_session(self) -> None:
@@ -144,7 +145,7 @@ class Office(Script):
         page = f"Báo cáo {mark('rendition_page.text', scene)}"
         version = self.papers.add([page], session=self.number, item=item, **facts)
         named = renditions.update().values(name=f"{mark('rendition.name', scene)}.pdf")
-        with self.server.office.begin() as connection:
+        with write(self.server.office) as connection:
             connection.execute(named.filter_by(id=self.newest("rendition")))
         self.reader.versions.append(version)
         return version
@@ -166,7 +167,7 @@ class Office(Script):
         facts = {"session": self.number, "speech": speech, "origin": "typed", "revision": 1}
         facts |= {"under": [], "speaker": "", "day": self.clock.today, "hour": "08:00", "clip": ""}
         text = f"Báo cáo {mark('transcript_passage.text', self.scene)}"
-        with self.server.office.begin() as connection:
+        with write(self.server.office) as connection:
             connection.execute(transcripts.insert().values(confirmed_by=CLERK, **facts))
             id = connection.exec_driver_sql("SELECT max(id) FROM transcript").scalar()
             connection.execute(passages.insert().values(transcript=id, text=text, words=[]))
@@ -286,6 +287,6 @@ class Office(Script):
         """Give each table that is still empty a row of the session. No job may work on these."""
         known = {"session": self.reader.sessions[0], "item": "mo-nq", "person": GUEST}
         known |= {"date": self.clock.today, "int": 1, "roster_detail.field": "title"}
-        with self.server.office.begin() as connection:
+        with write(self.server.office) as connection:
             fill_tables(connection, known)
             mark_columns(connection)

@@ -1,10 +1,9 @@
-"""Follows the marks on a copy of a data folder, and prints each fault.
+"""Follows the marks on a copy of a data folder.
 
 It needs a process of its own, because it sets the product's clock.
 """
 
 import os
-import sys
 from pathlib import Path
 
 from tests.office.publishing.marks.judging import faults_in
@@ -33,8 +32,9 @@ def follow(council: Council) -> list[str]:
     return failures + faults_in(office.reader.seen)
 
 
-if __name__ == "__main__":
-    data, programs = Path(sys.argv[1]), os.environ["PATH"]
+def main(data: Path) -> str | None:
+    """Return the faults, as the status with which the process exits."""
+    programs = os.environ["PATH"]
     runs = Runs(data.parent)
     os.environ["PATH"] = programs  # it hides LibreOffice, which the Word file needs
-    sys.exit("\n".join(runs.call(data.name, follow)) or 0)
+    return "\n".join(runs.call(data.name, follow)) or None
