@@ -49,21 +49,26 @@ def clean_file(
 ) -> tuple[bool, bool]:
     """Clean the bench's source. Return whether a copy was made, and whether the source is signed.
 
-    A picture or a file with pictures that cannot be cleaned in its own format becomes a PDF, or is
+    A file whose hidden content or pictures cannot be cleaned in its own format becomes a PDF, or is
     refused. So is a damaged file with pictures, and one with a password.
     """
+    is_signed = False
     if type != "pdf" and type in KEEPS_FORMAT:
-        return bench.child.ask(tuple[bool, bool], "clean_pictures", type)
-    if type != "pdf" and not bench.child.ask(bool, "may_hold_pictures"):
-        return False, False
-    if type != "pdf" and not may_convert:
+        has_copy, is_signed = bench.child.ask(tuple[bool | None, bool], "clean_in_format", type)
+        if has_copy is not None:
+            return has_copy, is_signed
+    # Only the conversion shows whether a file in an old format hides text.
+    may_stay = type not in KEEPS_FORMAT and not bench.child.ask(bool, "may_hold_pictures")
+    if type != "pdf" and not (may_convert or may_stay or is_signed):
         raise UserError("pipeline.unknown_type")
     try:
-        is_source, survey, _ = convert(bench, type, "")
+        is_source, survey, found = convert(bench, type, "")
     except UserError as error:
         if error.reason == "pipeline.damaged" and not bench.child.ask(bool, "may_hold_pictures"):
             return False, False
         raise
+    if may_stay and not any(remark.key.startswith("pipeline.removed_") for remark in found):
+        return False, False
     hiding, trimming = _hiding_pages(bench, survey.pages, progress)
     findings = bench.child.ask(Findings, "strip")
     if not findings.needs_copy(hiding):
@@ -71,7 +76,8 @@ def clean_file(
     for number in sorted(findings.pages_to_replace([*hiding, *trimming])):
         progress(number - 1, survey.pages)
         bench.child.ask(object, "redraw_page", number)
-    return bench.child.ask(bool, "save", findings.signed) or not is_source, findings.signed
+    is_signed |= findings.signed
+    return bench.child.ask(bool, "save", is_signed) or not is_source, is_signed
 
 
 @lru_cache(maxsize=16)  # a clerk's confirmation asks for the same files again

@@ -29,7 +29,7 @@ from office.kit.jobs.tables import ACTIVE
 
 WAIT_SECONDS = 20  # for somebody at a page; a job takes over after that
 KEEPS_FORMAT = ("pdf", "jpg", "png", "docx", "xlsx", "pptx", "odt", "ods", "odp")
-BECOMES_PDF = ("doc", "xls", "ppt", "rtf", "gif", "tif", "webp", "heic")  # if it holds a picture
+BECOMES_PDF = ("doc", "xls", "ppt", "rtf", "gif", "tif", "webp", "heic")  # if it may hide anything
 _BUSY = "redaction.being_cleaned"
 _TURNS = BoundedSemaphore(2)  # anybody may ask the portal for a file
 

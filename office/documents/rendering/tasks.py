@@ -81,25 +81,29 @@ class Tasks:
         with mmap.mmap(self._source.fileno(), 0, access=mmap.ACCESS_READ) as content:
             return bool(_PICTURE.search(content))
 
-    def clean_pictures(self, type: str) -> tuple[bool, bool]:
-        """Write a picture or zipped office file without what its pictures hide.
+    def clean_in_format(self, type: str) -> tuple[bool | None, bool]:
+        """Write a picture or zipped office file without its hidden content.
 
-        Return whether there was anything, and whether the source is signed.
+        Return whether there was any, or None if only a PDF can do without it; and whether the
+        source is signed.
         """
-        from office.documents.rendering.cleaning import package_pictures
+        from office.documents.rendering.cleaning import package_pictures, package_text
 
-        if is_package := type not in ("jpg", "png"):
-            packages.check_package(self._source)
+        if (is_package := type not in ("jpg", "png")) and packages.check_package(self._source):
+            raise UserError("pipeline.password")
         self._source.seek(0)
         content = self._source.read()
-        if is_package:
-            cleaned = package_pictures.with_clean_pictures(content)
-        else:
+        is_signed = is_package and package_pictures.is_signed_package(content)
+        if not is_package:
             cleaned = without_notes(content).content
-        if cleaned == content:
-            return False, False
-        packages.overwrite(self._made, cleaned)
-        return True, is_package and package_pictures.is_signed_package(content)
+        elif package_text.needs_printing(content, type):
+            return None, is_signed
+        else:
+            cleaned = package_text.without_hidden_text(content, type, is_signed=is_signed)
+            cleaned = package_pictures.with_clean_pictures(cleaned)
+        if cleaned != content:
+            packages.overwrite(self._made, cleaned)
+        return cleaned != content, is_signed
 
     def strip(self) -> Findings:
         """Begin a cleaned copy of the open PDF, and return the hidden content that was found.

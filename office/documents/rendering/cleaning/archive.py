@@ -20,6 +20,7 @@ class Archive:
         self._package = package
         self.changed: dict[str, Element] = {}
         self.replaced: dict[str, bytes] = {}  # parts that are no XML
+        self.dropped: set[str] = set()
 
     def names(self, pattern: str) -> list[str]:
         return [name for name in self._package.namelist() if re.fullmatch(pattern, name)]
@@ -35,11 +36,13 @@ class Archive:
                 yield name, self.changed[name] if name in self.changed else self._parse(name)
 
     def repack(self) -> bytes:
-        """Return the whole file with its `changed` and `replaced` parts."""
+        """Return the whole file with its `changed` and `replaced` parts, less the `dropped`."""
         from lxml import etree
 
         with ZipFile(content := io.BytesIO(), "w") as target:
             for name in dict.fromkeys(self._package.namelist()):
+                if name in self.dropped:
+                    continue
                 if name in self.changed:
                     xml = etree.tostring(self.changed[name], encoding="UTF-8", xml_declaration=True)
                     target.writestr(name, xml)
