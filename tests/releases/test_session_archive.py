@@ -17,7 +17,7 @@ from office.outgoing.tables import outgoing
 from office.publishing import editions, tables
 from office.publishing.editions import EditionDraft
 from office.publishing.sessions import public
-from office.publishing.sessions.choices import on_offer
+from office.publishing.sessions.choices import on_offer, withheld_for_reasons
 from office.publishing.sessions.earlier_minutes import MEND, queue_mending
 from office.publishing.sessions.jobs import _document, _minutes
 from office.publishing.sessions.serializers import SessionSerializer
@@ -95,6 +95,7 @@ def test_the_portal_loses_the_reason_in_every_version(data: Path) -> None:
                 shown = public.session(connection, 1, soon(), version)
                 assert (bool(shown.minutes), shown.document_ids) == (True, {other})
             assert {other, signed, scan} & {each.id for each in on_offer(connection, 1)} == {other}
+            assert withheld_for_reasons(connection, 1)
 
 
 def test_a_paper_that_states_a_reason_cannot_be_signed(data: Path) -> None:

@@ -26,6 +26,7 @@ from office.publishing.sessions.file_notes import VersionWithPublicFile
 from office.publishing.sessions.public import SESSIONS
 from office.publishing.sessions.tables import choices
 from office.publishing.tables import edition_files, editions
+from office.record.minutes.earlier_papers import VERSIONS_WITH_REASONS
 from office.record.resolutions.tables import resolutions
 
 
@@ -100,6 +101,14 @@ def on_offer(connection: Connection, session: int) -> list[OfferedVersion]:
             version.document: version for version in fetch_all(connection, OfferedVersion, wanted)
         }.values()
     )
+
+
+def withheld_for_reasons(connection: Connection, session: int) -> list[str]:
+    """Return the titles of the issued documents that may state a reason for absence."""
+    issued = (documents.c.session == session) & (versions.c.state == State.ISSUED)
+    stating = select(documents.c.title).join_from(versions, documents).distinct()
+    query = stating.where(issued, versions.c.id.in_(VERSIONS_WITH_REASONS))
+    return sorted(connection.scalars(query))
 
 
 def predecessors(connection: Connection, paper: VersionDetails) -> list[VersionDetails]:

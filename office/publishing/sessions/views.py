@@ -44,6 +44,7 @@ from office.publishing.sessions.choices import (
     on_offer,
     proposed_choice,
     signed_resolutions,
+    withheld_for_reasons,
 )
 from office.publishing.sessions.file_notes import file_notes
 from office.publishing.sessions.jobs import PREPARE, PrepareArgs, page_of
@@ -72,6 +73,7 @@ def choose(request: PageRequest) -> Response:
         values = _page_values(connection, request, context)
         issued = issued_papers(connection, context.number)
         values["unshared"] = [paper for paper in issued if paper.copy != State.ISSUED]
+        values["withheld"] = withheld_for_reasons(connection, context.number)
         values["has_preview"] = bool(_prepared(connection, context))
     return render(request, "publishing/choose.html", papers=papers, lines=lines, **values)
 
