@@ -65,6 +65,7 @@ class Later(StrEnum):
     PAPER = auto()
     READERS = auto()
     BARS = auto()
+    MODULE = auto()
     PAGE = auto()
     HIDDEN = auto()  # taken off the portal whole, since a part of it was taken back
     UNREADABLE = auto()  # any of these, in newer data that is damaged

@@ -5,11 +5,13 @@ from starlette.responses import Response
 
 from hub.auth import accounts, identities, restores
 from hub.auth.restores import Later
+from hub.catalogue import text
 from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.accounts.management import close_account, hand_over
 from office.kit.changes import change
 from office.kit.rendering import render
+from office.profile.rules import NEEDS
 from office.publishing.hold import is_held, set_held
 
 FIELDS = 2000  # one for each account that is to be closed
@@ -24,6 +26,7 @@ def show(request: PageRequest) -> Response:
     no_staff = identities.without_password(auth, request.now)
     staff = {one.person for one in everybody if one.standing or one.person not in no_staff}
     titles, held = _load_office(request)
+    titles |= {name: text(request.user.language, f"profile.module_{name}") for name in NEEDS}
     return render(
         request,
         "backups/review.html",

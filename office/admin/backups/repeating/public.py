@@ -27,11 +27,13 @@ from office.feedback import store
 from office.feedback.public import public_cases
 from office.feedback.tables import FeedbackCase, cases
 from office.kit.changes import Change
+from office.kit.council.tables import looks
 from office.kit.database.records import fetch_all
 from office.news import public as news
 from office.news.operations import take_down
 from office.news.queries import edition_key
 from office.news.tables import ArticleDraft, drafts
+from office.profile.operations import switch_modules
 from office.publishing import editions
 from office.publishing.conclusions.public import CONCLUSIONS, conclusions
 from office.publishing.editions import State
@@ -103,6 +105,20 @@ def repeat_withdrawals(offices: Offices) -> Iterator[Finding]:
             if not tx.connection.scalar(left.limit(1)):
                 _withdraw(kind, tx, key)
         yield Finding(Later.PAGE, _path(kind, key))
+
+
+def repeat_modules(offices: Offices) -> Iterator[Finding]:
+    """Switch off the modules that the newer office has switched off."""
+    if not (offices.continued or (offices.shared and offices.changed_there(looks))):
+        return
+    ours, theirs = (
+        {name for row in read(looks.c.modules_off) for name in (row.modules_off or "").split()}
+        for read in (offices.ours, offices.theirs)
+    )
+    for module in sorted(theirs - ours):
+        with offices.change() as tx:
+            switch_modules(tx, off=[module])
+        yield Finding(Later.MODULE, module)
 
 
 def take_off_the_rest(offices: Offices) -> Iterator[Finding]:

@@ -65,6 +65,7 @@ LAST_STATE_STEPS = (
     papers.repeat_withdrawals,
     papers.repeat_restrictions,
     papers.repeat_bars,
+    public.repeat_modules,
     public.repeat_withdrawals,
     public.take_off_the_rest,  # last, so that it finds only what could not be repeated exactly
 )

@@ -19,9 +19,11 @@ from office.documents.tables import documents, recipients, versions
 from office.feedback import store
 from office.feedback.tables import cases
 from office.kit.changes import change
+from office.kit.council.store import load_profile
 from office.kit.database.engine import open_office
 from office.kit.rights.tables import mandates, post, suspension
 from office.news.public import NEWS, PAGES, Article, articles
+from office.profile.operations import switch_modules
 from office.publishing import editions
 from office.publishing.editions import EditionDraft
 from office.publishing.kinds import kinds
@@ -98,6 +100,16 @@ def test_what_left_the_portal_stays_off(house, street, restores):
     admin.open(REVIEW_PATH)
     assert "Gỡ khỏi cổng thông tin: Tin 1" in admin.text()
     assert "open_portal" not in admin.page
+
+
+@pytest.mark.slow
+def test_a_module_that_was_switched_off_stays_off(house, restores):
+    backup = restores.back_up(house)
+    with changing(house) as tx:
+        switch_modules(tx, off=["opinions"])
+    [told] = restores.in_place_of(house, backup)["repeated"]
+    assert told.endswith("opinions")
+    assert load_profile(restores.serve(house).office).modules_off == {"opinions"}
 
 
 @pytest.mark.slow
