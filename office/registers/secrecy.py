@@ -21,11 +21,13 @@ from office.documents.pipeline.erasure import FINISH_ERASING, ErasedFiles
 from office.documents.pipeline.traces import NO_NAME, forget_name
 from office.documents.rendering.messages import RenderedPage
 from office.kit.changes import Change
+from office.kit.files.held_uploads import RELEASED
 from office.kit.files.store import open_store, store_errors
 from office.kit.files.tables import StoredUpload, attachments, uploads
 from office.kit.files.uploads import part_key
 from office.kit.jobs import Job, enqueue
 from office.kit.jobs.args import UploadArgs
+from office.kit.jobs.display import HELD
 from office.kit.jobs.queue import replace_args
 from office.kit.redaction import redact_rows
 
@@ -46,9 +48,15 @@ def refuse_unfit(job: Job, upload: StoredUpload, whole: IO[bytes], type: str) ->
 
 
 def refuse_stamped(job: Job, upload: StoredUpload, whole: IO[bytes], type: str) -> RenderedPage:
-    """Return the first page. If it bears a stamp of secrecy, refuse the file and drop its name."""
-    if not (page := read_first_page(job, whole, type)).stamped:
+    """Return the first page. If it bears a stamp of secrecy, refuse the file and drop its name.
+
+    If the stamp may be an ordinary word, hold the file for its uploader's answer.
+    """
+    page = read_first_page(job, whole, type)
+    if not page.stamped or (page.doubtful and RELEASED in upload.args):
         return page
+    if page.doubtful:
+        raise UserError(HELD)
     with store_errors():
         for part in upload.parts:
             open_store(job.settings).delete(part_key(upload.id, part))

@@ -88,6 +88,11 @@ def has_stamp_in_text(lines: list[str]) -> bool:
     )
 
 
+def has_sure_stamp_in_text(lines: list[str]) -> bool:
+    """Return whether plain text has a secrecy stamp that cannot be an ordinary word."""
+    return has_stamp_in_text(lines) and not is_doubtful(_as_column(_cells(lines)))
+
+
 def is_secret_watermark(text: str) -> bool:
     """Return whether a watermark is a stamp. It may be in small letters, or lack all accents."""
     capitals = unicodedata.normalize("NFC", text).upper()
@@ -110,7 +115,11 @@ def _cells(lines: list[str]) -> list[str]:
 
 def _has_stamp_in_column(lines: list[str]) -> bool:
     """Return whether these lines, set one below the other, contain a stamp."""
-    return has_stamp([[Box(line, 0, top, 1, top + 1)] for top, line in enumerate(lines)])
+    return has_stamp(_as_column(lines))
+
+
+def _as_column(lines: list[str]) -> list[Line]:
+    return [[Box(line, 0, top, 1, top + 1)] for top, line in enumerate(lines)]
 
 
 def _bare(text: str) -> str:

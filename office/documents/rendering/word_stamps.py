@@ -15,7 +15,11 @@ from typing import IO
 from xml.etree.ElementTree import Element
 from zipfile import ZipFile
 
-from office.documents.rendering.stamps import has_stamp_in_text, is_secret_watermark
+from office.documents.rendering.stamps import (
+    has_stamp_in_text,
+    has_sure_stamp_in_text,
+    is_secret_watermark,
+)
 from office.kit.old_fonts import Passage, Run, to_unicode
 from office.kit.old_fonts.encodings import DECODED
 from office.kit.tables.formats import DAMAGED
@@ -48,11 +52,13 @@ def has_secret_watermark(file: IO[bytes], type: str) -> bool:
     return any(is_secret_watermark(read.text) for read in to_unicode(passages).values())
 
 
-def has_stamp_in_capitals(package: Package) -> bool:
+def has_stamp_in_capitals(package: Package, *, sure: bool = False) -> bool:
     """Return whether a DOCX shows a stamp, also if only its formatting makes the capitals."""
     paragraphs = paragraph_reader(package)
     parts = [*margins_of(package), as_printed(package.tree(package.main_part()))]
     stories = (story for part in parts for story in (part, *_text_boxes(part, paragraphs)))
+    if sure:
+        return any(has_sure_stamp_in_text([*_lines(story, paragraphs)]) for story in stories)
     return has_stamp_in_text([line for story in stories for line in _lines(story, paragraphs)])
 
 

@@ -17,6 +17,7 @@ from office.kit.jobs.kinds import JobKind
 from office.kit.jobs.tables import ACTIVE, State, StoredJob, jobs
 
 PATH = "/office/jobs"
+HELD = "files.held"  # the refusal of an upload that waits for its uploader's answer
 _RECENT = (
     jobs.select()
     .where(jobs.c.owner == bindparam("owner"), jobs.c.kind.in_(bindparam("kinds", expanding=True)))
@@ -41,6 +42,7 @@ class JobSummary(Struct, frozen=True, kw_only=True):
     at: str
     due: str
     periodic: bool
+    held: bool = False
 
 
 def describe(request: PageRequest, job: StoredJob | Row[*tuple[Any, ...]]) -> JobSummary:
@@ -61,6 +63,7 @@ def describe(request: PageRequest, job: StoredJob | Row[*tuple[Any, ...]]) -> Jo
         at=_format_time(job.updated_at, request.now),
         due=_format_time(job.due_at, request.now),
         periodic=bool(job.periodic),
+        held=bool(outcome and outcome["key"] == HELD),
     )
 
 

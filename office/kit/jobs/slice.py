@@ -13,9 +13,10 @@ from hub.catalogue import text
 from hub.errors import NotFound
 from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_all, fetch_first
+from office.kit.files import held_uploads
 from office.kit.files.tables import DISMISSED, files
 from office.kit.jobs import Job, JobKind, queue
-from office.kit.jobs.display import PATH, describe
+from office.kit.jobs.display import HELD, PATH, describe
 from office.kit.jobs.tables import ACTIVE, State, StoredJob, jobs
 from office.kit.registry import job_kinds
 from office.kit.rendering import render
@@ -46,10 +47,11 @@ def count_failed(request: PageRequest) -> int:
 
 
 def todos(request: PageRequest) -> list[Todo]:
-    """Return the user's active and failed jobs for the home page."""
+    """Return the user's active, failed and held jobs for the home page."""
     query = select(jobs).filter_by(owner=request.session.person).order_by(jobs.c.id.desc()).limit(5)
     with request.site.office.connect() as connection:
         is_open = jobs.c.state.in_((*ACTIVE, State.GIVEN_UP))
+        is_open |= jobs.c.outcome["key"].as_string() == HELD
         rows = fetch_all(connection, StoredJob, query.where(is_open))
     look = text(request.user.language, "jobs.look")
     return [
@@ -67,7 +69,7 @@ def _render_list(request: PageRequest, title_key: str, condition: ColumnElement[
 
 
 def update_job(request: PageRequest) -> Response:
-    """Cancel, resume or dismiss a job."""
+    """Cancel, resume or dismiss a job, or answer for the upload that it holds."""
     number = int(request.path["job"]) if re.fullmatch(r"\d{1,9}", request.path["job"]) else 0
     with write(request.site.office) as connection:
         job = fetch_first(connection, StoredJob, select(jobs).filter_by(id=number))
@@ -81,6 +83,10 @@ def update_job(request: PageRequest) -> Response:
                 queue.cancel(connection, job_kinds()[job.kind], job)
             case "resume":
                 queue.resume(connection, job.id)
+            case "release" if describe(request, job).held:
+                held_uploads.release(connection, job.id)
+            case "erase" if describe(request, job).held:
+                held_uploads.erase(connection, request.site.auth.settings, job.id)
             case "dismiss":
                 _dismiss(connection, job)
     back = request.form.get("back", "")

@@ -18,7 +18,7 @@ from office.documents.pipeline import parts
 from office.documents.pipeline.converter import OFFICE, PHOTOS, SecretWatermark, convert
 from office.documents.pipeline.parallel import render_pages
 from office.documents.pipeline.workspace import open_bench
-from office.documents.rendering.stamps import has_stamp_in_text
+from office.documents.rendering.stamps import has_stamp_in_text, has_sure_stamp_in_text
 from office.kit.old_fonts import Passage, Run, to_unicode
 from office.kit.processes import apart
 from office.kit.tables.formats.charsets import decode
@@ -36,10 +36,11 @@ _BROKEN_NUMBER = re.compile(r"(/[A-ZĐ]{2,4}-) (?=[A-ZĐ]{2})")
 
 
 class Extracted(NamedTuple):
-    """A file's paragraphs, and whether any of its pages is a scan."""
+    """A file's paragraphs, and whether any page is a scan or has a doubtful secrecy mark."""
 
     paragraphs: list[str]
     scanned: bool = False
+    doubtful: bool = False
 
 
 def extract(
@@ -75,9 +76,9 @@ def _from_text(file: IO[bytes]) -> Extracted:
         raise UserError("pipeline.damaged") from error
     converted = to_unicode(passages)
     lines = [converted[passage].text for passage in passages]
-    if has_stamp_in_text(lines):
+    if has_sure_stamp_in_text(lines):
         raise UserError(SECRET)
-    return Extracted(paragraphs_of("".join(lines)))
+    return Extracted(paragraphs_of("".join(lines)), doubtful=has_stamp_in_text(lines))
 
 
 def _from_docx(
@@ -87,13 +88,15 @@ def _from_docx(
     word = apart(WordText | None, read_word, file.read(FILE_LIMIT + 1))
     if word is None:
         return _from_pages(settings, file, "docx", on_page)
-    if word.stamped:
+    if word.stamped and not word.doubtful:
         raise UserError(SECRET)
+    doubtful = word.doubtful
     if word.has_pictures:  # one may be a stamp, or the scanned act itself
         printed = _from_pages(settings, file, "docx", on_page)
+        doubtful |= printed.doubtful
         if printed.scanned and _length(printed.paragraphs) > 2 * _length(word.paragraphs):
-            return printed
-    return Extracted(paragraphs_of("\n\n".join(word.paragraphs)))
+            return printed._replace(doubtful=doubtful)
+    return Extracted(paragraphs_of("\n\n".join(word.paragraphs)), doubtful=doubtful)
 
 
 def _from_pages(
@@ -105,7 +108,7 @@ def _from_pages(
     """
     with_ocr = not parts.lacking(parts.OCR)
     pages = []
-    scanned = False
+    scanned = doubtful = False
     with open_bench(settings) as bench, ExitStack() as stack:
         file.seek(0)
         with open(bench.source.fileno(), "wb", closefd=False) as copy:
@@ -118,11 +121,12 @@ def _from_pages(
         rendered = render_pages(bench, is_source, numbers, with_ocr, one_core=True)
         stack.callback(rendered.close)
         for number, page in enumerate(rendered, 1):
-            if page.stamped:
+            if page.stamped and not page.doubtful:
                 raise UserError(SECRET)
             if page.scanned and not with_ocr:
                 raise UserError("act_import.no_ocr", command=parts.OCR.command)
             scanned |= page.scanned
+            doubtful |= page.doubtful
             pages.append(read_page(number, page.paragraphs))
             on_page(number, survey.pages)
     headers = headers_of(pages)
@@ -131,7 +135,7 @@ def _from_pages(
         "\n\n".join(line for line in map(text_of, page) if index == 0 or line not in headers)
         for index, page in enumerate(pages)
     )
-    return Extracted(paragraphs_of(_BROKEN_NUMBER.sub(r"\1", text)), scanned)
+    return Extracted(paragraphs_of(_BROKEN_NUMBER.sub(r"\1", text)), scanned, doubtful)
 
 
 def _length(paragraphs: list[str]) -> int:

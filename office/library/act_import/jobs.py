@@ -34,7 +34,7 @@ from office.kit.jobs.args import FilesArgs, UploadArgs
 from office.kit.jobs.queue import give_way, latest_job, run_again
 from office.kit.jobs.tables import jobs
 from office.kit.registry import job_kinds
-from office.library.act_import.rules import MAX_FILES, SECRET, SERVER_ERRORS, unpack
+from office.library.act_import.rules import DOUBTFUL, MAX_FILES, SECRET, SERVER_ERRORS, unpack
 from office.library.act_import.tables import (
     FAILED,
     HAS_FAILED,
@@ -136,6 +136,7 @@ def _read_queue(job: Job) -> None:
                 _retry_later(job, error)
             # As with session papers, the name of a secret file is erased too.
             values = _failure(error) | ({"path": ""} if error.reason == SECRET else {})
+            values |= {"held_file": queued.file} if error.reason == DOUBTFUL else {}
         _finish(job, queued, values)
         if monotonic() - began > TURN_SECONDS:
             give_way(job, job_kinds())
@@ -180,17 +181,20 @@ def _import(job: Job, queued: QueuedFile) -> Added:
     with TemporaryFile(dir=job.settings.data_dir) as file:
         with store_errors():
             file.writelines(open_store(job.settings).read(storage_key(queued.file)))
-        return import_file(job.office, job.settings, user, file, name, job.progress)
+        released = queued.held_file is not None
+        return import_file(
+            job.office, job.settings, user, file, name, job.progress, released=released
+        )
 
 
 def _finish(job: Job, queued: QueuedFile, values: Values) -> None:
-    """Store a file's outcome, and discard its content unless it was imported."""
+    """Store a file's outcome, and discard its content unless it was imported or is held."""
     with write(job.office) as connection:
         statement = queued_files.update().filter_by(id=queued.id, state=WAITING)
-        connection.execute(statement.values(file=None, **values))
+        connection.execute(statement.values({"file": None, "held_file": None, **values}))
         # After progress, earlier failures no longer count towards giving the job up.
         connection.execute(jobs.update().filter_by(id=job.id).values(attempts=1, outcome=None))
-    if values["state"] != IMPORTED and queued.file:
+    if values["state"] != IMPORTED and queued.file and "held_file" not in values:
         discard(job.office, job.settings, [queued.file])
     if "path" in values:
         with suppress(Retry):  # a reader holds SQLite's log, which later writes overwrite

@@ -18,6 +18,7 @@ from office.kit.files.content import inspect_file, save_file
 from office.kit.files.quota import require_quota
 from office.kit.files.store import require_disk_space
 from office.library.act_import.extraction import Extracted, extract
+from office.library.act_import.rules import DOUBTFUL
 from office.library.adding import Added, Outcome, add_act, find_stored
 from office.library.reading.acts import ParsedAct, read_act
 from office.library.texts import index_rest
@@ -32,10 +33,13 @@ def import_file(
     file: IO[bytes],
     name: str,
     on_page: Callable[[int, int], None] = lambda done, total: None,
+    *,
+    released: bool = False,
 ) -> Added:
     """Check a file, read it and add its act to the library.
 
-    Return what became of it. A known file is not read again.
+    Return what became of it. A known file is not read again. One with a doubtful secrecy mark is
+    refused, unless its uploader has `released` it.
     """
     info = inspect_file(file, machine_time())
     with office.connect() as connection:
@@ -44,7 +48,10 @@ def import_file(
     require_quota(settings, info.size)
     require_disk_space(settings, settings.data_dir, 2 * info.size)
     viruses.scan(settings, file)
-    parsed = _parse(extract(settings, file, name, info.type, on_page), name)
+    extracted = extract(settings, file, name, info.type, on_page)
+    if extracted.doubtful and not released:
+        raise UserError(DOUBTFUL)
+    parsed = _parse(extracted, name)
     digest = save_file(office, settings, file, machine_time())
     with change(office, user, machine_time()) as tx:
         added = add_act(tx, parsed, name, digest)

@@ -5,7 +5,7 @@ from collections import Counter
 from typing import Any
 from urllib.parse import urlencode
 
-from sqlalchemy import Connection, func, select
+from sqlalchemy import ColumnElement, Connection, func, select
 from starlette.responses import Response
 
 from db.engine import write
@@ -104,7 +104,7 @@ def load_progress(connection: Connection) -> dict[str, Any]:
 
 
 def control(request: PageRequest) -> Response:
-    """Pause, resume or cancel the import, or dismiss the listed failures or duplicates."""
+    """Pause, resume or cancel the import, dismiss what is listed, or answer for a held file."""
     with write(request.site.office) as connection:
         job = queue.latest_job(connection, READ)
         match request.form.get("act"):
@@ -119,8 +119,29 @@ def control(request: PageRequest) -> Response:
             case "dismiss" | "dismiss_duplicates" as action:
                 listed = _FAILURES if action == "dismiss" else _DUPLICATES
                 shown = listed.with_only_columns(queued_files.c.id).correlate(None)
-                connection.execute(queued_files.delete().where(queued_files.c.id.in_(shown)))
+                _delete(connection, queued_files.c.id.in_(shown))
+            case _:
+                _answer(connection, request)
     return request.redirect(f"{PATH}?{urlencode(request.query)}")
+
+
+def _answer(connection: Connection, request: PageRequest) -> None:
+    """Import or erase a file with a doubtful secrecy mark, as its uploader says."""
+    row = queued_files.c
+    own = HAS_FAILED & row.held_file.is_not(None) & (row.owner == request.session.person)
+    if id := parse_id(request.form.get("release", "")):
+        again = {"state": WAITING, "file": row.held_file, "attempts": 0, "error": None}
+        connection.execute(queued_files.update().where(own, row.id == id).values(again))
+        start_reading(connection)
+    elif id := parse_id(request.form.get("erase", "")):
+        _delete(connection, own & (row.id == id))
+
+
+def _delete(connection: Connection, condition: ColumnElement[bool]) -> None:
+    """Take files off the list, and discard those that were held."""
+    deleted = queued_files.delete().where(condition).returning(queued_files.c.held_file)
+    if held := tuple(filter(None, connection.scalars(deleted))):
+        enqueue(connection, DISCARD, FilesArgs(held))
 
 
 def _cancel(connection: Connection) -> None:

@@ -140,7 +140,8 @@ def _parse(job: Job, paper: OutgoingPaper, issuer: str, digest: str, type: str) 
         with store_errors():
             file.writelines(open_store(job.settings).read(storage_key(digest)))
         try:
-            extracted = extract(job.settings, file, f"act.{type}", type, job.progress)
+            read = extract(job.settings, file, f"act.{type}", type, job.progress)
+            extracted = extracted if read.doubtful else read  # nobody is here to be asked
         except UserError as error:
             if error.reason in (*SERVER_ERRORS, "pipeline.interrupted"):
                 raise Retry(error.reason, **error.values) from error

@@ -7,6 +7,7 @@ from office.documents.intake.archives import Piece, Unpacker
 
 MAX_FILES = 20_000
 SECRET = "act_import.secret"
+DOUBTFUL = "act_import.doubtful"
 OTHER_TYPE = "act_import.other_type"
 # These would fail every file alike, so they stop the import. Any other error stops only its file.
 SERVER_ERRORS = (

@@ -6,7 +6,7 @@ from sqlalchemy import JSON, BigInteger, Column, ForeignKey, Integer, Table, Tex
 
 from db.tables import office
 from office.kit.database.records import Record
-from office.kit.files.tables import files
+from office.kit.files.tables import NOT_BACKED_UP, files
 
 WAITING, IMPORTED, DUPLICATE, FAILED = "waiting", "imported", "duplicate", "failed"
 DIFFERS = "differs"
@@ -26,6 +26,8 @@ queued_files = Table(
     Column("error", JSON(none_as_null=True)),  # a `Remark`
     Column("act", Text, nullable=False, server_default=""),  # its key, once the file is read
     Column("added_at", BigInteger, nullable=False),
+    # A file with a doubtful secrecy mark. If it waits again, its uploader has released it.
+    Column("held_file", ForeignKey(files.c.digest), index=True, info={NOT_BACKED_UP: True}),
     sqlite_autoincrement=True,
 )
 
@@ -46,6 +48,7 @@ class QueuedFile(Record, frozen=True):
     error: dict[str, Any] | None  # the fields of a `Remark`
     act: str
     added_at: int
+    held_file: str | None
 
 
 HAS_FAILED = queued_files.c.state.in_((FAILED, FAILED_EARLIER))

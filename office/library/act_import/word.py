@@ -21,6 +21,7 @@ class WordText(Struct, frozen=True):
     paragraphs: list[str]
     stamped: bool
     has_pictures: bool
+    doubtful: bool  # the stamp may be an ordinary word
 
 
 def read_word(docx: bytes) -> WordText | None:
@@ -29,7 +30,7 @@ def read_word(docx: bytes) -> WordText | None:
     Return None for a file without text, or one that only LibreOffice can open.
     """
     from office.documents.compare.docx_text import read_docx_text
-    from office.documents.rendering.stamps import has_stamp_in_text
+    from office.documents.rendering.stamps import has_stamp_in_text, has_sure_stamp_in_text
     from office.documents.rendering.word_stamps import has_secret_watermark, has_stamp_in_capitals
     from office.official.word.reader import Reader, read_with
 
@@ -38,12 +39,18 @@ def read_word(docx: bytes) -> WordText | None:
     try:
         _, blocks = read_with(docx, lambda package: Reader(package).body_and_whole())
         stamped = has_stamp_in_text([*chain(*text)]) or read_with(docx, has_stamp_in_capitals)
+        is_sure = stamped and (
+            any(map(has_sure_stamp_in_text, text))
+            or read_with(docx, lambda package: has_stamp_in_capitals(package, sure=True))
+        )
     except UserError:
         return None
     with ZipFile(BytesIO(docx)) as package:
         has_pictures = any("media/" in name for name in package.namelist())
-    stamped = stamped or has_secret_watermark(BytesIO(docx), "docx")
-    return WordText([*chain(*map(_lines, blocks))], stamped, has_pictures)
+    is_sure = is_sure or has_secret_watermark(BytesIO(docx), "docx")
+    return WordText(
+        [*chain(*map(_lines, blocks))], stamped or is_sure, has_pictures, stamped and not is_sure
+    )
 
 
 def _lines(block: Block) -> Iterator[str]:

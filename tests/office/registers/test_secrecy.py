@@ -1,8 +1,11 @@
 """A state secret gets no place in either register."""
 
+import re
+
 import pytest
 
 from office.kit.files.tables import attachments
+from tests.office.documents.pipeline.samples import GOODS, pdf_with_lines
 from tests.office.documents.rendering.test_word_stamps import WATERMARKED
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.registers.desk import IN, OUT, arrive, attach, fill, issue, pdf_of, read
@@ -25,6 +28,21 @@ def test_a_stamped_file_is_never_stored(backoffice, tmp_path):
     )
     assert backoffice.rows(attachments, "id") == []
     assert traces(tmp_path, secret) == []
+
+
+@pytest.mark.parametrize("act", ["release", "erase"])
+def test_a_doubtful_mark_waits_for_the_uploader(backoffice, tmp_path, act):
+    clerk, goods = backoffice.clerk, pdf_with_lines(GOODS)
+    arrive(clerk)
+    attach(backoffice, f"{IN}/1", goods, "hang.pdf")
+    assert backoffice.rows(attachments, "id") == []
+    assert "chữ “MẬT”" in read(clerk, "/office")
+    [job] = re.findall(r'id="job-(\d+)-release"', clerk.open(f"{IN}/1").text)
+    clerk.fill_in(f"/office/jobs/{job}", act=act)
+    backoffice.work()
+    is_kept = act == "release"
+    assert backoffice.rows(attachments, "name") == [("hang.pdf",)] * is_kept
+    assert bool(traces(tmp_path, goods)) is is_kept
 
 
 def test_a_word_file_with_a_secret_watermark_is_never_stored(backoffice):

@@ -78,6 +78,7 @@ def test_word_keeps_the_rows_of_a_table_but_not_of_a_letterhead(read):
     paragraphs = read(file.getvalue(), "a.docx").paragraphs
     assert {"Số: 12/NQ-HĐND", "| Mầm non | 50.000 |", LINE} <= set(paragraphs)
     assert refusal(read, docx_of(LINE, header="MẬT"), "a.docx") == SECRET
+    assert read(docx_of("CHÈ", "MẬT", "GẠO"), "a.docx").doubtful
 
 
 def test_a_stamp_in_a_watermark_or_in_formatted_capitals_is_refused(read):
@@ -94,7 +95,7 @@ def test_a_watermark_in_an_old_word_file_is_refused(read):
 @pytest.mark.slow
 def test_a_scan_is_refused_while_it_cannot_be_checked(read, monkeypatch):
     monkeypatch.setattr(parts, "lacking", lambda *wanted: list(wanted))
-    assert read(pdf_of(LINE), "a.pdf") == ([LINE], False)
+    assert read(pdf_of(LINE), "a.pdf") == ([LINE], False, False)
     assert refusal(read, pdf_of(scan()), "a.pdf") == "act_import.no_ocr"
 
 
@@ -108,7 +109,7 @@ def test_other_word_processors(read, type):
 @pytest.mark.long
 @needs("tesseract")
 def test_a_photo_is_recognised_and_checked_for_a_stamp(read):
-    paragraphs, scanned = read(saved(scan([LINE]), "JPEG"), "a.jpg")
+    paragraphs, scanned, _ = read(saved(scan([LINE]), "JPEG"), "a.jpg")
     assert scanned
     assert "nhân dân" in paragraphs[0]
     assert refusal(read, saved(stamped(scan(), "MẬT"), "JPEG"), "a.jpg") == SECRET

@@ -10,6 +10,7 @@ from hub import settings
 from hub.meeting.base import SECOND
 from hub.vote_signal import POLL_SECONDS, clear_vote_signal, signal_vote
 from office.documents.intake.archives import MOST_FILES, Piece
+from office.kit.database.verify import needed_files
 from office.kit.files.tables import files
 from office.kit.jobs import Retry
 from office.kit.jobs.kinds import Interrupted
@@ -64,6 +65,17 @@ def test_an_archive_may_hold_more_files_than_a_sessions_papers(tmp_path):
     content = zip_of({f"{number}.txt": "a" for number in range(MOST_FILES + 1)})
     whole = Piece("", "all.zip", len(content), BytesIO(content))
     assert next(unpack(settings.load(tmp_path, files_spare_mb=0), whole)).name == "0.txt"
+
+
+@pytest.mark.parametrize(("answer", "left"), [("release", ["imported"]), ("erase", [])])
+def test_a_doubtful_secrecy_mark_waits_for_the_uploader(backoffice, answer, left):
+    page = imported(backoffice, {"a.txt": f"{resolution(11)}\nCHÈ\nMẬT\nGẠO"})
+    assert (states(backoffice), 'id="release-1"' in page) == (["failed"], True)
+    with backoffice.office.connect() as connection:
+        assert not needed_files(connection)
+    post(backoffice, "queue", **{answer: "1"})
+    backoffice.work()
+    assert (states(backoffice), count_stored(backoffice)) == (left, len(left))
 
 
 def test_the_import_waits_for_a_vote_and_says_so(backoffice):
