@@ -33,12 +33,8 @@ from hub.meeting.people import Role
 from hub.meeting.sitting.closed_business import (
     NEVER_SHUT_OUT,
     ClosedBusiness,
-    Periods,
-    as_known,
-    missed_by,
 )
 from hub.meeting.state.host_state import BodyKind, Host
-from hub.meeting.state.meeting import Meeting
 from hub.web.access import InAnySession
 from hub.web.requests import PageRequest
 from office.documents.closed import closed_in_loaded, is_closed, is_stored_as_closed
@@ -61,6 +57,7 @@ from office.kit.rights.tables import post, unit
 from office.kit.roles import ORGANIZERS
 from office.kit.sessions import next_session
 from office.kit.shortcuts import or_404
+from office.session.access import missed_periods
 
 KEEPERS = ORGANIZERS  # they see drafts and withdrawn versions, but only in the office
 APPROVERS = frozenset({Role.SECRETARY, Role.PRESIDING})  # they see what is submitted to them
@@ -140,17 +137,6 @@ class Reader(Struct, frozen=True, kw_only=True):
     def closed_in(self, session: int | None) -> ClosedBusiness:
         """Return what is closed to the reader in a loaded session."""
         return self.closed.get(session or 0, ClosedBusiness())
-
-
-def missed_periods(request: PageRequest, number: int, meeting: Meeting) -> Periods:
-    """Return the closed periods of a session that the user was shut out of."""
-    in_council = frozenset[Role]() if meeting.host else request.user.roles
-    return missed_by(meeting, request.session.person, request.user.roles_in(number) | in_council)
-
-
-def known_meeting(request: PageRequest, number: int, meeting: Meeting) -> Meeting:
-    """Return a session without what was done while the user was shut out, such as new titles."""
-    return as_known(meeting, missed_periods(request, number, meeting))
 
 
 def reader_of(request: PageRequest) -> Reader:

@@ -36,6 +36,7 @@ from office.paperwork.drafts import say
 from office.record.life.rules import DRAFTS, DraftState, Stage, entered_key
 from office.record.life.tables import drafts, stages
 from office.record.resolutions.decided import seems_normative
+from office.session.access import known_meeting
 from office.tasks.giving.bodies import Bodies
 
 MAX_SESSIONS = 3
@@ -150,7 +151,7 @@ def _place_choices(request: PageRequest, id: int) -> dict[str, str]:
             [row.session] if row and row.session and row.session in sessions.outlines() else []
         )
         for number in dict.fromkeys([*numbers, *its_session]):
-            meeting = sessions.meeting(number, OPEN_SECONDS)
+            meeting = known_meeting(request, number, sessions.meeting(number, OPEN_SECONDS))
             name = meeting.session.name
             titles = {
                 item.id: item.title for item in agenda.free_items(connection, number, meeting)

@@ -22,7 +22,6 @@ from hub.web.requests import PageRequest
 from office.convening.queries import on_paper
 from office.documents.access import (
     Reader,
-    known_meeting,
     readable,
     readable_in_meeting,
     reader_of,
@@ -56,7 +55,7 @@ from office.meetings.operations import SITTING, host_of
 from office.meetings.permissions import may_manage
 from office.meetings.rules import GUEST_ROLES
 from office.members.addresses import AddressForm
-from office.session.access import FORM_TIMEOUT, SessionContext
+from office.session.access import FORM_TIMEOUT, SessionContext, known_meeting
 from office.session.agenda import agenda_items
 
 

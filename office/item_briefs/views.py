@@ -15,7 +15,7 @@ from hub.catalogue import LANGUAGES, text
 from hub.errors import NotFound, UserError
 from hub.meeting.kinds import ItemStage
 from hub.web.requests import PageRequest
-from office.documents.access import KEEPERS, MEMBERS, known_meeting, reader_of
+from office.documents.access import KEEPERS, MEMBERS, reader_of
 from office.documents.dossiers.paths import item_path, list_path
 from office.documents.shelf.lists import shelf_of
 from office.item_briefs import operations
@@ -36,7 +36,7 @@ from office.ledger.tables import promises
 from office.my_work.briefing.content import describe_petitions
 from office.official.files import MAKERS
 from office.petitions.tables import petitions
-from office.session.access import SessionContext, get_session
+from office.session.access import SessionContext, get_session, known_meeting
 
 MOST_PROMISES = 300  # that the clerk can choose from, the latest first
 

@@ -9,11 +9,13 @@ from collections.abc import Mapping
 from hashlib import sha256
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from hub.auth import accounts, rights
 from hub.errors import NotFound, UserError
 from hub.meeting.base import Command, CommandContext
 from hub.meeting.people import Role
+from hub.meeting.sitting.closed_business import Periods, as_known, missed_by
 from hub.meeting.sitting.lapses import NO_ROLES
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.state.meeting import Meeting
@@ -77,6 +79,22 @@ def get_session_by_number(request: PageRequest, number: int) -> SessionContext:
     if not roles & allowed:
         raise UserError("doors.not_allowed")
     return SessionContext(number, meeting, roles)
+
+
+def missed_periods(request: PageRequest, number: int, meeting: Meeting) -> Periods:
+    """Return the closed periods of a session that the user was shut out of."""
+    in_council = frozenset[Role]() if meeting.host else request.user.roles
+    return missed_by(meeting, request.session.person, request.user.roles_in(number) | in_council)
+
+
+def known_meeting(request: PageRequest, number: int, meeting: Meeting) -> Meeting:
+    """Return a session without what was done while the user was shut out, such as new titles."""
+    return as_known(meeting, missed_periods(request, number, meeting))
+
+
+def known_session(request: PageRequest, context: SessionContext) -> SessionContext:
+    """Return a session as `known_meeting` leaves it. It is for showing, and not for deciding."""
+    return replace(context, meeting=known_meeting(request, context.number, context.meeting))
 
 
 def accessible_sessions(request: PageRequest, outlines: Mapping[int, Outline]) -> set[int]:

@@ -10,6 +10,7 @@ from sqlalchemy import select
 from db.engine import write
 from hub.auth.service import Door
 from hub.meeting.agenda.agenda import FinishItem, StartItem
+from hub.meeting.agenda.insertion import InsertItem
 from hub.meeting.agenda.programme import ChangeItem
 from hub.meeting.kinds import AttendanceKind, ItemKind
 from hub.meeting.people import Role
@@ -142,3 +143,21 @@ def test_the_portal_has_closed_business_only_once_a_clerk_confirms_it(office, pa
     assert (publish({}), public()) == (303, {plain})
     assert publish({"closed_document": [str(signed)]}) == 400
     assert (publish({}, disclose="on"), public()) == (303, {plain, signed})
+
+
+def test_staff_who_were_shut_out_read_no_closed_word_on_a_sessions_pages(office, papers):
+    papers.add(item="open")
+    added = (
+        InsertItem(
+            title=f"Dự thảo nghị quyết zzkin {kind}", kind=kind, sitting="B1", reason="zzkin"
+        )
+        for kind in (ItemKind.DRAFT_RESOLUTION, ItemKind.GROUP_DISCUSSION, ItemKind.PERSONNEL)
+    )
+    office.opens(plan(items=ITEMS), *OPENING, *IN_PRIVATE, *((CHAIR, it) for it in added))
+    parts = ("", "/drafts", "/groups", "/follow-up", "/convening", "/personnel", "/resolutions")
+    paths = [f"/office/sessions/1{part}" for part in (*parts, "/documents", "/documents/intake")]
+    assert "zzkin" in office.visitor(CLERK).open(paths[0]).text
+    admin = office.visitor("admin")
+    for path in (*paths, "/office", "/office/search?q=du+thao"):
+        page = admin.browser.get(path)
+        assert (path, page.status_code, "zzkin" in page.text) == (path, 200, False)

@@ -30,7 +30,6 @@ from office.documents.access import (
     SHELF,
     Reader,
     findable,
-    known_meeting,
     present_state,
     reader_of,
     select_versions,
@@ -54,7 +53,7 @@ from office.documents.tables import (
 )
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import fetch_all
-from office.session.access import SessionContext
+from office.session.access import SessionContext, known_meeting
 
 _RETURNS = select(returns.c.reason).where(returns.c.version == versions.c.id)
 RETURNED = _RETURNS.order_by(returns.c.id.desc()).limit(1).scalar_subquery().label("returned")

@@ -17,7 +17,7 @@ from hub.catalogue import text
 from hub.meeting.state.meeting import Meeting
 from hub.web.requests import PageRequest
 from hub.web.users import known_outlines
-from office.documents.access import SHELF, findable, known_meeting, reader_of
+from office.documents.access import SHELF, findable, reader_of
 from office.documents.fulltext.search import Filters, PageMatch, find
 from office.documents.rules import Kind
 from office.documents.tables import documents
@@ -25,7 +25,7 @@ from office.kit.formats import parse_id, to_iso_date
 from office.kit.search.rules import Query, clean_query, parse
 from office.kit.search.sources import Hit
 from office.kit.sessions import next_session
-from office.session.access import get_next_session
+from office.session.access import get_next_session, known_meeting
 
 VERSIONS = "/office/documents/versions"
 SCOPES = ("session", "term", "archive")

@@ -18,7 +18,7 @@ from office.documents.intake.upload_views import document_in
 from office.documents.rules import Kind
 from office.documents.tables import pages, renditions
 from office.kit.forms import ChoiceField, DateField, Form, LongTextField, TextField
-from office.session.access import SessionContext
+from office.session.access import SessionContext, known_session
 
 OTHER_ITEM = "*"
 KINDS = {kind.value: f"documents.kind_{kind}" for kind in Kind}
@@ -36,7 +36,7 @@ def review_of(
     connection: Connection, request: PageRequest, context: SessionContext, file: Arrival
 ) -> dict[str, object]:
     """Return the values of `review.html`; after a refused form, with what was typed."""
-    points = points_of(context.meeting)
+    points = points_of(known_session(request, context).meeting)
     proposal = propose(connection, file, points)
     guessed = structs.asdict(proposal.facts(context.number, ""))
     form = FactsForm(request.user.language, request.form or None, None if request.form else guessed)

@@ -49,7 +49,7 @@ from office.kit.formats import parse_id
 from office.kit.rendering import render
 from office.kit.sessions import next_session
 from office.kit.today import Todo
-from office.session.access import SessionContext, get_session
+from office.session.access import SessionContext, get_session, known_session
 
 # The first that has any files opens by itself.
 VIEWS = {
@@ -128,7 +128,7 @@ def _shared_values(
         "missing": missing_parts(),
         "unread": len(unread_scans(connection, retained_renditions(context.number))),
         "why_of": why_of,
-        "points": {point.id: point for point in points_of(context.meeting)},
+        "points": {point.id: point for point in points_of(known_session(request, context).meeting)},
         "for_item": query.get("item", ""),
         "for_document": upload_views.document_in(connection, request, context.number, revised),
     }

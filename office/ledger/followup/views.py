@@ -36,7 +36,7 @@ from office.ledger.followup.queries import (
     session_report,
 )
 from office.official.files import MAKERS
-from office.session.access import get_session
+from office.session.access import get_session, known_session
 
 PATH = f"{SESSION}/follow-up"
 LEDGER_PATH = "/office/ledger/report"
@@ -68,7 +68,7 @@ def session_page(request: PageRequest, refusal: UserError | None = None) -> Resp
         refusal,
         held=context,
         path=PATH.format(session=context.number),
-        item=item,
+        item=item and known_session(request, context).meeting.items[item.id],
         dossier=item_path(context.number, item.id) if item else "",
         state=state,
         may_file=is_open and not report.is_empty and context.roles & RECORD_KEEPERS,

@@ -15,7 +15,13 @@ from office.kit.fingerprints import fingerprint_of
 from office.kit.hooks import Slot
 from office.kit.registry import load_sections
 from office.kit.rendering import render
-from office.session.access import SessionContext, get_session, require_unchanged, run_commands
+from office.session.access import (
+    SessionContext,
+    get_session,
+    known_session,
+    require_unchanged,
+    run_commands,
+)
 from office.session.groups import rules
 
 FIELDS = 1500  # one for every delegate and every delegate group
@@ -93,7 +99,7 @@ def _front(
     return render(
         request,
         "groups/front.html",
-        held=context,
+        held=known_session(request, context),
         page="groups",
         refusal=refusal,
         refused=refused,
