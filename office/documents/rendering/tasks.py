@@ -99,7 +99,7 @@ class Tasks:
         elif package_text.needs_printing(content, type):
             return None, is_signed
         else:
-            cleaned = package_text.without_hidden_text(content, type, is_signed=is_signed)
+            cleaned = package_text.without_hidden_text(content, type)
             cleaned = package_pictures.with_clean_pictures(cleaned)
         if cleaned != content:
             packages.overwrite(self._made, cleaned)

@@ -36,19 +36,19 @@ _ODF_HIDES = (
 _ON = ("1", "true")
 
 
-def without_hidden_text(content: bytes, type: str, *, is_signed: bool) -> bytes:
+def without_hidden_text(content: bytes, type: str) -> bytes:
     """Return a file without comments, tracked changes, hidden text, speaker's notes or properties.
 
-    Return the same bytes if it has none, or if it is signed and has only properties.
+    Return the same bytes if it has none, or only properties.
     """
     with ZipFile(BytesIO(content)) as package:
         archive = Archive(package)
         used = _used_parts(archive)
         hides = type == "docx" and bool(clean_docx(archive))
         hides |= _unlink_remarks(archive)
-        has_properties = _remove_properties(archive)
-        if not hides and (is_signed or not has_properties):
+        if not hides:
             return content
+        remove_properties(archive)
         _unlink_unused(archive)
         _drop(archive, used - _used_parts(archive))
         return archive.repack()
@@ -107,14 +107,12 @@ def _unlink_remarks(archive: Archive) -> bool:
     return found
 
 
-def _remove_properties(archive: Archive) -> bool:
-    """Remove the properties that name people or describe the file. Return whether it had any."""
-    found = False
+def remove_properties(archive: Archive) -> None:
+    """Remove the properties that name people or describe the file."""
     for name, root in archive.trees(r"docProps/(core|app)\.xml|meta\.xml"):
         if filled := [one for one in root.iter() if local_name(one) in _PROPERTIES and one.text]:
             remove(*filled)
-            archive.changed[name], found = root, True
-    return found
+            archive.changed[name] = root
 
 
 def _unlink_unused(archive: Archive) -> None:

@@ -53,20 +53,14 @@ def budget(hide: str = "") -> bytes:
 
 
 def test_a_letter_reads_as_if_its_changes_were_accepted():
-    cleaned = without_hidden_text(edited_letter(), "docx", is_signed=False)
+    cleaned = without_hidden_text(edited_letter(), "docx")
     assert [line.text for line in docx.Document(BytesIO(cleaned)).paragraphs] == ["Chi 5 tỷ"]
     assert not [it for it in (b"zzkin", b"media/", b"comments.xml") if it in parts_of(cleaned)]
-    assert without_hidden_text(cleaned, "docx", is_signed=False) is cleaned
-
-
-def test_properties_alone_do_not_break_a_signature():
-    plain = saved(docx.Document())
-    assert without_hidden_text(plain, "docx", is_signed=True) is plain
-    assert b"python-docx" not in parts_of(without_hidden_text(plain, "docx", is_signed=False))
+    assert without_hidden_text(cleaned, "docx") is cleaned
 
 
 def test_a_workbook_keeps_its_formulas_and_only_hidden_values_need_a_pdf():
-    cleaned = without_hidden_text(budget(), "xlsx", is_signed=False)
+    cleaned = without_hidden_text(budget(), "xlsx")
     assert [*openpyxl.load_workbook(BytesIO(cleaned)).active.values] == [(2, 3, "=A1+B1")]
     assert not [it for it in (b"zzkin", b'ObjectType="Note"') if it in parts_of(cleaned)]
     hidden = ("", "row", "column", "sheet")
