@@ -16,6 +16,7 @@ from PIL import Image, ImageDraw
 
 from office.documents.rendering.cleaning import crops
 from office.documents.rendering.cleaning.archive import Archive, Element, local_name
+from office.documents.rendering.cleaning.package_text import remove_properties
 from office.kit.images import crop_of, open_image
 from office.kit.picture_metadata import without_notes
 
@@ -24,7 +25,6 @@ type Crop = tuple[float, ...]
 WHOLE = (0.0, 0.0, 0.0, 0.0)
 _OTHER_FORMATS = re.compile(rb"II\*\0|MM\0\*|RIFF.{4}WEBP|GIF8.*(!\xfe|XMP Data)", re.DOTALL)
 _INCHES = {"in": 1, "cm": 1 / 2.54, "mm": 1 / 25.4, "pt": 1 / 72, "pc": 1 / 6, "px": 1 / 96}
-_AUTHORS = ("creator", "lastModifiedBy", "Manager", "initial-creator", "printed-by")
 _SIGNATURES = r"_xmlsignatures/.*|META-INF/documentsignatures\.xml"
 
 
@@ -48,17 +48,8 @@ def with_clean_pictures(content: bytes, *, is_embedded: bool = False) -> bytes:
             if cleaned != part:
                 archive.replaced[name] = cleaned
         if not archive.names(_SIGNATURES):  # a name alone is no reason to break a signature
-            _remove_authors(archive)
+            remove_properties(archive)
         return archive.repack() if archive.replaced or archive.changed else content
-
-
-def _remove_authors(archive: Archive) -> None:
-    """Empty the properties that name who wrote or last saved a file."""
-    for name, root in archive.trees(r"docProps/(core|app)\.xml|meta\.xml"):
-        for element in root.iter(*(f"{{*}}{tag}" for tag in _AUTHORS)):
-            if element.text:
-                element.text = None
-                archive.changed[name] = root
 
 
 def _clean(content: bytes, uses: list[Crop]) -> bytes:
