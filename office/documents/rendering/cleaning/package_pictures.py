@@ -16,6 +16,7 @@ from PIL import Image, ImageDraw
 
 from office.documents.rendering.cleaning import crops
 from office.documents.rendering.cleaning.archive import Archive, Element, local_name
+from office.documents.rendering.cleaning.package_text import remove_properties
 from office.kit.images import crop_of, open_image
 from office.kit.picture_metadata import without_notes
 
@@ -33,7 +34,7 @@ def is_signed_package(content: bytes) -> bool:
 
 
 def with_clean_pictures(content: bytes, *, is_embedded: bool = False) -> bytes:
-    """Return a zipped office file with clean pictures, or the same bytes if they hide nothing."""
+    """Return a zipped office file with clean pictures and no authors, or else the same bytes."""
     with ZipFile(BytesIO(content)) as package:
         archive, shown = Archive(package), defaultdict(list)
         for name, crop in (*_open_xml_crops(archive), *_odf_crops(archive)):
@@ -46,7 +47,9 @@ def with_clean_pictures(content: bytes, *, is_embedded: bool = False) -> bytes:
                 cleaned = _clean(part, shown[name])
             if cleaned != part:
                 archive.replaced[name] = cleaned
-        return archive.repack() if archive.replaced else content
+        if not archive.names(_SIGNATURES):  # a name alone is no reason to break a signature
+            remove_properties(archive)
+        return archive.repack() if archive.replaced or archive.changed else content
 
 
 def _clean(content: bytes, uses: list[Crop]) -> bytes:
