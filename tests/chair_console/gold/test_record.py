@@ -139,9 +139,9 @@ def check_attendance(walk, record):
 
 def check_substitute(walk, record):
     absentee = " ".join(text for text in record.minutes.values() if walk.name(ABSENTEE) in text)
-    assert walk.excuse in absentee
+    assert "Vắng có lý do" in absentee
     assert walk.name(SUBSTITUTE) in absentee
-    assert walk.excuse not in marks(record.portal)
+    assert walk.excuse not in marks((record.portal, record.minutes, record.annexes))
 
 
 def check_opinions(walk, record):
