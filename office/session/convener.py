@@ -5,6 +5,7 @@ An outline is the summary of a stored session that is known without loading it.
 
 from msgspec.structs import replace
 
+from hub.auth import accounts
 from hub.errors import UserError
 from hub.meeting.base import CommandContext
 from hub.meeting.kinds import Convener
@@ -44,9 +45,11 @@ def settled_guess(request: PageRequest, number: int) -> Convener | None:
     schedule = request.site.sessions.schedule()
     if number in schedule.plenary or not may_set_convener(request):
         return None
+    duties = accounts.list_duties(request.site.auth)
     has_own_staff = any(
-        roles & ORGANIZERS and not request.site.roles_of(person) & ORGANIZERS
+        not (request.site.roles_of(person) | duties.get(person, frozenset())) & ORGANIZERS
         for person, roles in schedule.outlines[number].roles.items()
+        if roles & ORGANIZERS
     )
     return Convener.OTHER if has_own_staff else None
 
