@@ -6,14 +6,16 @@ from contextlib import closing
 from urllib.parse import unquote
 
 import pytest
+from sqlalchemy import func, select
 
+from db.audit import audit
 from db.engine import LIVE_FILE, read_only_engine, write
 from hub.auth import accounts, desks, devices, identities, links, recovery, sessions
 from hub.auth.accounts import NewAccount
 from hub.auth.audit import entries
 from hub.auth.key_history import register_key
 from hub.auth.links import Purpose
-from hub.auth.restores import REVIEW_PATH, end_staff_sign_ins, is_waiting
+from hub.auth.restores import REVIEW_PATH, end_staff_sign_ins, is_waiting, load_review
 from hub.auth.service import Door
 from hub.auth.withdrawal import withdraw_credentials
 from hub.meeting.people import Role
@@ -67,7 +69,10 @@ def test_staff_sign_in_again_and_wait_until_the_accounts_are_confirmed(backoffic
     clerk, tablet = old.clerk, old.signed_in(SON, Door.SEAT)
     add_staff(old, "vanthu", "Đỗ <b>Thị Lan", Role.CLERK)
     unused = links.issue(old.doors, CLERK, Purpose.SET_UP, THE_HUB, old.now)
+    with old.doors.engine.connect() as connection:
+        last_entry = connection.scalar(select(func.max(audit.c.at)))
     assert "repeated" not in restores.restore(restores.back_up(old))
+    assert load_review(read_only_engine(restores.data)).backup_at == last_entry
 
     new = restores.serve(old)
     assert returning(clerk, new).open("/office/roster").headers["location"] == "/sign-in/staff"
