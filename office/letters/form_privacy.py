@@ -64,7 +64,8 @@ def show_filled(
 
     `what` tells the template which form it is, and `origin` is the URL to go back to.
     """
-    return render(request, "letters/form.html", form=form, what=what, origin=origin, **values)
+    values |= {"form": form, "what": what, "origin": origin}
+    return render(request, "letters/form.html", masks_typed=True, **values)
 
 
 def _rewrite(form: Form, names: Iterable[str], rewrite: Callable[[str], str]) -> None:

@@ -130,4 +130,4 @@ def _show_or_save(
     elif form.fields["kind"].data in PROTECTED:
         values["sealed"] = hold_back(request, form)
     values |= {"form": form, "visit": visit, "refusal": error}
-    return render(request, "reception/visit_form.html", **values)
+    return render(request, "reception/visit_form.html", masks_typed=True, **values)

@@ -1,5 +1,6 @@
 """A denouncer is in nothing that is written or shown, but for a recorded look."""
 
+import json
 import logging
 import re
 from html import unescape
@@ -10,6 +11,7 @@ from sqlalchemy import select
 from db.tables import office
 from hub.auth.service import Door
 from office.kit.database.verify import verify_tables
+from office.kit.forms.safety import SENDING
 from office.kit.tables.words import normalize_text
 from office.letters.codes import code_of, letter_in
 from office.letters.identity import Identities
@@ -133,6 +135,8 @@ def test_a_form_shown_again_keeps_the_denouncer_without_showing_them(backoffice)
     for typed in ({"kind": ""}, {"check": "1"}, {"phone": "0987650321 / 09"}, {"people": "x"}):
         answer = receive(clerk, **{"kind": "denunciation", "summary": NAMING, **typed})
         assert not tells(answer.text), typed
+    sending = json.dumps({"id": "a" * 32, "opened": 0, "typed": [*WRITER], "page": f"{PATH}/new"})
+    assert not tells(receive(clerk, "denunciation", people="x", **{SENDING: sending}).text)
     assert "Họ tên (đã giữ)" in clerk.text()
     clerk.follow(clerk.fill_in(f"{PATH}/new", people="1", neutral="Có sai phạm."))
     assert "5 ngày làm việc, hết Thứ Hai 7/12/2026" in clerk.text()
