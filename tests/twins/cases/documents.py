@@ -11,8 +11,13 @@ from tests.twins.chores import (
 )
 
 NO_TWINS = {
-    "office/documents/pipeline: erase": (
-        "a held file was never shown anywhere: tests/office/documents/pipeline/test_holding.py"
+    **dict.fromkeys(
+        (
+            "office/documents/pipeline: erase",
+            "office/kit/jobs: erase",
+            "office/library/act_import: erase",
+        ),
+        "a held file was never shown anywhere: tests/office/documents/pipeline/test_holding.py",
     ),
     "office/exchange: withdraw": (
         "another body must recall its paper in the exchange: tests/office/exchange/test_updates.py"
