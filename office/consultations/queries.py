@@ -15,10 +15,10 @@ from hub.catalogue import text
 from office.consultations.rules import WHOLE_DRAFT, Part, State, split
 from office.consultations.tables import StoredComment, answers, comments, consultations, texts
 from office.documents.access import NOT_SECRET, SHELF, select_versions
-from office.documents.redaction.tables import public_copies
+from office.documents.redaction.tables import HAS_BARS, public_copies
 from office.documents.tables import VersionDetails, documents, versions
 from office.kit.database.records import fetch_all, fetch_first
-from office.publishing.papers import HAS_BARS, IS_TAKEN_BACK
+from office.publishing.papers import IS_TAKEN_BACK
 from office.record.resolutions.text.pieces import Piece
 
 _ANY_VERSION = versions.alias("any_version")

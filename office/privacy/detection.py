@@ -55,9 +55,18 @@ def segments(text: str, *, with_officials: bool = False) -> list[Segment]:
     results = [(*span, kind) for kind in found for span in found[kind] if span not in public]
     # An illness or hardship is flagged only if the text may be about one person.
     if results or MASK in text or any(_phrases(parsed, "individuals")):
-        private = (*_phrases(parsed, "conditions"), *_hardships(text, parsed))
+        private = _health_spans(text, parsed)
         results += [(*span, "health") for span in _not_general(text, private, results)]
     return _split(text, results)
+
+
+def health_spans(text: str) -> list[tuple[int, int]]:
+    """Return the spans of all illnesses and hardships in a text in NFC, whoever has them."""
+    return _health_spans(text, clauses(text))
+
+
+def _health_spans(text: str, parsed: Collection[Clause]) -> list[tuple[int, int]]:
+    return [*_phrases(parsed, "conditions"), *_hardships(text, parsed)]
 
 
 def flagged_kinds(texts: Iterable[str]) -> list[str]:

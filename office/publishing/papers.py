@@ -5,7 +5,7 @@ from datetime import date
 from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import ColumnElement, Connection, exists, func, or_, select
+from sqlalchemy import ColumnElement, Connection, exists, or_, select
 
 from hub.catalogue import text
 from office.documents.access import SHELF
@@ -72,7 +72,6 @@ _FILED = (
     .order_by(versions.c.id)
 )
 HAS_COPY = public_copies.c.rendition.is_not(None)
-HAS_BARS = func.json_array_length(public_copies.c.bars) > 0
 _ISSUED = select(*outgoing.c["id", "subject", "notation", "day", "pdf"]).filter_by(
     state=PaperState.ISSUED
 )

@@ -18,6 +18,7 @@ from hub.clock import machine_time
 from hub.errors import UserError
 from hub.settings import Settings
 from hub.web.requests import PageRequest
+from office.documents.content import Findings
 from office.documents.redaction.tables import OutboundFile, outbound_files
 from office.kit.database.records import fetch_first
 from office.kit.files.content import inspect_file, send_file, stored_content
@@ -72,6 +73,24 @@ def outbound_original(office: Engine, settings: Settings, digest: str) -> str | 
     if found.signed or not found.copy:
         return digest
     return found.copy if _type_of(office, found.copy) == _type_of(office, digest) else None
+
+
+def is_signed(office: Engine, settings: Settings, digest: str) -> bool:
+    """Return whether a stored file has a digital signature. This may take minutes."""
+    from office.documents.pipeline import workspace  # a hub need not load it
+
+    try:
+        found = _known(office, digest) or _examine(office, settings, digest, lambda *_: None, False)
+        if found.signed or _type_of(office, digest) != "pdf":
+            return found.signed
+        with workspace.open_bench(settings) as bench:  # one that hides nothing is not noted so
+            workspace.fetch(office, settings, bench, digest)
+            bench.child.ask(object, "open", True)
+            return bench.child.ask(Findings, "strip").signed
+    except Retry:
+        raise
+    except UserError:
+        return False
 
 
 def outbound_enclosure(job: Job, digest: str, name: str) -> tuple[str, str]:
@@ -164,10 +183,10 @@ def _examine(
         type = workspace.fetch(office, settings, bench, digest)
         if inspect_file(bench.source, 0).digest != digest:
             raise _Damaged
-        has_copy, is_signed = clean_file(bench, type, progress, may_convert=may_convert)
+        has_copy, signed = clean_file(bench, type, progress, may_convert=may_convert)
         if has_copy:
             copy = workspace.store(office, settings, bench.made, machine_time())
-            found = OutboundFile(source=digest, copy=copy, signed=is_signed)
+            found = OutboundFile(source=digest, copy=copy, signed=signed)
     with write(office) as connection:
         _note(connection, found)
         if found.copy:

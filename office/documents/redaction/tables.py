@@ -6,7 +6,7 @@ rendition is the PDF and the page pictures made from one uploaded file.
 
 from typing import Any
 
-from sqlalchemy import JSON, Boolean, Column, ForeignKey, Table, Text, case, select
+from sqlalchemy import JSON, Boolean, Column, ForeignKey, Table, Text, case, func, select
 
 from db.tables import office
 from office.documents.tables import renditions
@@ -24,6 +24,7 @@ public_copies = Table(
     # The bars of the earlier copies that are still kept, such as published ones, by digest.
     Column("former", JSON, nullable=False, server_default="{}"),
 )
+HAS_BARS = func.json_array_length(public_copies.c.bars) > 0
 
 
 class PublicCopy(Record, frozen=True):

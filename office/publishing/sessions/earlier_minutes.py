@@ -1,4 +1,4 @@
-"""Takes personal reasons, such as those for absence, out of what earlier releases published.
+"""Takes personal reasons and private details out of the minutes that earlier releases published.
 
 An edition is one stored version of something published on the portal. Until this job has been
 through a session, the portal shows neither its editions' minutes nor its signed minutes.
@@ -14,6 +14,7 @@ from sqlalchemy import Connection, Engine, select
 from db.engine import write
 from hub.errors import UserError
 from office.kit.jobs import Job, JobKind, enqueue
+from office.privacy.private_details import mask_private
 from office.publishing.editions import count_change
 from office.publishing.sessions.shapes import SESSIONS, Session
 from office.publishing.tables import editions
@@ -65,7 +66,7 @@ def _mend_editions(connection: Connection, account: Account) -> None:
         session = json.decode(stored, type=Session)
         assert session.minutes is not None  # the query has selected those with minutes
         lines = (without_reasons(line, account.personal_reasons) for line in session.minutes.lines)
-        minutes = replace(session.minutes, lines=tuple(lines), screened=True)
+        minutes = replace(session.minutes, lines=tuple(map(mask_private, lines)), screened=True)
         content = json.encode(replace(session, minutes=minutes))
         values = {"content": content.decode(), "digest": sha256(content).hexdigest()}
         connection.execute(editions.update().filter_by(id=id).values(values))

@@ -24,6 +24,7 @@ from office.documents.tables import VersionDetails
 from office.kit.demo_hooks import demo_hooks
 from office.kit.files.content import save_file
 from office.kit.jobs import Job, JobKind, Outcome, Retry
+from office.privacy.private_details import mask_private
 from office.publishing.editions import EditionDraft, EditionHead, prepare
 from office.publishing.personal_passages import flagged_pages
 from office.publishing.sessions.choices import (
@@ -46,6 +47,7 @@ from office.publishing.sessions.shapes import Minutes
 from office.record.account import Account
 from office.record.archive.secrecy import secrets_of
 from office.record.loader import strictly_open_account
+from office.record.masked_reasons import masked_account
 from office.record.minutes.queries import minutes_of
 from office.record.minutes.rules import lines_of
 from office.record.recordings.storage import unrecorded_in
@@ -173,17 +175,17 @@ def _notice(connection: Connection, session: int) -> ConveningNotice | None:
 
 
 def _minutes(connection: Connection, account: Account, session: Session) -> Minutes | None:
-    """Return the text of the minutes, or None if anything of the session is secret or closed.
+    """Return the minutes' masked text, or None if anything of the session is secret or closed.
 
     A clerk can write anything anywhere in minutes, so no part of them is safe then.
     """
     if account.secret or any(sitting.closed for sitting in session.sittings):
         return None
-    minutes = minutes_of(connection, account, "vi")
+    minutes = minutes_of(connection, masked_account(account), "vi")
     lines = [line for line in lines_of(minutes.valid) if line.text]
     keys = (line.key.partition(":") for line in lines)
     return Minutes(
-        tuple(line.text for line in lines),
+        tuple(mask_private(line.text) for line in lines),
         signed=bool(minutes.course.issued),
         questions=tuple(id for kind, _, id in keys if kind == "question"),
         screened=True,

@@ -24,6 +24,7 @@ from hub.record.question_shapes import QuestionRecord
 from hub.record.shapes import ItemRecord, SittingRecord, SpeechRecord
 from hub.record.vote_shapes import FrozenRecord, VoteRecord
 from office.kit.derived_columns import name_key, text_key
+from office.privacy.private_details import mask_private
 from office.publishing.sessions import public
 from office.publishing.sessions.public import CHOICES, delegate_key
 from office.publishing.sessions.shapes import Replaced
@@ -163,7 +164,7 @@ class SessionSerializer:
             unreached={why.value: count for why, count in vote.unreached.items()},
             unreached_names=self._unreached_names(vote),
             replaces=replaced,
-            repeat_reason=vote.repeat_reason if replaced else "",
+            repeat_reason=mask_private(vote.repeat_reason) if replaced else "",
             partly_replaced=vote.status is ResultStatus.PARTLY_REPLACED,
             description=self._description(vote),
         )

@@ -260,7 +260,7 @@ class Minutes(Struct, frozen=True):
     lines: tuple[str, ...]
     signed: bool
     questions: tuple[str, ...] = ()  # the ids of those that it quotes
-    screened: bool = False  # for personal reasons; see `earlier_minutes.py`
+    screened: bool = False  # for personal data; see `earlier_minutes.py`
 
 
 class Session(Struct, frozen=True, kw_only=True, dict=True):

@@ -10,6 +10,7 @@ from hub.clock import localtime
 from office.documents.tables import documents, versions
 from office.kit.fingerprints import fingerprint_of
 from office.outgoing.tables import outgoing
+from office.privacy.private_details import mask_private
 from office.publishing import papers
 from office.publishing.editions import Edition
 from office.publishing.papers import Correction, FiledPaper
@@ -34,7 +35,7 @@ def check(reading: Reading, stored: Sequence[Edition[Session]]) -> Iterator[Sess
     dossiers, speeches = _Dossiers(connection, ids), CorrectedSpeeches(connection, ids)
     changes, withdrawn = key_changes(connection), questions_taken_back(connection)
     for edition in stored:
-        session = speeches.applied_to(edition)
+        session = _with_masked_reasons(speeches.applied_to(edition))
         if session.minutes and not session.minutes.screened:
             session = replace(session, minutes=None)
         session = without_overturned(session, results.get(session.id, ()))
@@ -44,6 +45,16 @@ def check(reading: Reading, stored: Sequence[Edition[Session]]) -> Iterator[Sess
             session = _without_draft_minutes(session)
         session = with_key_changes(session, edition.day, changes)
         yield replace(session, version=edition.version, published=localtime(edition.shows_at))
+
+
+def _with_masked_reasons(session: Session) -> Session:
+    """Mask the reasons for repeated votes, which earlier releases stored as they were typed."""
+    if not any(vote.repeat_reason for vote in session.votes):
+        return session
+    votes = (
+        replace(vote, repeat_reason=mask_private(vote.repeat_reason)) for vote in session.votes
+    )
+    return replace(session, votes=tuple(votes))
 
 
 def _with_present_promises(session: Session, wordings: dict[tuple[int, str], str]) -> Session:

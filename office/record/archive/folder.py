@@ -23,9 +23,10 @@ from office.record.archive.holdings import ArchiveWriter, Group
 from office.record.archive.index_page import notices, write_front
 from office.record.archive.office_rows import write_rows
 from office.record.archive.record import JournalWithBoxes, record_in, write_json, write_record
-from office.record.archive.secrecy import secrets_of
+from office.record.archive.secrecy import restrictions_of
 from office.record.drafting import Wording, draft
 from office.record.loader import account_in
+from office.record.masked_reasons import masked_account, masked_line
 from office.record.minutes.earlier_papers import VERSIONS_WITH_REASONS, WITH_REASONS, read_papers
 from office.record.minutes.files import final_lines
 
@@ -57,7 +58,8 @@ def write_archive(
 
     It must not run in a hub's own process. After an exception the folder must be thrown away.
     """
-    secrets, account = secrets_of(office, wanted[0]), account_in(settings, office, *wanted)
+    before, account = restrictions_of(office, *wanted), account_in(settings, office, *wanted)
+    account = masked_account(account) if account.part is Part.OPEN else account
     record, writer = record_in(settings, account), ArchiveWriter(settings, office, account, folder)
     if account.part is Part.OPEN:
         read_papers(office, settings, account)
@@ -68,7 +70,7 @@ def write_archive(
     for done, step in enumerate(steps):
         progress(done, len(steps))
         step()
-    if secrets_of(office, account.session) != secrets:
+    if restrictions_of(office, *wanted) != before:
         raise UserError("archive.changed")
     return _summary(writer, record)
 
@@ -102,11 +104,12 @@ def _add_debate(writer: ArchiveWriter, spoken: recordings.Spoken) -> None:
     """Write the course of the session as Akoma Ntoso XML."""
     account = writer.account
     if account.part is Part.OPEN:
-        lines = final_lines(writer.settings, writer.office, account.session, account)
+        final = final_lines(writer.settings, writer.office, account.session, account)
+        lines = list(map(masked_line, final))
     else:
         transcripts = {speech: speech_text for speech, (speech_text, _) in spoken.items()}
-        lines = draft(account, Wording(writer.language), transcripts)
-    writer.put("akn/debate.xml", debate_xml(account, list(lines), writer.language))
+        lines = list(draft(account, Wording(writer.language), transcripts))
+    writer.put("akn/debate.xml", debate_xml(account, lines, writer.language))
 
 
 def _write_metadata(writer: ArchiveWriter, record: JournalWithBoxes) -> None:

@@ -17,6 +17,8 @@ from msgspec import Struct
 from sqlalchemy import Engine
 
 from office.documents.dossiers.bundle.storage import FOLDER, drop_bundles
+from office.documents.redaction.copies import make_copy
+from office.documents.tables import documents
 from office.kit.changes import Change
 from office.kit.files.content import storage_key
 from office.kit.files.store import open_store, require_disk_space, store_errors
@@ -24,7 +26,7 @@ from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
 from office.kit.jobs.args import SessionArgs
 from office.kit.jobs.tables import StoredJob
 from office.record.account import Part
-from office.record.archive.secrecy import secrets_of
+from office.record.archive.secrecy import BARRED, restrictions_of
 
 TEXTS = frozenset({".jsonl", ".json", ".js", ".xml", ".txt", ".csv"})
 
@@ -46,9 +48,9 @@ def prefix_of(session: int, part: Part) -> str:
 def zip_name(office: Engine, session: int, part: Part) -> str:
     """Return the name under which the current ZIP is stored.
 
-    It changes when anything becomes secret, so that an older ZIP is never found.
+    It changes when anything in it is taken back, so that an older ZIP is never found.
     """
-    return prefix_of(session, part) + secrets_of(office, session)
+    return prefix_of(session, part) + restrictions_of(office, session, part)
 
 
 def _pack(part: Part, job: Job[PackArgs]) -> Outcome:
@@ -56,6 +58,8 @@ def _pack(part: Part, job: Job[PackArgs]) -> Outcome:
     from office.record.archive.folder import write_archive  # a hub need not load it
 
     session, settings = job.args.session, job.settings
+    if part is Part.OPEN:
+        _make_barred_copies(job)
     name = zip_name(job.office, session, part)
     require_disk_space(settings, settings.data_dir, 0)  # /tmp may be memory
     scratch = f".archive-{session}-{job.id}-"
@@ -68,13 +72,21 @@ def _pack(part: Part, job: Job[PackArgs]) -> Outcome:
             whole.seek(0)
             drop_bundles(settings, prefix_of(session, part))
             open_store(settings).put(storage_key(name), whole)
-    # Something became secret meanwhile, and the deletion that it queued may have run too early.
+    # Something was taken back meanwhile, and a deletion that it queued may have run too early.
     if zip_name(job.office, session, part) != name:
         drop_bundles(settings, name)
         raise Retry("archive.changed")
     key = "archive.done_with_drafts" if summary.drafts else "archive.done"
     values: dict[str, str | int] = {"files": summary.files, "drafts": summary.drafts}
     return Outcome(key, values, f"{page_of(session)}/{part}", is_file=True)
+
+
+def _make_barred_copies(job: Job[PackArgs]) -> None:
+    """Make those of the session's blacked-out copies that are still waiting for their own job."""
+    with job.office.connect() as connection:
+        barred = connection.execute(BARRED.where(documents.c.session == job.args.session)).all()
+    for version in barred:
+        make_copy(job, version.rendition)
 
 
 def _sweep(job: Job, prefix: str) -> None:

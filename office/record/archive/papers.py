@@ -14,6 +14,7 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.clock import machine_time
+from office.documents.tables import renditions
 from office.kit.text import capfirst
 from office.official.document import Block, Official, Paragraph
 from office.official.files import MAKERS, read_blocks
@@ -22,11 +23,14 @@ from office.outgoing.operations import State
 from office.outgoing.queries import not_withheld
 from office.outgoing.store import list_papers
 from office.outgoing.tables import OutgoingPaper, outgoing, signers
+from office.privacy.private_details import mask_private
 from office.record.account import Part
 from office.record.annexes.files import PRESS, annex_contents, annex_files
 from office.record.archive.akoma import act_xml
+from office.record.archive.documents import text_of
 from office.record.archive.holdings import ArchivedPaper, ArchiveWriter, Group, slug
-from office.record.minutes.files import NAME, abridged_files, minutes_files, name_of
+from office.record.archive.secrecy import BARRED
+from office.record.minutes.files import NAME, abridged_files, masked_files, minutes_files, name_of
 from office.record.minutes.paper import add_page_mark, official_of
 from office.record.minutes.queries import load_history, minutes_of
 from office.record.resolutions.adopted import AdoptedResolution, adopted_in
@@ -40,7 +44,6 @@ def add_minutes(writer: ArchiveWriter) -> None:
     account = writer.account
     if account.host:  # a body's issued minutes are among the other papers
         return
-    same = account if account.part is Part.OPEN else None
     with writer.office.connect() as connection:
         kept = {
             name_of(row.subject): row for row in load_history(connection, account.session).standing
@@ -49,8 +52,10 @@ def add_minutes(writer: ArchiveWriter) -> None:
     writer.left_out.update(row.title for row in left_out)
     if left_out:
         files = abridged_files(writer.settings, writer.office, account)
+    elif account.part is Part.OPEN:
+        files = masked_files(writer.settings, writer.office, account)
     else:
-        files = minutes_files(writer.settings, writer.office, account.session, same)
+        files = minutes_files(writer.settings, writer.office, account.session)
     for stem, paths in _put_all(writer, Group.MINUTES, files.items()):
         if paper := kept.get(stem):  # copied again, since that compares them with their digests
             _copy_files(writer, f"{Group.MINUTES}/{stem}", paper)
@@ -59,7 +64,9 @@ def add_minutes(writer: ArchiveWriter) -> None:
         if left_out and all(row.state == State.ISSUED for row in left_out):
             holding.status = "generated"
             holding.remarks = text(writer.language, "minutes.mark_abridged").capitalize()
-        holding.text = _plain_text(read_blocks(files[f"{stem}.docx"]))
+        holding.text = _searched_text(writer, paper, read_blocks(files[f"{stem}.docx"]))
+        if account.part is Part.OPEN:
+            holding.text = "\n".join(map(mask_private, holding.text.split("\n")))
         writer.holdings.append(holding)
 
 
@@ -114,7 +121,8 @@ def add_resolution(writer: ArchiveWriter, resolution: AdoptedResolution) -> None
     xml = act_xml(writer.account, official or _without_text(writer, resolution), place)
     paths.append(writer.put(f"akn/resolution-{stem}.xml", xml))
     holding = _describe_paper(writer, Group.RESOLUTIONS, paths, resolution.title, resolution.paper)
-    holding.item, holding.text = place, _plain_text(official.blocks if official else ())
+    holding.item = place
+    holding.text = _searched_text(writer, resolution.paper, official.blocks if official else ())
     writer.holdings.append(holding)
 
 
@@ -232,5 +240,14 @@ def _pages_of(writer: ArchiveWriter, path: str) -> int | None:
         return None
 
 
-def _plain_text(blocks: Iterable[Block]) -> str:
+def _searched_text(
+    writer: ArchiveWriter, paper: OutgoingPaper | None, blocks: Iterable[Block]
+) -> str:
+    """Return a paper's text for the viewer. If it is filed with black bars, they count here too."""
+    if paper and writer.account.part is Part.OPEN:
+        with writer.office.connect() as connection:
+            query = BARRED.where(renditions.c.source.in_([paper.pdf, paper.docx]))
+            rendition = connection.scalar(query.with_only_columns(renditions.c.id).limit(1))
+        if rendition:
+            return text_of(writer, rendition)
     return "\n".join(Piece("", block).text for block in blocks)

@@ -1,9 +1,9 @@
 """Decides which events an archive gives only as a hash, so that the chain can still be checked.
 
 The chain is the journal, in which each event's digest covers the one before. Only the open archive
-withholds events. It gives one only if `hub/record/may_leave.py` lists all of its texts, and never
-one behind closed doors, on a secret item, or of a vote whose ballots nobody may see. A veil is a
-period behind closed doors.
+withholds events. It gives one only if `hub/record/may_leave.py` lists all of its texts and its
+reason holds no private detail. It never gives one behind closed doors, on a secret item, or of a
+vote whose ballots nobody may see. A veil is a period behind closed doors.
 """
 
 import json
@@ -22,6 +22,7 @@ from hub.meeting.votes.vote_start import VotePrepared
 from hub.record.may_leave import may_leave, only_listed
 from office.record.account import Account, Part
 from office.record.archive.verify import EXTRACTED
+from office.record.masked_reasons import mask_reasons
 
 if TYPE_CHECKING:
     from db.journal import Row
@@ -59,14 +60,14 @@ def withheld_in(account: Account, meeting: Meeting, rows: Iterable[Row]) -> dict
     for row in rows:
         if event_filter.withholds(row):
             withheld[row.number] = ""
-        elif not may_leave(event := decode_event(row.body)):
+        elif not may_leave(event := decode_event(row.body)) or mask_reasons(event) != event:
             withheld[row.number] = _extract(event) if row.name in EXTRACTED else ""
     return withheld
 
 
 def _extract(event: Event) -> str:
     """Return the JSON of an event's listed parts. Ranks by age stand for birth dates."""
-    listed = msgspec.to_builtins(only_listed(event), str_keys=True)
+    listed = msgspec.to_builtins(mask_reasons(only_listed(event)), str_keys=True)
     if isinstance(event, VotePrepared) and event.sheet:  # the older candidate may win a tie
         dates = sorted({line.born for line in event.sheet.lines})
         for line, stated in zip(event.sheet.lines, listed["sheet"]["lines"], strict=True):

@@ -28,7 +28,7 @@ FILE = "bị sửa, thiếu hoặc thêm vào / changed, missing or added"
 COUNCIL = ({"rules": {"quorum": "two_thirds"}},)
 
 # A recount needs these events. If one is withheld, it has an extract, which no digest covers.
-EXTRACTED = ("VotePrepared", "CorrectionEntered")
+EXTRACTED = ("VotePrepared", "VoteOpened", "CorrectionEntered", "VoteAnnulled")
 
 
 class Misfit(Exception):

@@ -13,7 +13,7 @@ from hub.errors import NotFound, UserError
 from hub.meeting.people import Role
 from hub.meeting.votes.votes import UNDECIDED
 from hub.web.requests import PageRequest
-from office.documents.dossiers.bundle.storage import stored_bundles
+from office.documents.dossiers.bundle.storage import FOLDER, stored_bundles
 from office.documents.tables import paper_items
 from office.kit.database.records import fetch_all
 from office.kit.files.content import send_file, storage_key
@@ -25,7 +25,7 @@ from office.kit.rendering import render
 from office.outgoing import operations
 from office.outgoing.tables import outgoing
 from office.record.account import Part
-from office.record.archive.jobs import PACK, PackArgs, pack_args, page_of, zip_name
+from office.record.archive.jobs import PACK, PackArgs, pack_args, page_of, prefix_of, zip_name
 from office.session.access import SessionContext, get_session
 
 WHOLE_FOR = frozenset({Role.SECRETARY, Role.PRESIDING})
@@ -53,6 +53,7 @@ def index(request: PageRequest) -> Response:
         "resolutions": sum(value.startswith("resolution:") for value in issued),
         "closed": sum(bool(sitting.private) for sitting in context.meeting.sittings.values()),
         "secret": len(secret),
+        "outdated": _is_outdated(request, context),
     }
     return render(
         request,
@@ -80,7 +81,7 @@ def make(request: PageRequest) -> Response:
 
 
 def file(request: PageRequest) -> Response:
-    """Send the ZIP and write that to the audit log. If there is none, go to the archive's page."""
+    """Send the ZIP and write that to the audit log. Without a current one, go to the page."""
     context = get_session(request)
     part = _allowed(context, request.path["part"])
     if not _is_stored(request, context, part):
@@ -146,3 +147,10 @@ def _is_stored(request: PageRequest, context: SessionContext, part: Part) -> boo
     """Return whether the store has a current ZIP of this part."""
     name = zip_name(request.site.office, context.number, part)
     return storage_key(name) in stored_bundles(request.site.auth.settings)
+
+
+def _is_outdated(request: PageRequest, context: SessionContext) -> bool:
+    """Return whether the stored ordinary ZIP was made before something was taken back."""
+    prefix = f"{FOLDER}/{prefix_of(context.number, Part.OPEN)}"
+    has_zip = any(key.startswith(prefix) for key in stored_bundles(request.site.auth.settings))
+    return has_zip and not _is_stored(request, context, Part.OPEN)

@@ -11,10 +11,13 @@ from hub.catalogue import text
 from hub.clock import machine_time
 from hub.settings import Settings
 from office.kit.files.content import read_stored_file
-from office.official.files import MAKERS
+from office.official.files import MAKERS, read_blocks
+from office.official.prose import words_of
+from office.privacy.private_details import mask_private
 from office.record.account import Account
 from office.record.drafting import DraftLine
 from office.record.loader import account_in
+from office.record.masked_reasons import masked_line
 from office.record.minutes import paper
 from office.record.minutes.handouts import record_export
 from office.record.minutes.queries import load_history, load_settings, minutes_of
@@ -55,7 +58,24 @@ def minutes_files(
 def abridged_files(settings: Settings, office: Engine, account: Account) -> dict[str, bytes]:
     """Return the files of an unsigned copy, in place of minutes that state personal reasons."""
     mark = text(settings.language, "minutes.mark_abridged")
-    return _unsigned(settings, office, account, f"{NAME}-luoc", mark)
+    return _unsigned(settings, office, account, f"{NAME}-luoc", mark, masks=True)
+
+
+def masked_files(settings: Settings, office: Engine, account: Account) -> dict[str, bytes]:
+    """Return the files for the ordinary archive. Only issued minutes may hold private details."""
+    with office.connect() as connection:
+        course = load_history(connection, account.session)
+    papers = course.issued or course.standing
+    if papers and not any(edition.withheld for edition in papers):
+        files = minutes_files(settings, office, account.session, account)
+        if course.issued or not _has_private_details(files[f"{NAME}.docx"]):
+            return files
+    mark = text(settings.language, "minutes.mark_draft")
+    return _unsigned(settings, office, account, f"{NAME}-du-thao", mark, masks=True)
+
+
+def _has_private_details(docx: bytes) -> bool:
+    return any(mask_private(line) != line for line in words_of(read_blocks(docx)).splitlines())
 
 
 def name_of(subject: str) -> str:
@@ -65,14 +85,23 @@ def name_of(subject: str) -> str:
 
 
 def _unsigned(
-    settings: Settings, office: Engine, account: Account, name: str, mark: str
+    settings: Settings,
+    office: Engine,
+    account: Account,
+    name: str,
+    mark: str,
+    *,
+    masks: bool = False,
 ) -> dict[str, bytes]:
     """Return the files of the lines in effect and the annexes, with a mark on each page."""
     language, now = settings.language, machine_time()
     with office.connect() as connection:
         minutes = minutes_of(connection, account, language)
         recipients = load_settings(connection, language).recipients
-    official = paper.official_of(minutes, minutes.valid, recipients, now)
+    entries = [
+        replace(entry, line=masked_line(entry.line)) if masks else entry for entry in minutes.valid
+    ]
+    official = paper.official_of(minutes, entries, recipients, now)
     official = replace(official, mark=" · ".join(filter(None, (mark, official.mark))))
     official = paper.with_annexes(record_export(office, account, official, now), account, language)
     return {f"{name}.{kind}": make(official) for kind, make in MAKERS.items()}

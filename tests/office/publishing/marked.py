@@ -175,7 +175,7 @@ GOES = (
         "Nominate.by Excluded.name Excluded.posts",
     ),
     Goes(
-        "The portal has them only inside the minutes, which start unticked and are published whole",
+        "The portal has them only inside the minutes, which are unticked until a clerk ticks them",
         Place.PORTAL,
         "AnnulVote.reason OpenVote.repeat_reason ReopenItem.reason ProposeAmendment.body "
         "ProposeAmendment.place ProposeAmendment.text AskInWriting.text EnterQuestion.text "

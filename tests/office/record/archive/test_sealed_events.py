@@ -20,6 +20,7 @@ from office.record.account import Part
 from office.record.archive import verify
 from office.record.archive.record import record_of, write_record
 from office.record.archive.sealed_events import _extract
+from office.record.masked_reasons import masked_account
 from tests.hub.meeting.sentences import CHAIR, CLERK
 from tests.hub.record.records import Recorded, everything
 from tests.office.record.accounts import account_of
@@ -116,6 +117,25 @@ def test_ballots_that_no_screen_shows_are_withheld(tmp_path: Path) -> None:
     told, found = archived(record, tmp_path)
     assert ("choice" in told, "against" in told, found.votes) == (False, False, {})
     assert found.read["SessionPlanned"] == 1
+
+
+def test_a_reason_with_an_illness_is_withheld_and_its_votes_are_recounted(tmp_path: Path) -> None:
+    record, why = sitting(), "Đại biểu Lương Gia Bảo đi cấp cứu vì đột quỵ nên bấm nhầm"
+    votes = []
+    for reason in (None, why):
+        votes.append(vote := record.ask(CLERK, PrepareVote(title="Nghị quyết")))
+        record.ask(CHAIR, OpenVote(vote=vote, repeat_reason=reason))
+        record.pressed(vote)
+        record.over(vote)
+    record.ask(CHAIR, AnnulVote(vote=votes[1], reason=why))
+    told, found = archived(record, tmp_path)
+    assert "đột quỵ" not in told
+    assert (found.withheld["VoteOpened"], found.withheld["VoteAnnulled"]) == (1, 1)
+    assert [found.votes[vote].stage for vote in votes] == ["declared", "annulled"]
+    assert all(vote.recounted for vote in found.votes.values())
+    account = account_of(record)
+    assert ("đột quỵ" in str(account), "đột quỵ" in str(masked_account(account))) == (True, False)
+    assert why in archived(record, tmp_path, Part.WHOLE)[0]
 
 
 def test_no_archive_is_made_during_a_vote(tmp_path: Path) -> None:
