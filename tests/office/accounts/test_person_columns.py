@@ -46,7 +46,7 @@ DECIDED = {
         body_rules.invited body_rules.secretary calendar_line.people convening_issue.roster
         field_visit.going meeting_invitation.person opinion_form.roster proceedings_survey.members
         supervision_member.person voter_meeting.delegates voter_meeting_invitation.roster
-        written_decision.roster
+        written_decision.roster document_closed_audience.person
     """,
     "Is private to its person, and of no use without their sign-in": """
         document_note.owner field_visit_device.person file_upload.owner import_draft.owner

@@ -12,7 +12,7 @@ def test_a_condition_follows_the_workspace():
     head = Actor("H", posts=(Post(PostRole.DELEGATION_HEAD, 7, "H"),))
     assert readable(head) is readable(head)
     assert str(readable(head)).startswith("false")
-    assert "false" not in str(call_in_workspace(DELEGATION_WORK, readable, head))
+    assert str(call_in_workspace(DELEGATION_WORK, readable, head)).startswith("true")
 
 
 def test_a_condition_follows_the_posts():

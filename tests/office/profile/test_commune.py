@@ -61,7 +61,7 @@ MEANT = (
     "sending.through_delegation",
     "sending.usual_central",
     "sending.usual_delegation",
-    "setup.hint_recovery_province",
+    "setup.hint_recovery",
     "sharing.",
     "triage.about_central",
     "triage.about_province",

@@ -19,8 +19,9 @@ from tests.office.record.accounts import account_of
 @pytest.mark.both_databases
 def test_the_open_part_is_told_and_nothing_that_only_minutes_know(backoffice) -> None:
     it = published(backoffice)
-    for word in (b"zzbenh", b"zzvanban", b"zzghichu", b"zzhuy", b"zznhanvien"):
+    for word in (b"zzvanban", b"zzghichu", b"zzhuy", b"zznhanvien"):
         assert word in msgspec.json.encode(sat()[1])
+    assert b"zzbenh" not in msgspec.json.encode(sat()[1].export)  # not even the minutes know it
     assert PLANTED not in repr(it)
     assert [(one.place, one.vote) for one in it.agenda] == [
         (1, ""), (2, it.votes[1].id), (3, ""), (6, ""),

@@ -62,7 +62,7 @@ def came_as(shelf: Papers, version: int, name: str, content: bytes) -> None:
 def file_all_sorts(shelf: Papers) -> tuple[int, int]:
     annex = shelf.add(PAGE, item="b", kind=Kind.ANNEX, title="../..\\Bảng?")
     draft = shelf.add(PAGE, item="b", kind=Kind.DRAFT_RESOLUTION, title="Học phí")
-    came_as(shelf, draft, "du thao.RTF", b"{\\rtf1 du thao}")
+    came_as(shelf, draft, "du thao.TXT", b"du thao")
     came_as(shelf, shelf.add(PAGE, item="a", title="ệ" * 300), "khoa.pdf", b"%PDF-1.4 khoa")
     shelf.add(PAGE, item="left", title="Cũ")
     shelf.add(PAGE, title="Riêng", to=["A2"])
@@ -81,9 +81,9 @@ def test_it_follows_the_agenda_leaves_out_what_it_must_and_keeps_its_names(shelf
     contents, *names = archive.namelist()
     assert [name[:3] for name in names] == ["002", "002", "010", "010", "010", "999"]
     assert names[2] == "010 CON/01-00002 Dự thảo nghị quyết - Học phí.pdf"
-    assert archive.read(names[3]) == b"{\\rtf1 du thao}"
+    assert archive.read(names[3]) == b"du thao"
     for name in names:
-        assert re.fullmatch(r'[^\\/:*?"<>|]+[^. ]/[^\\/:*?"<>|]+\.(pdf|rtf)', name), name
+        assert re.fullmatch(r'[^\\/:*?"<>|]+[^. ]/[^\\/:*?"<>|]+\.(pdf|txt)', name), name
         assert len(name) < 135
     sheet = openpyxl.load_workbook(io.BytesIO(archive.read(contents))).active
     assert [line[-1] for line in sheet.iter_rows(min_row=4, values_only=True)] == names
@@ -151,8 +151,8 @@ def test_the_page_hands_out_only_a_zip_that_is_up_to_date(
 
 
 def test_an_original_with_hidden_content_stays_out(shelf):
-    came_as(shelf, shelf.add(PAGE), "du thao.rtf", b"{\\rtf1 du thao}")
-    assert any(name.endswith(".rtf") for name in packed(shelf).namelist())
+    came_as(shelf, shelf.add(PAGE), "du thao.txt", b"du thao")
+    assert any(name.endswith(".txt") for name in packed(shelf).namelist())
     with write(shelf.office) as connection:
         connection.execute(
             renditions.update().values(remarks=[{"key": "pipeline.removed_changes"}])
