@@ -15,13 +15,14 @@ from hub.errors import UserError
 from hub.settings import Settings
 from office.documents.content import Findings, Hidden, Remark, Word
 from office.documents.pipeline import parts, workspace
-from office.documents.pipeline.converter import OFFICE, Workspace, convert
+from office.documents.pipeline.converter import OFFICE, REMOVED, Workspace, convert
 from office.documents.redaction import remarks
 from office.documents.redaction.outbound import KEEPS_FORMAT
 from office.documents.rendering.messages import RenderedPage, Survey
 from office.kit.jobs import Job, Retry
 
 READING_SECONDS = 30
+_REMOVALS = frozenset(f"pipeline.removed_{kind}" for kind in REMOVED)
 
 
 def inspect_rendition(job: Job, source: str, pdf: str) -> tuple[list[Remark], bool]:
@@ -67,7 +68,7 @@ def clean_file(
         if error.reason == "pipeline.damaged" and not bench.child.ask(bool, "may_hold_pictures"):
             return False, False
         raise
-    if may_stay and not any(remark.key.startswith("pipeline.removed_") for remark in found):
+    if may_stay and _REMOVALS.isdisjoint(remark.key for remark in found):
         return False, False
     hiding, trimming = _hiding_pages(bench, survey.pages, progress)
     findings = bench.child.ask(Findings, "strip")

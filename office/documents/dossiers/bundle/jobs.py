@@ -62,7 +62,7 @@ def _cleaned(job: Job, members: list[Member]) -> Iterator[Member]:
     Nor is one needed that, once cleaned, is the PDF itself.
     """
     for done, member in enumerate(members):
-        job.progress(done, len(members))
+        job.progress(done, 2 * len(members))  # writing is the other half
         if member.digest == member.version.pdf:
             yield replace(
                 member, digest=outbound_file(job.office, job.settings, member.digest, job)
@@ -79,7 +79,7 @@ def _write(job: Job, order: Order, members: list[Member], whole: IO[bytes]) -> N
         first = _entry(f"000 {text(order.language, 'dossiers.outline')}.xlsx", job.now)
         archive.writestr(first, _list_of_contents(order, members))
         for done, member in enumerate(members):
-            job.progress(done, len(members))
+            job.progress(len(members) + done, 2 * len(members))
             _copy(job.settings, member, archive)
 
 

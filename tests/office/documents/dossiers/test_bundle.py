@@ -106,8 +106,8 @@ def test_no_zip_outlives_an_erasure_even_one_made_meanwhile_nor_a_day(shelf: Pap
     erase(shelf.office, shelf.settings, first)
     assert stored_bundles(shelf.settings) == []
 
-    def erase_what_is_packed(done: int, _: int) -> None:
-        if done == 1:
+    def erase_what_is_packed(done: int, total: int) -> None:
+        if done == total - 1:
             erase(shelf.office, shelf.settings, second)
 
     with pytest.raises(Retry, match="zip_changed"):
