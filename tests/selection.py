@@ -24,7 +24,7 @@ HEADER = (
     "# Mean seconds of each file's slow tests. Written by `scripts/test --rest --record-durations`."
 )
 WORKERS = 3  # on two cores; all seconds here are one worker's
-CI_SECONDS = 30 * 60 * WORKERS  # for the quick and the slow tests together
+CI_SECONDS = 32 * 60 * WORKERS  # for the quick and the slow tests together
 ROTATING_SHARE = 0.25  # of the time that is left, which the affected tests may not take
 QUICK_SECONDS = 0.2
 UNRECORDED_SECONDS = 8.0  # well above the mean, so that new tests do not overrun the time
