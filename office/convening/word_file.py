@@ -122,7 +122,8 @@ def _fill_shared(document: Document, copies: Sequence[Mapping[str, str]]) -> Non
     for paragraph in list(_paragraphs(document)):
         _fill(paragraph, values)
     properties = document.core_properties
-    for name in ("title", "author", "subject", "keywords", "comments"):
+    properties.author = clean_for_print(values.get("council", ""))[:MAX_PROPERTY]
+    for name in ("title", "subject", "keywords", "comments"):
         value = "".join(fill(getattr(properties, name), values))
         setattr(properties, name, clean_for_print(value)[:MAX_PROPERTY])
 
