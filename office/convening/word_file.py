@@ -121,11 +121,9 @@ def _fill_shared(document: Document, copies: Sequence[Mapping[str, str]]) -> Non
     values[AGENDA] = ""
     for paragraph in list(_paragraphs(document)):
         _fill(paragraph, values)
-    properties = document.core_properties
-    properties.author = clean_for_print(values.get("council", ""))[:MAX_PROPERTY]
-    for name in ("title", "subject", "keywords", "comments"):
-        value = "".join(fill(getattr(properties, name), values))
-        setattr(properties, name, clean_for_print(value)[:MAX_PROPERTY])
+    for name, placeholder in (("title", "session"), ("author", "council")):
+        value = clean_for_print(values.get(placeholder, ""))
+        setattr(document.core_properties, name, value[:MAX_PROPERTY])
 
 
 def _restart_pages(section: Element) -> None:

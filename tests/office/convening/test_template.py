@@ -102,10 +102,9 @@ def test_a_day_without_an_hour_is_not_announced_as_an_hour():
 @pytest.mark.slow
 def test_the_files_properties_are_filled():
     values = dict.fromkeys(placeholders_by_label().values(), "X")
-    made = filled(usual_template("vi"), values | {"council": "HĐND"}, ROWS, "")
+    made = filled(usual_template("vi"), values | {"council": "HĐND", "session": "Kỳ 3"}, ROWS, "")
     properties = docx.Document(io.BytesIO(made)).core_properties
-    assert properties.author == "HĐND"
-    assert "[" not in properties.title
+    assert (properties.author, properties.title) == ("HĐND", "Kỳ 3")
 
 
 def test_a_template_of_too_many_parts_is_refused():

@@ -104,7 +104,7 @@ class ResumedMandate(Case):
         Stays(
             "she is invited again",
             f"{NOTICES}|mail:hg010",
-            "Giấy mời: |^08:00|^Kính gửi|^Xin mở",
+            r"Giấy mời: |^08:00|^Kính gửi|^Xin mở|^Thông báo \d+ thông báo chưa đọc",
             "HG010|mailbox",
         ),
         Stays("calendars get a new version", "/(my|office)/calendar/feed", "UID:meeting-[567]@"),
