@@ -51,6 +51,7 @@ def page(request: PageRequest, refusal: UserError | None = None) -> Response:
         request,
         "incoming/paper.html",
         paper=paper,
+        is_erased=paper.title == NO_NAME,
         story=story,
         files=files,
         today=localtime(request.now).date(),
