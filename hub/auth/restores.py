@@ -151,7 +151,11 @@ def load_review(engine: Engine) -> Review:
         since = audit.c.number > connection.scalar(confirmed)
         rows = connection.execute(select(audit).where(since, acts).order_by(audit.c.number)).all()
         last = [row for row in rows if row.act == AuditAction.SIGN_INS_ENDED][-1]
-        of_backup = audit.c.at < last.at, ~audit.c.detail.contains('"backups.restore')
+        of_backup = (
+            audit.c.at < last.at,
+            audit.c.act != AuditAction.RECORD_RESTORED,
+            ~audit.c.detail.contains('"backups.restore'),
+        )
         backup_at = connection.scalar(select(func.max(audit.c.at)).where(*of_backup)) or 0
     findings = (_finding_of(row) for row in rows if row.act in _ACTIONS.values())
     newer_at = json.decode(last.detail).get("newer_at", 0)
