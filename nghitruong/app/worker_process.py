@@ -5,13 +5,14 @@ import logging
 import pickle
 import sys
 from collections.abc import Callable
-from contextlib import suppress
+from contextlib import aclosing, suppress
 from time import monotonic
 
 from sqlalchemy import Engine
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import office_engine
+from db.polling import Poller
 from hub.app.media_process import stop_process
 from hub.settings import Settings
 from nghitruong.app.worker_demand import WorkerDemand
@@ -38,38 +39,38 @@ class WorkerProcess:
         # Not the pages' engine: a hub whose office nobody opens need not make its tables.
         settings = self._settings
         office = await asyncio.to_thread(office_engine, settings.data_dir, settings.database_url)
-        try:
-            await self._supervise(WorkerDemand(office, self._live, settings))
-        finally:
-            office.dispose()
+        async with aclosing(Poller(office)) as poller:
+            await self._supervise(poller, WorkerDemand(office, self._live, settings))
 
-    async def _supervise(self, demand: WorkerDemand) -> None:
+    async def _supervise(self, poller: Poller, demand: WorkerDemand) -> None:
         pause = POLL_SECONDS
         while True:
             await asyncio.sleep(pause)
             began = monotonic()
             try:
-                needed = await asyncio.to_thread(demand.should_start)
-                failed = needed and not await self._work_in_turn(demand)
+                needed = await poller.run(demand.should_start)
+                failed = needed and not await self._work_in_turn(poller, demand)
             except Exception as error:
                 log.warning("no worker for now: %s", type(error).__name__)
                 failed = True
             steady = not failed or monotonic() - began > LONGEST_PAUSE_SECONDS
             pause = POLL_SECONDS if steady else min(2 * pause, LONGEST_PAUSE_SECONDS)
 
-    async def _work_in_turn(self, demand: WorkerDemand) -> bool:
+    async def _work_in_turn(self, poller: Poller, demand: WorkerDemand) -> bool:
         """Take turns with a province's other councils, unless the worker could never stop."""
         if not self._settings.on_province_server or demand.never_idle():
-            return await self._work_until_idle(demand, wanted=asyncio.Event())
+            return await self._work_until_idle(poller, demand, wanted=asyncio.Event())
         async with take_place(self._settings, demand.is_turn_over) as wanted:
-            return await self._work_until_idle(demand, wanted)
+            return await self._work_until_idle(poller, demand, wanted)
 
-    async def _work_until_idle(self, demand: WorkerDemand, wanted: asyncio.Event) -> bool:
+    async def _work_until_idle(
+        self, poller: Poller, demand: WorkerDemand, wanted: asyncio.Event
+    ) -> bool:
         """Return False if the worker ended by itself."""
         worker = asyncio.create_task(run_watched("work", self._settings))
         try:
             while not (await asyncio.wait([worker], timeout=POLL_SECONDS))[0]:
-                if await _may_stop(demand, gives_way=wanted.is_set()):
+                if await _may_stop(poller, demand, gives_way=wanted.is_set()):
                     break
             else:
                 log.warning("the worker has ended with status %d", worker.result())
@@ -81,9 +82,9 @@ class WorkerProcess:
         return True
 
 
-async def _may_stop(demand: WorkerDemand, *, gives_way: bool) -> bool:
+async def _may_stop(poller: Poller, demand: WorkerDemand, *, gives_way: bool) -> bool:
     with suppress(SQLAlchemyError, OSError):  # a busy database must not end a job
-        return await asyncio.to_thread(demand.may_stop, gives_way=gives_way)
+        return await poller.run(demand.may_stop, gives_way=gives_way)
     return False
 
 

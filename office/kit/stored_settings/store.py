@@ -8,7 +8,7 @@ import asyncio
 import json
 import logging
 from collections.abc import Mapping
-from contextlib import suppress
+from contextlib import aclosing, suppress
 from threading import Lock
 from typing import Any
 
@@ -17,6 +17,7 @@ from sqlalchemy import Connection, Engine, inspect, select
 from sqlalchemy.exc import SQLAlchemyError
 
 from db.engine import OFFICE_FILE, office_engine, read_only_engine
+from db.polling import Poller
 from hub.auth.keys import BadKey, Key, is_missing, load_key
 from hub.settings import Settings
 from office.kit.stored_settings.allowed import DEFAULTS, SECRETS, clean, fixed_names
@@ -106,13 +107,11 @@ async def follow_stored(settings: Settings) -> None:
     """Refresh a server's settings until cancelled. It keeps them while the database is away."""
     # Not the pages' engine, which would create the office's tables.
     office = await asyncio.to_thread(office_engine, settings.data_dir, settings.database_url)
-    try:
+    async with aclosing(Poller(office)) as poller:
         while True:
             if _has_office(settings):
-                await asyncio.to_thread(refresh, settings, office)
+                await poller.run(refresh, settings, office)
             await asyncio.sleep(POLL_SECONDS)
-    finally:
-        office.dispose()
 
 
 def _merge(settings: Settings, rows: Mapping[str, str], *, secrets: bool) -> Settings:
