@@ -167,9 +167,14 @@ class EventfulCommittee(EventfulSession):
     def play(self):
         for item, title in DRAFTS.items():
             self.ask(self.chair, StartItem(item=item))
+            before_closing = None
             for step in self.chance.choices(IN_COMMITTEE, k=8):
+                if self.closed and before_closing is None:
+                    before_closing = dict(self.remarks)
                 with suppress(UserError):
                     step(self.after(3))
+            if self.closed and before_closing is not None:  # it is decided in private
+                self.remarks = before_closing  # a later note may tell of what was said there
             text = self.after(3).mark()
             self.ask(OFFICE, WriteNote(text=text, kind=NoteKind.CONCLUSION, item=item))
             if not self.closed:
