@@ -10,9 +10,7 @@ from collections.abc import Collection, Iterator
 from itertools import count
 
 from office.privacy.redaction import MASK
-from office.privacy.sentences import Sentence, sentence_spans
-
-type Span = tuple[int, int]
+from office.privacy.sentences import Sentence, Span, sentence_spans
 
 LONGEST_POST = 12  # words, as in `Phó Trưởng phòng Kinh tế, Hạ tầng và Đô thị phường An Bình`
 _PHONE = re.compile(r"0[235789]\d{8,9}")
@@ -29,7 +27,7 @@ def official_spans(
         if first == next_span:
             continue
         sentence = Sentence(text, start, end)
-        words = {span: _words_in(sentence, span) for span in flagged[first:next_span]}
+        words = {span: sentence.words_in(span) for span in flagged[first:next_span]}
         people = [words[span] for span in words if span in names and words[span]]
         officials = {at for name in people if _is_official(sentence, name) for at in name}
         citizens = {at for name in people for at in name} - officials
@@ -49,11 +47,6 @@ def official_spans(
                 is_official = is_workplace and sentence.follows("before_workplace", post)
             if is_official:
                 yield span
-
-
-def _words_in(sentence: Sentence, span: Span) -> range:
-    """Return the indexes of the words that begin inside a span."""
-    return range(*(bisect_left(sentence.spans, (edge, 0)) for edge in span))
 
 
 def _is_official(sentence: Sentence, name: range) -> bool:

@@ -6,16 +6,13 @@ end in the text, and a quoted name such as "speaking" is a word list in `context
 """
 
 import re
-from bisect import bisect_left
 from collections.abc import Collection, Iterator
 from itertools import accumulate, count
 from unicodedata import normalize
 
 from office.privacy.detection import Segment, health_spans, segments
 from office.privacy.redaction import MASK
-from office.privacy.sentences import Sentence, sentence_spans
-
-type Span = tuple[int, int]
+from office.privacy.sentences import Sentence, Span, sentence_spans
 
 NEAR = 120  # letters between a detail and the person who may have it
 AROUND = 60  # letters on each side that may tell whose a number is
@@ -89,16 +86,12 @@ def _illnesses(text: str) -> Iterator[Span]:
         if not (inside := [span for span in illnesses if start <= span[0] < end]):
             continue
         sentence = Sentence(text, start, end)
-        named = {at for span in names for at in _words_in(sentence, span)}
+        named = {at for span in names for at in sentence.words_in(span)}
         is_introduced = min(names)[0] < start
-        for illness in filter(None, (_words_in(sentence, span) for span in inside)):
+        for illness in filter(None, (sentence.words_in(span) for span in inside)):
             if _is_somebodys(sentence, illness, named, is_introduced=is_introduced):
                 first, last = _clause(sentence, illness, named)
                 yield sentence.spans[first][0], sentence.spans[last][1]
-
-
-def _words_in(sentence: Sentence, span: Span) -> range:
-    return range(*(bisect_left(sentence.spans, (edge, 0)) for edge in span))
 
 
 def _clause(sentence: Sentence, words: range, named: Collection[int]) -> tuple[int, int]:

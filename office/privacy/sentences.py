@@ -5,10 +5,13 @@ lists are those of `vocabulary.py`.
 """
 
 import re
+from bisect import bisect_left
 from collections.abc import Iterator
 from itertools import pairwise
 
 from office.privacy.vocabulary import APOSTROPHES, LONGEST_PHRASE, Phrase, phrases, spelling
+
+type Span = tuple[int, int]  # a start and an end in the text
 
 _ABBREVIATION = re.compile(r"(?i)[^\W\d]|tp|tx|tt|mrs?|ms")
 _END = re.compile(r"(?i)(?<!\b[^\W\d])(?<!\b(?:tp|tx|tt|mr|ms))(?<!\bmrs)[.!?]\s+|\n\s*\n")
@@ -33,6 +36,10 @@ class Sentence:
 
     def word(self, at: int) -> str:
         return self.words[at] if 0 <= at < len(self.words) else ""
+
+    def words_in(self, span: Span) -> range:
+        """Return the indexes of the words that begin inside a span."""
+        return range(*(bisect_left(self.spans, (edge, 0)) for edge in span))
 
     def is_joined(self, at: int) -> bool:
         """Return whether no punctuation parts a word from the one before it."""

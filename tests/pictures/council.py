@@ -144,3 +144,4 @@ def serving(council: Council) -> Iterator[Council]:
             with suppress(subprocess.TimeoutExpired):
                 hub.wait(PATIENCE)
             hub.kill()
+            council.house.record.close()  # signing in has connected again

@@ -61,7 +61,7 @@ def test_figures_follow_the_office_and_words_wait_for_publication(public, street
     publish(public, "resolutions", KEY)
     second = give(public, "resolution:1:a:1", "Trồng tre", days=2)
     street.judge(street.report(first, text="Đã nghiệm thu, gọi 0912345678."))
-    street.report(second, text="Chưa ai duyệt")
+    street.report(second, "partly_done", text="Chưa ai duyệt")
     page = read(guest, PAGE)
     assert "Xong 1 trong 2 nhiệm vụ" in page
     assert page.index("Điều 2.") < page.index("Đã làm, đúng hạn Đắp kè")

@@ -7,11 +7,13 @@ from zipfile import ZipFile
 import pytest
 from msgspec.structs import replace
 
+from db.engine import write
 from hub.meeting.kinds import ItemStage, Stage
 from office.kit.files.content import read_stored_file, storage_key
 from office.kit.files.store import open_store
 from office.publishing import editions
 from office.publishing.sessions.public import SESSIONS
+from office.record.transcripts.tables import passages
 from tests.office.publishing.published import ASKED, DOCUMENT, PROMISED
 
 
@@ -51,8 +53,12 @@ def test_documents_come_singly_and_packed_and_sound_in_ranges(reader):
 @pytest.mark.slow
 def test_a_version_shows_from_its_hour_and_keeps_its_reader(reader):
     house, speech = reader.street.house, reader.session.speeches[0]
-    reader.publish(house.now + 1000, speeches=(replace(speech, text="Đã <b>sửa", clip=""),))
+    longer = f"{speech.text} Đã <b>sửa"
+    with write(house.office) as connection:
+        connection.execute(passages.update().filter_by(text=speech.text).values(text=longer))
+    reader.publish(house.now + 1000, speeches=(replace(speech, text=longer, clip=""),))
     assert speech.text in reader.read(speech.path)
+    assert "Đã <b>sửa" not in reader.read(speech.path)
     assert "chưa soát" in reader.guest.page
     for wrong in ("1?version=2", "1?version=x", "2", "x", "1/votes/0", "1/documents?item=mat"):
         assert reader.status(f"/sessions/{wrong}") == 404, wrong

@@ -52,7 +52,10 @@ def test_the_signer_of_a_repeal_is_told_of_the_open_tasks(shop):
     assert "Nghị quyết 119/NQ-HĐND, còn 1 nhiệm vụ đang mở" in said(clerk, "/office/outgoing/2")
     with shop.change() as tx:
         tx.update(outgoing, 2, state="issued")
+        tx.update(resolutions, 2, submitted_on="v")  # a repeal whose vote has changed is in doubt
     assert marks(shop) == ["repealed"]
+    with shop.change() as tx:
+        tx.update(resolutions, 2, submitted_on="earlier")
     assert clerk.open("/office/outgoing/2").status_code == 200
     assert "Khi ban hành, các nhiệm vụ" not in clerk.text()
 
