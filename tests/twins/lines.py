@@ -22,6 +22,7 @@ TEXT = re.compile("text/|xml|turtle")
 def lines_of(page: Page) -> list[str]:
     """Return the status, and then what the page or file says."""
     status, *lines = (ACCIDENTAL.sub("", line) for line in _lines(page))
+    lines = [line for line in lines if line != str(page.response.url.port)]
     if page.text and (asked := re.search(r"search\?q=(\w+)$", page.path)):  # without its filters
         lines = [line for line in lines if asked[1] in re.sub("<.*?>", "", line).lower()]
     return [status, *lines]
