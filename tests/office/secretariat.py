@@ -15,6 +15,7 @@ from hub.auth import accounts, audit
 from hub.auth.accounts import Account
 from hub.auth.audit import AuditAction
 from hub.auth.service import Door
+from hub.meeting.people import Role
 from hub.meeting.sitting.session import Plan
 from hub.meeting.state.meeting import Meeting
 from hub.processor import MeetingProcessor
@@ -86,6 +87,13 @@ class Secretariat:
         """Return a browser in which nobody is signed in."""
         self._visitors.append(Visitor(self.hub.url))
         return self._visitors[-1]
+
+    def with_clerks(self, *people: str) -> Secretariat:
+        """Give people the clerk's duty, which holds in every session."""
+        duty, by = frozenset({Role.CLERK}), audit.ActingUser("admin", "")
+        for person in people:
+            accounts.set_standing(self.hub.doors, person, duty, by, self.hub.clock.now())
+        return self
 
     def pin_of(self, person: str) -> str:
         """Give somebody a new PIN."""

@@ -100,7 +100,7 @@ def test_columns_are_remembered_until_they_are_forgotten(office: Secretariat) ->
 def test_what_a_colleague_stored_meanwhile_is_not_doubled_nor_replaced_unseen(
     office: Secretariat,
 ) -> None:
-    mine = Preview(office.opens().visitor("C1"), PROGRAMME, LIST)
+    mine = Preview(office.opens().with_clerks("C1", "C2").visitor("C1"), PROGRAMME, LIST)
     assert Preview(office.visitor("C2"), PROGRAMME, LIST.replace("Ngà", "Nga")).press() == TWO
     assert mine.press().endswith("?again")
     assert mine.press() == TWO

@@ -73,7 +73,7 @@ def test_stored_session_is_served_at_once_and_its_people_have_accounts(
 
 @pytest.mark.slow
 def test_office_staff_stay_and_the_councils_settings_too(office: Secretariat) -> None:
-    admin = office.opens().visitor("admin")
+    admin = office.opens().with_clerks("C1").visitor("admin")
     admin.open("/office/bodies/council")
     admin.fill_in("/office/bodies/council/settings/change", first_speech="300")
     preview = handed_in(admin, session_file())
