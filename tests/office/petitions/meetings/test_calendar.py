@@ -90,6 +90,7 @@ def test_a_commune_confirms_its_own_meeting_and_again_when_it_is_moved(backoffic
     host.open(HOSTING)
     host.follow(host.send(HOSTING))
     assert backoffice.rows(meetings, "state")[0] == ("confirmed",)
+    assert backoffice.rows(notice, "person", "key")[-1] == (CLERK, "meetings.notice_confirmed")
     host.follow(host.send(f"{HOSTING}?undo"))
     clerk.open(ONE)
     clerk.send(ACT, act="confirmed")
@@ -97,8 +98,8 @@ def test_a_commune_confirms_its_own_meeting_and_again_when_it_is_moved(backoffic
     clerk.fill_in(f"{ONE}/edit", hour="15h")
     assert host.send(HOSTING).status_code == 400  # the page still says 14:00
     assert backoffice.rows(meetings, "state")[0] == ("planned",)
-    asked, confirmed = "meetings.notice_host", "meetings.notice_confirmed"
-    told = [(SON, asked), (HA, asked), (CLERK, confirmed), (SON, asked)]
+    asked = "meetings.notice_host"
+    told = [(SON, asked), (HA, asked), (SON, asked)]  # the unread "confirmed" no longer holds
     assert backoffice.rows(notice, "person", "key") == told
 
 
