@@ -6,6 +6,7 @@ import os
 import pytest
 
 from db.engine import write
+from hub.auth import recovery
 from hub.auth.service import Door
 from hub.record import disks, installations
 from office.admin.backups.jobs import BACK_UP
@@ -31,6 +32,11 @@ def usb(tmp_path, monkeypatch):
 
 
 def backed_up(house, admin, **form):
+    if "disk" in form:  # the recovery sheet comes first
+        keys = house.doors.settings.keys_dir
+        recovery.create_code(keys)
+        recovery.mark_printed(keys)
+        recovery.start_encrypting(keys)
     admin.open(BACKUPS_PATH)
     admin.send(BACKUPS_PATH, **form)
     assert Worker(house.office, house.doors.settings, [BACK_UP]).run_due() == 1
