@@ -144,4 +144,5 @@ def serving(council: Council) -> Iterator[Council]:
             with suppress(subprocess.TimeoutExpired):
                 hub.wait(PATIENCE)
             hub.kill()
-            council.house.record.close()  # signing in has connected again
+            for engine in (council.house.engine, council.house.record.office):
+                engine.dispose()  # signing in has connected again

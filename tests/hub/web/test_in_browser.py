@@ -119,7 +119,7 @@ def look_at(page: Page, name: str) -> None:
 def come_in(page: Page, app: House, person: str, door: Door) -> None:
     page.goto(f"/in/{app.link_for(person, door=door)}")
     page.locator(".gold").click()
-    page.wait_for_url(re.compile("/(desk|tablet|office|display)$"))
+    page.wait_for_url(re.compile("/(desk|tablet|office|display|admin/backups)$"))
 
 
 @pytest.mark.timeout(120)

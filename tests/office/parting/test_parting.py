@@ -25,7 +25,9 @@ from tests.office.delegate_messages.council import FIVE, page, submit
 from tests.office.documents.notes.device import QUESTION, Device
 from tests.office.documents.offline.test_lending import leased
 from tests.office.roster.lists import serving
+from tests.pace import PATIENCE
 from tests.portal.live.published import session
+from tests.servers import wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -72,6 +74,7 @@ def test_parting_ends_sign_ins_and_locks_what_is_private_until_it_is_taken_back(
     accounts.new_card(doors, "A5", THE_HUB, joined.now)
     joined.secretariat.pin_of("A5")
     joined.write("Đường vào xóm bị ngập")
+    wait_until(lambda: notices_of(joined, "A5"), PATIENCE)  # a message that she has read gets none
     tablet = joined.delegate()
     device = Device(tablet)
     assert device.save(device.edit(0, kind="speech")) == [None]

@@ -65,12 +65,17 @@ def sign_in(tab, hub, code):
     tab.goto(hub.url + BACKUPS_PATH)
 
 
-def back_up_and_print(tab):
+def confirm_sheet(tab):
     press(tab, "Tạo phiếu khôi phục")
     code = tab.inner_text(".recovery-code")
     press(tab, "Đã in phiếu")
     tab.fill("#code", code)
     press(tab, "Xác nhận phiếu khôi phục")
+    return code
+
+
+def back_up_and_print(tab):
+    code = confirm_sheet(tab)
     press(tab, "Dùng ổ này")
     tab.get_by_text("Đã sao lưu và kiểm tra lại").wait_for()
     press(tab, "Thử khôi phục")
@@ -196,7 +201,7 @@ def test_restore_after_setting_a_password_and_without_the_phone(tab, mount, tmp_
     }
     with a_hub(tmp_path / "old", **given) as old:
         open_backups(old)
-        code = recovery.create_code(old.doors.settings.keys_dir)
+        code = confirm_sheet(tab)
         press(tab, "Dùng ổ này")
         tab.goto(old.url + BACKUPS_PATH)
         tab.get_by_text("Đã sao lưu và kiểm tra lại").wait_for()
