@@ -52,19 +52,30 @@ COMPILER = shutil.which("cc")
 ASLEEP = r"""
 #define _GNU_SOURCE
 #include <dlfcn.h>
+#include <semaphore.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <time.h>
+static long slept(void) {
+  FILE *file = fopen(getenv("SLEPT"), "r");
+  long seconds = 0;
+  if (file && fscanf(file, "%ld", &seconds) != 1) seconds = 0;
+  if (file) fclose(file);
+  return seconds;
+}
 int clock_gettime(clockid_t clock, struct timespec *time) {
   static int (*real)(clockid_t, struct timespec *);
   if (!real) real = dlsym(RTLD_NEXT, "clock_gettime");
   int told = real(clock, time);
-  if (clock != CLOCK_REALTIME && clock != CLOCK_BOOTTIME) return told;
-  FILE *file = fopen(getenv("SLEPT"), "r");
-  long seconds = 0;
-  if (file && fscanf(file, "%ld", &seconds) == 1) time->tv_sec += seconds;
-  if (file) fclose(file);
+  if (clock == CLOCK_REALTIME || clock == CLOCK_BOOTTIME) time->tv_sec += slept();
   return told;
+}
+/* Some builds of Python wait until a time of day, and the kernel's clock has not slept. */
+int sem_timedwait(sem_t *semaphore, const struct timespec *until) {
+  static int (*real)(sem_t *, const struct timespec *);
+  if (!real) real = dlsym(RTLD_NEXT, "sem_timedwait");
+  struct timespec awake = {until->tv_sec - slept(), until->tv_nsec};
+  return real(semaphore, &awake);
 }
 """
 
