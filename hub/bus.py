@@ -22,6 +22,7 @@ class Topic(StrEnum):
 
     ROWS = "rows"  # rows appended to a journal
     PRESENCE = "presence"  # the screens connected to a hub
+    OUTAGE = "outage"  # a hub cannot take a meeting's ballots, or could not until now
     REVOKED = "revoked"  # a sign-in session that ended
     SOUND = "sound"  # microphone and loudspeaker reports
     WATCH = "watch"  # a hub's health

@@ -80,12 +80,6 @@ class JournalClock:
         self.since = at
 
 
-def suspended_time() -> int:
-    """Return how long the machine has been suspended since boot, in microseconds."""
-    awake = time.clock_gettime_ns(time.CLOCK_MONOTONIC)
-    return (_uptime_ns() - awake) // NANOSECONDS_PER_MICROSECOND
-
-
 def _uptime_ns() -> int:
     """Return the time since boot, including suspension, in nanoseconds."""
     return time.clock_gettime_ns(time.CLOCK_BOOTTIME)

@@ -42,6 +42,7 @@ from hub.meeting.sitting.clock_checks import resumed
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.step import decide
 from hub.metrics import HubMetrics
+from hub.outages import OutageWatch
 from hub.storage_monitor import STUCK_SECONDS, StorageMonitor
 from hub.writer import Check, JournalWriter, Publish, StoreBallots
 
@@ -94,6 +95,7 @@ class MeetingProcessor:
         self.number = number
         self.metrics = metrics or HubMetrics()
         self.clock = JournalClock(clock)
+        self.outages = OutageWatch()
         self._wall_clock = clock
         self._engine = engine
         self._writer = JournalWriter(number, engine, store_ballots, publish, check)
@@ -172,14 +174,18 @@ class MeetingProcessor:
         self, context: CommandContext, command_id: str, command: Command, callback: OutcomeCallback
     ) -> None:
         """Queue a command. `callback` receives its outcome on the loop, after the commit."""
-        if context.lost != self._lost:
-            context = replace(context, lost=self._lost)
+        outage_at = self.outages.last(context.now)
+        if outage_at or context.lost != self._lost:
+            context = replace(context, lost=self._lost, outage_at=outage_at)
         pending = PendingCommand(context, command_id, command, callback)
         if command.frees_record and self._unblock is not None and self._would_accept(pending):
             self._unblock(pending)
         elif self.refusal_reason:
             self._reject(command, callback, UserError(self.refusal_reason))
-        elif len(self._queue) >= MAX_QUEUED or self._has_queued_proof(pending):
+        elif len(self._queue) >= MAX_QUEUED:
+            self.outages.begin()
+            self._reject(command, callback, UserError("busy"))
+        elif self._has_queued_proof(pending):
             self._reject(command, callback, UserError("busy"))
         else:
             self.put(pending)

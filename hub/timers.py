@@ -7,36 +7,33 @@ decided once. A hub that starts during a vote stops the vote's clock, and lets t
 import asyncio
 from collections.abc import Awaitable, Callable
 
-from hub.clock import TimeSource, suspended_time
-from hub.meeting.base import SECOND
-from hub.meeting.deadlines import Due, next_deadline
-from hub.meeting.state.meeting import Meeting
+from hub.clock import TimeSource
+from hub.meeting.base import SECOND, Command
+from hub.meeting.deadlines import Due
 
 MAX_WAIT_SECONDS = RETRY_SECONDS = 1.0  # short, because the machine may suspend during a wait
 
 
 async def run_timers(
     clock: TimeSource,
-    meeting: Callable[[], Meeting],
+    next_due: Callable[[], Due | None],
     changed: asyncio.Event,
-    submit: Callable[[Due, bool], Awaitable[None]],
+    submit: Callable[[str, Command], Awaitable[object]],
 ) -> None:
     """Submit each command when it is due, until cancelled. `changed` signals a new state.
 
-    The command's id derives from what it ends, so it takes effect once even with several hubs. The
-    callback's second argument says whether the machine was suspended when it became due.
+    The command's id derives from what it ends, so it takes effect once even with several hubs.
     """
     while True:
         changed.clear()
-        due = next_deadline(meeting())
-        slept = suspended_time()
+        due = next_due()
         if due is None:
             await changed.wait()
         elif (
             not await _wait_for_change(changed, (due.at - clock.now()) / SECOND)
             and clock.now() >= due.at
         ):
-            await submit(due, suspended_time() - slept > SECOND)
+            await submit(due.command_id, due.command)
             await _wait_for_change(changed, RETRY_SECONDS)
 
 

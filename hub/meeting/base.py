@@ -25,6 +25,7 @@ class CommandContext(Struct, frozen=True, gc=False):
     `private` means that the connection is safe from eavesdropping, which secret ballots require.
     `lapsed` holds the roles that the meeting's list no longer gives the actor.
     `lost` holds the people whose tablets have lost their connection, or None if that is unknown.
+    `outage_at` is the latest moment at which a hub could not take ballots, or 0.
     """
 
     actor: str
@@ -36,6 +37,7 @@ class CommandContext(Struct, frozen=True, gc=False):
     address: str = ""  # for the audit log; no rule reads it
     requested_by: str = ""  # likewise: the person for whom the hub sends a command as its own
     lapsed: frozenset[Role] = frozenset()
+    outage_at: int = 0
 
     def roles(self, meeting: Meeting, room: str = HALL) -> frozenset[Role]:
         """Return the actor's current roles, limited by their kind of sign-in."""

@@ -4,12 +4,11 @@ import hashlib
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from hub.meeting.base import SECOND, Command
+from hub.meeting.base import Command
 from hub.meeting.kinds import VoteStage
 from hub.meeting.sitting.roll_updates import ExpireCheckIns, expiries
 from hub.meeting.state.meeting import Meeting
-from hub.meeting.state.vote_state import Vote
-from hub.meeting.votes.vote_end import CloseVoteByClock
+from hub.meeting.votes.vote_end import CloseVoteByClock, clock_ends_at
 
 
 class Due(NamedTuple):
@@ -27,9 +26,10 @@ def derived_id(*parts: object) -> str:
     return hashlib.sha256(text.encode()).digest()[:16].hex()
 
 
-def next_deadline(meeting: Meeting) -> Due | None:
+def next_deadline(meeting: Meeting, outage_at: int = 0) -> Due | None:
     """Return what is due next, if anything is."""
-    return min((*_closings(meeting), *_expiries(meeting)), default=None, key=lambda due: due.at)
+    deadlines = *_closings(meeting, outage_at), *_expiries(meeting)
+    return min(deadlines, default=None, key=lambda due: due.at)
 
 
 def _expiries(meeting: Meeting) -> Iterator[Due]:
@@ -37,20 +37,14 @@ def _expiries(meeting: Meeting) -> Iterator[Due]:
         yield Due(min(times), ExpireCheckIns(), derived_id("expire-check-ins", meeting.number))
 
 
-def _closings(meeting: Meeting) -> Iterator[Due]:
-    grace = meeting.settings.receipt_grace * SECOND
-    for vote, closes_at in _running(meeting):
-        yield Due(
-            closes_at + grace,
-            CloseVoteByClock(room=vote.room, vote=vote.id),
-            derived_id("close-vote", vote.id, closes_at),
-            vote.id,
-        )
-
-
-def _running(meeting: Meeting) -> Iterator[tuple[Vote, int]]:
-    """Yield the open votes whose clock runs, and until when; an interrupted vote has no clock."""
+def _closings(meeting: Meeting, outage_at: int) -> Iterator[Due]:
+    """Yield the end of each open vote whose clock runs; an interrupted vote has no clock."""
     for room in meeting.rooms.values():
         vote = meeting.votes[room.vote] if room.vote else None
         if vote and vote.stage is VoteStage.OPEN and vote.closes_at is not None:
-            yield vote, vote.closes_at
+            yield Due(
+                clock_ends_at(meeting, vote, outage_at),
+                CloseVoteByClock(room=vote.room, vote=vote.id),
+                derived_id("close-vote", vote.id, vote.closes_at),
+                vote.id,
+            )

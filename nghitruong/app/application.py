@@ -133,6 +133,7 @@ class Application:
     def _subscribe(self) -> None:
         self.bus.listen(Topic.ROWS, self._on_rows)
         self.bus.listen(Topic.PRESENCE, self._on_presence)
+        self.bus.listen(Topic.OUTAGE, self._on_outage)
         self.bus.listen(Topic.FOLLOWING, self._on_following)
         self.bus.listen(Topic.CAPTIONS, self._on_caption)
 
@@ -414,6 +415,10 @@ class Application:
         number, screens = decode_presence(body)
         if number in self.meetings:
             self.meetings[number].presence.on_bus_message(hub, screens)
+
+    def _on_outage(self, _hub: str, body: bytes) -> None:
+        if live := self.meetings.get(int(body)):
+            live.note_outage_elsewhere()
 
     def _on_following(self, hub: str, body: bytes) -> None:
         message = decode_pointer_message(body)

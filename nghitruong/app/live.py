@@ -11,7 +11,7 @@ from hub.app.box_counter import BoxCounter
 from hub.app.hybrid import HybridMeeting
 from hub.app.pointer_relay import PointerRelay
 from hub.app.presence import Presence
-from hub.bus import Bus
+from hub.bus import Bus, Topic
 from hub.errors import UserError
 from hub.fanout import Fanout
 from hub.meeting.base import HUB_ACTOR, SECOND, Command, CommandContext, Event
@@ -30,6 +30,7 @@ from nghitruong.app.replication import ReplicationRecorder
 from nghitruong.app.vote_priority import VotePriority
 
 BEAT_SECONDS = 2.0
+RETRY_SECONDS = 0.2
 LEFT_OPEN = 60 * SECOND  # a running hub would have closed the vote by then
 AT_HAND = (VoteStage.PREPARED, VoteStage.OPEN)
 DESERTED_SECONDS = 15 * 60
@@ -42,6 +43,7 @@ class LiveMeeting:
         self, processor: MeetingProcessor, bus: Bus, box: SecretBox, priority: VotePriority
     ) -> None:
         self.processor = processor
+        self._bus = bus
         self._priority = priority
         self.fanout = Fanout(processor.meeting, processor.metrics, processor.is_committing)
         self.presence = Presence(processor.number, self.fanout, bus, processor.set_lost)
@@ -56,7 +58,6 @@ class LiveMeeting:
         self.copying = ReplicationRecorder(processor, self._submit, self.send_heartbeat)
         self._outline: tuple[object, Outline] | None = None
         self._rights: tuple[object, ...] = ()
-        self._missed: set[str] = set()  # commands that fell due while the database was down
         processor.on_commit(self._on_committed)
         processor.on_reload(self._on_reset)
         processor.on_reachability(self._on_reachability)
@@ -86,9 +87,11 @@ class LiveMeeting:
         """Serve the meeting until cancelled; `alone` says that no other hub serves it already."""
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(self.processor.run(), name="processor")
-            await self._interrupt_votes(alone=alone)
+            unrecorded = await self._interrupt(self._left_open(alone=alone))
             self.started.set()
-            tasks.create_task(self._run_timers(), name="timers")
+            tasks.create_task(self._interrupt_later(unrecorded), name="interrupting")
+            timers = run_timers(self.processor.clock, self._next_due, self._changed, self._submit)
+            tasks.create_task(timers, name="timers")
             tasks.create_task(self._counting.run(), name="counting")
             tasks.create_task(self.copying.run(), name="copies")
             tasks.create_task(self._run_heartbeat(), name="beat")
@@ -136,35 +139,42 @@ class LiveMeeting:
             if meeting.deleted or screen.current_viewer(meeting) is not screen.viewer:
                 screen.dismiss("rights_changed")
 
-    async def _interrupt_votes(self, *, alone: bool) -> None:
-        """At startup, mark open votes as interrupted so that the chair decides how to go on.
+    def _left_open(self, *, alone: bool) -> list[Vote]:
+        """Return the running votes that no hub was serving when this one started.
 
-        If other hubs may be serving, mark only overdue votes that none of them closed.
+        If other hubs may be serving, those are the overdue votes that none of them closed.
         """
-        before = (
-            self.processor.clock.by_machine(self.processor.meeting.hours.last.machine) - LEFT_OPEN
-        )
-        for vote in self.processor.meeting.votes.values():
-            abandoned = alone or (vote.closes_at is not None and vote.closes_at < before)
-            if abandoned and vote.stage is VoteStage.OPEN and vote.interrupted_at is None:
-                command_id = derived_id("interrupted", vote.id, self.processor.meeting.number)
-                await self._submit(command_id, MarkInterrupted(vote=vote.id, room=vote.room))
+        meeting = self.processor.meeting
+        before = self.processor.clock.by_machine(meeting.hours.last.machine) - LEFT_OPEN
+        return [
+            vote
+            for vote in meeting.votes.values()
+            if vote.stage is VoteStage.OPEN and vote.closes_at is not None
+            if alone or vote.closes_at < before
+        ]
 
-    async def _run_timers(self) -> None:
-        await run_timers(
-            self.processor.clock, lambda: self.processor.meeting, self._changed, self._submit_due
-        )
+    async def _interrupt(self, votes: Sequence[Vote]) -> list[Vote]:
+        """Mark votes as interrupted, for the chair to decide. Return those still to be marked."""
+        unrecorded = []
+        for vote in votes:
+            command_id = derived_id("interrupted", vote.id, vote.closes_at)
+            command = MarkInterrupted(vote=vote.id, room=vote.room)
+            if await self._submit(command_id, command) in STORAGE_FAULTS:
+                self.processor.outages.begin()
+                unrecorded.append(vote)
+        return unrecorded
 
-    async def _submit_due(self, due: Due, slept: bool) -> None:
-        """Submit a timer's command, or interrupt the vote if its deadline was missed.
+    async def _interrupt_later(self, votes: Sequence[Vote]) -> None:
+        """Try again until the votes' interruptions are recorded, or their clocks have changed."""
+        while votes:
+            await asyncio.sleep(RETRY_SECONDS)
+            now = self.processor.meeting.votes
+            same = [it for it in votes if it.id in now and now[it.id].closes_at == it.closes_at]
+            votes = await self._interrupt(same)
 
-        Nobody could vote while the database was down or the machine asleep, so the chair decides.
-        """
-        if due.vote and (slept or due.command_id in self._missed):
-            command_id = derived_id("interrupted", due.vote, due.at)
-            await self._submit(command_id, MarkInterrupted(vote=due.vote, room=due.command.room))
-        elif await self._submit(due.command_id, due.command) in STORAGE_FAULTS:
-            self._missed.add(due.command_id)
+    def _next_due(self) -> Due | None:
+        processor = self.processor
+        return next_deadline(processor.meeting, processor.outages.last(processor.clock.now()))
 
     async def _submit(self, command_id: str, command: Command) -> str:
         """Submit a command as the hub. Return the reason for a rejection, or an empty string.
@@ -216,13 +226,23 @@ class LiveMeeting:
             for vote in self._current_votes()
         )
 
+    def note_outage_elsewhere(self) -> None:
+        """Note another hub's outage, after which the chair decides a vote that runs now."""
+        self.processor.outages.note_elsewhere(self.processor.clock.now())
+
     def send_heartbeat(self) -> None:
-        """Send every screen the time, and whether commands can be recorded."""
+        """Send every screen the time, and whether commands can be recorded.
+
+        It is also called as an outage begins and ends, and tells the other hubs of that.
+        """
         processor = self.processor
         number = processor.meeting.number
         now = processor.clock.now()
         missing = self.copying.missing
         trouble = processor.refusal_reason
-        flags = {"unreachable": missing or trouble != "", "copy_missing": missing}
+        is_out = missing or trouble != ""
+        if processor.outages.beat(now, is_out=is_out):
+            self._bus.send(Topic.OUTAGE, b"%d" % processor.number)
+        flags = {"unreachable": is_out, "copy_missing": missing}
         beat = wire.Beat(number=number, now=now, **flags, trouble=trouble)
         self.fanout.broadcast(wire.frame(wire.encode(beat)))

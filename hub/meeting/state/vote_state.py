@@ -204,6 +204,7 @@ class Vote(Struct, frozen=True, kw_only=True):
     ready: dict[str, int] = {}
     left: int = 0  # on its clock when it was last interrupted
     opened_at: int | None = None
+    resumed_at: int | None = None  # when the chair last let it go on
     closes_at: int | None = None
     closed_at: int | None = None
     closed_by: str = ""  # hand, clock, count
@@ -242,6 +243,10 @@ class Vote(Struct, frozen=True, kw_only=True):
     box: VoteBox | None = None
     texts: tuple[VoteText, ...] = ()
     texts_event: int = 0  # the number of the event that recorded them
+
+    def ran_during(self, outage_at: int) -> bool:
+        """Return whether an outage reached into the time since it was opened, or last went on."""
+        return outage_at > (self.resumed_at or self.opened_at or outage_at)
 
     @property
     def unissued(self) -> int:

@@ -37,7 +37,8 @@ def receiving_vote(meeting: Meeting, context: CommandContext, name: str, form: F
     if vote.interrupted_at is not None:
         raise UserError("vote_interrupted")
     if vote.closes_at is not None and context.now >= vote.closes_at:
-        raise UserError("vote_too_late")
+        is_held = vote.ran_during(context.outage_at)  # the chair may still let it go on
+        raise UserError("vote_interrupted" if is_held else "vote_too_late")
     return vote
 
 

@@ -34,6 +34,15 @@ def running_until(vote: Vote) -> int:
     return vote.closes_at
 
 
+def clock_ends_at(meeting: Meeting, vote: Vote, outage_at: int) -> int:
+    """Return when the hub acts on a running vote's clock.
+
+    After an outage there is no grace, so the hub is ahead of any other that has not heard of it.
+    """
+    grace = 0 if vote.ran_during(outage_at) else meeting.settings.receipt_grace * SECOND
+    return running_until(vote) + grace
+
+
 class ExtendVote(Command, frozen=True):
     """Give an open vote more time, before its time is up."""
 
@@ -84,7 +93,7 @@ def closed_for_break(meeting: Meeting) -> list[Event]:
 
 
 class CloseVoteByClock(Command, frozen=True):
-    """Close a vote whose time is up; asked by the hub alone.
+    """Close a vote whose time is up, or interrupt it after an outage; asked by the hub alone.
 
     The clock ends receipt: what was received in time may still be on its way into the journal, so
     the closing waits for the grace that the settings give it.
@@ -94,10 +103,14 @@ class CloseVoteByClock(Command, frozen=True):
     vote: str
 
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
-        until = running_until(open_vote(meeting, self.vote, self.room))
-        if context.now < until + meeting.settings.receipt_grace * SECOND:
+        vote = open_vote(meeting, self.vote, self.room)
+        if context.now < clock_ends_at(meeting, vote, context.outage_at):
             raise UserError("vote_still_running")
-        return [VoteClosed(vote=self.vote, by="clock")]
+        if not vote.ran_during(context.outage_at):
+            return [VoteClosed(vote=self.vote, by="clock")]
+        until = running_until(vote)
+        since = meeting.at if context.outage_at >= until else until
+        return [VoteInterrupted(vote=self.vote, since=since)]
 
 
 class VoteClosed(Event, frozen=True):
@@ -134,7 +147,7 @@ class MarkInterrupted(Command, frozen=True):
 
 
 class VoteInterrupted(Event, frozen=True):
-    """The vote stands still; `since` is the last thing the hub had recorded before."""
+    """The vote stands still; `since` is the last thing recorded before, or the end of its time."""
 
     vote: str
     since: int
@@ -174,7 +187,9 @@ class VoteContinued(Event, frozen=True):
     def apply(self, meeting: Meeting, stamp: Stamp) -> Meeting:
         until = stamp.at + self.seconds * SECOND if self.seconds else None
         meeting = with_halt(meeting, self.vote, continued_at=stamp.at)
-        return with_vote(meeting, self.vote, interrupted_at=None, closes_at=until)
+        return with_vote(
+            meeting, self.vote, interrupted_at=None, resumed_at=stamp.at, closes_at=until
+        )
 
     def touches(self, meeting: Meeting) -> Iterable[str]:
         return ()
