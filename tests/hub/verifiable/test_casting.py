@@ -19,9 +19,11 @@ from hub.meeting.verifiable.encrypted_ballots import (
     SpoilBallot,
 )
 from hub.meeting.votes.secret_ballots import DropSecretBallot
+from hub.meeting.votes.vote_end import CloseVoteByClock, ContinueVote
 from hub.verifiable import group
 from hub.verifiable.ballots import election_in
 from nghitruong.demo.box.voter import Voter, cast
+from tests.hub.meeting.sentences import CHAIR
 from tests.hub.verifiable.council import MEMBERS, PRESENT, QUESTION, Council
 from tests.hub.verifiable.forgeries import PROVER, SEED, flipped, forgeries
 
@@ -58,6 +60,17 @@ def test_a_box_is_opened_without_a_member_who_was_suspended_meanwhile(voting):
     voting.cast(("for",), [who for who in PRESENT if who != member]).closed()
     assert voting.refused(member, voting.turn(member)) == "delegate_suspended"
     assert voting.counted(MEMBERS[1:]).vote.tally.in_favour == 79
+
+
+@pytest.mark.slow
+def test_a_ballot_that_an_outage_made_late_waits_for_the_chair(voting, monkeypatch):
+    ballot, late = voting.drop("A5"), voting.vote.closes_at
+    monkeypatch.setattr(voting.hub.clock, "now", lambda: late)
+    assert voting.refused("A5", ballot) == "vote_too_late"
+    assert voting.refused("A5", ballot, outage_at=late - 1) == "vote_interrupted"
+    voting.ask(HUB_ACTOR, CloseVoteByClock(vote=voting.vote_id), outage_at=late - 1)
+    voting.ask(CHAIR, ContinueVote(vote=voting.vote_id)).ask("A5", ballot, outage_at=late - 1)
+    assert list(voting.vote.given) == ["A5"]
 
 
 def test_a_point_has_one_encoding_as_in_the_browsers():
