@@ -17,7 +17,7 @@ from hub.clock import localtime
 from hub.errors import UserError
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.jobs import Job, Retry
-from office.kit.notices.sender import RETRY_INTERVAL, RETRY_PERIOD, UNREACHABLE
+from office.kit.notices.sender import OUTAGES, RETRY_INTERVAL, RETRY_PERIOD
 from office.kit.zalo.outbox import delivery_of, send_to_citizen
 from office.publishing.editions import stamp
 from office.publishing.hold import is_held
@@ -100,7 +100,7 @@ class Batch:
         try:
             mail.send_digest(job, store.key_of(job.settings), subscriber, digest.id, events)
         except UserError as error:
-            if error.reason == UNREACHABLE:
+            if error.reason in OUTAGES:
                 self._halted.add(Channel.MAIL)
                 return
             if isinstance(error, Retry) and job.now < digest.at + RETRY_PERIOD:

@@ -10,10 +10,11 @@ from hub.settings import Settings
 from office.kit.connections.errors import clean_answer
 from office.kit.connections.tls import certificate_fault
 from office.kit.notices import smtp
+from office.kit.notices.sender import UNCONFIRMED
 
-AUTHENTICATION_REQUIRED = 530
 CHECK_SECONDS = 10
 REASONS_WITH_ANSWER = ("admin.mail_sender", "admin.mail_recipient", "notices.mail_refused")
+OF_ONE_MAIL = smtplib.SMTPRecipientsRefused, smtplib.SMTPDataError
 # The first match counts: all of these are kinds of OSError.
 CAUSES: tuple[tuple[type[OSError], str], ...] = (
     (socket.gaierror, "admin.mail_no_host"),
@@ -24,6 +25,7 @@ CAUSES: tuple[tuple[type[OSError], str], ...] = (
     (smtplib.SMTPSenderRefused, "admin.mail_sender"),
     (smtplib.SMTPRecipientsRefused, "admin.mail_recipient"),
     (smtplib.SMTPDataError, "notices.mail_refused"),
+    (smtp.Unanswered, UNCONFIRMED),
     # What another kind of server has answered is never shown.
     (smtplib.SMTPResponseException, "admin.mail_wrong_protocol"),
     (smtplib.SMTPServerDisconnected, "admin.mail_wrong_protocol"),
@@ -52,10 +54,14 @@ def check_server(settings: Settings) -> None:
 def server_failure(settings: Settings, error: UserError) -> UserError | None:
     """Explain a failed delivery, unless only this message or its recipient is at fault."""
     cause = error.__cause__
-    of_this_mail = isinstance(cause, smtplib.SMTPRecipientsRefused | smtplib.SMTPDataError)
-    if cause is None or (of_this_mail and not smtp.outage_of(cause)):
+    if cause is None or (isinstance(cause, OF_ONE_MAIL) and not _blames_us(cause)):
         return None
-    return _explain(settings, cause, str(getattr(cause, "smtp_code", "")))
+    code = str(error.values.get("answer", "")).partition(" ")[0]  # its words may name a recipient
+    return _explain(settings, cause, code)
+
+
+def _blames_us(cause: BaseException) -> bool:
+    return bool(smtp.outage_of(cause)) or smtp.refuses_sender(cause)
 
 
 def _explain(settings: Settings, cause: BaseException | None, answer: str | int) -> UserError:
@@ -73,6 +79,8 @@ def _reason(cause: BaseException | None) -> str:
         return outage
     if isinstance(cause, smtplib.SMTPNotSupportedError) and "STARTTLS" in str(cause):
         return "admin.mail_no_starttls"
-    if getattr(cause, "smtp_code", 0) == AUTHENTICATION_REQUIRED:
+    if getattr(cause, "smtp_code", 0) == smtp.AUTHENTICATION_REQUIRED:
         return "admin.mail_needs_sign_in"
+    if isinstance(cause, OF_ONE_MAIL) and smtp.refuses_sender(cause):
+        return "admin.mail_sender"
     return next((key for kind, key in CAUSES if isinstance(cause, kind)), "admin.mail_no_answer")

@@ -41,6 +41,7 @@ from office.kit.notices.sender import (
     OUTAGES,
     RETRY_INTERVAL,
     RETRY_PERIOD,
+    UNCONFIRMED,
     mail_is_set_up,
     send_all,
 )
@@ -166,13 +167,14 @@ def next_mail(
 
 @contextmanager
 def fresh_key(job: Job, keys: LinkKeys, link: int) -> Iterator[dict[str, str]]:
-    """Yield a new key's `url` and expiry date `until`. Delete the key if sending fails."""
+    """Yield a new key's `url` and expiry date `until`. Delete the key if its mail did not go."""
     with write(job.office) as connection:
         key = keys.new(connection, link, job.now)
     until = format_value(localtime(job.now + VALID_DAYS * DAY).date())
     try:
         yield {"url": keys.url(job.settings, key), "until": until}
-    except UserError:
-        with write(job.office) as connection:
-            keys.drop(connection, key)
+    except UserError as error:
+        if error.reason != UNCONFIRMED:
+            with write(job.office) as connection:
+                keys.drop(connection, key)
         raise

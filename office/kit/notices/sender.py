@@ -1,8 +1,8 @@
 """The send loop and the retry rule that all mail queues share.
 
-A failure is temporary if it is one of `OUTAGES`, or the server answers with a 4xx code or is not
-configured. The mail is then retried every `RETRY_INTERVAL` for `RETRY_PERIOD`. Any other is final.
-A fault in the software is retried too, and holds up no other mail.
+A failure is temporary if it is one of `OUTAGES`, or the server answers with a 4xx code, refuses
+our sender or is not configured. The mail is then retried every `RETRY_INTERVAL` for `RETRY_PERIOD`.
+Any other is final. A fault in the software is retried too, and holds up no other mail.
 """
 
 import logging
@@ -28,8 +28,11 @@ RETRY_PERIOD = 30 * DAY
 UNREACHABLE = "notices.mail_unreachable"
 LIMIT_REACHED = "notices.mail_limit"
 PASSWORDS_OFF = "notices.mail_passwords_off"
+SIGN_IN_REFUSED = "notices.mail_sign_in_refused"
+UNCONFIRMED = "notices.mail_unconfirmed"  # the server may have delivered it
 FAULT = "notices.mail_fault"  # the health check looks for jobs with this outcome
-OUTAGES = (UNREACHABLE, LIMIT_REACHED, PASSWORDS_OFF)  # the next mail would fail too
+# The next mail would fail too.
+OUTAGES = (UNREACHABLE, LIMIT_REACHED, PASSWORDS_OFF, SIGN_IN_REFUSED, UNCONFIRMED)
 
 mail_is_set_up: Callable[[Settings], bool] = attrgetter("sends_mail")
 

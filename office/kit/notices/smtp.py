@@ -10,15 +10,24 @@ from email.message import EmailMessage
 from email.policy import SMTP
 from email.utils import formataddr, formatdate, make_msgid
 from time import monotonic
+from typing import Any
 
 from hub.catalogue import text
 from hub.errors import UserError
 from hub.settings import Settings
 from office.kit.connections.tls import tls_context
 from office.kit.jobs import Retry
-from office.kit.notices.sender import LIMIT_REACHED, PASSWORDS_OFF, UNREACHABLE, Enclosure
+from office.kit.notices.sender import (
+    LIMIT_REACHED,
+    PASSWORDS_OFF,
+    SIGN_IN_REFUSED,
+    UNCONFIRMED,
+    UNREACHABLE,
+    Enclosure,
+)
 
 TIMEOUT = 20  # seconds, for each answer of the server
+MESSAGE_TIMEOUT = 300  # for its answer to the message, which a gateway may scan first
 MAX_HEADER_LINE = 76  # characters, the most for a header line with encoded words (RFC 2047)
 PORTS = {"starttls": 587, "tls": 465, "none": 25}
 COOLDOWN = 60  # seconds
@@ -28,10 +37,45 @@ OUTAGE_REPLIES = {
     LIMIT_REACHED: r"^5\.4\.5\b|SubmissionQuotaExceeded|sending (quota|limit)",
     PASSWORDS_OFF: r"(basic |client)authentication is (disabled|not supported)|security defaults",
 }
+# Postfix and Exchange judge the sender and its machine only when the recipient or message is named.
+SENDER_REPLIES = re.compile(
+    r"^5\.1\.[78]\b|sender (address|verify)|relay(ing)? (access )?(denied|not)|unable to relay"
+    r"|client host|helo command|SendAs|not auth"
+    r"|authentication (is )?required",
+    re.I,
+)
+AUTHENTICATION_REQUIRED, TOO_LARGE = 530, 552
 
 # After a timeout, mail for that host and port fails at once until this time. Otherwise a backlog
 # of mail jobs would keep all of the worker's threads waiting.
 _skip_until: dict[tuple[str, int], float] = {}
+
+
+class Unanswered(smtplib.SMTPException):
+    """The server was ready for the message, and then did not say what became of it."""
+
+
+class _Client(smtplib.SMTP):
+    """Waits long for the answer to a message, since trying again would deliver a copy."""
+
+    def getreply(self) -> tuple[int, bytes]:
+        code, words = super().getreply()
+        if code == 354 and self.sock:
+            self.sock.settimeout(MESSAGE_TIMEOUT)
+        return code, words
+
+    def data(self, msg: Any) -> tuple[int, bytes]:
+        try:
+            return super().data(msg)
+        except smtplib.SMTPServerDisconnected as error:
+            raise Unanswered from error
+        finally:
+            if self.sock:
+                self.sock.settimeout(self.timeout)
+
+
+class _TLSClient(_Client, smtplib.SMTP_SSL):
+    pass
 
 
 def send_mail(
@@ -69,13 +113,15 @@ def send_mail(
     except OSError as error:
         if outage := outage_of(error):
             raise Retry(outage) from error
+        if isinstance(error, smtplib.SMTPAuthenticationError):
+            raise Retry(SIGN_IN_REFUSED) from error
         if reply := _reply_of(error):
             code, words = reply
-            kind = UserError if code >= 500 else Retry
+            kind = UserError if code >= 500 and not refuses_sender(error) else Retry
             raise kind("notices.mail_refused", answer=f"{code} {words}"[:200]) from error
         if monotonic() - started >= TIMEOUT:
             _skip_until[server] = monotonic() + COOLDOWN
-        raise Retry(UNREACHABLE) from error
+        raise Retry(UNCONFIRMED if isinstance(error, Unanswered) else UNREACHABLE) from error
 
 
 def _message(
@@ -152,9 +198,9 @@ def connect(settings: Settings, timeout: float) -> Iterator[smtplib.SMTP]:
     security = settings.smtp_security
     where = settings.smtp_host, settings.smtp_port or PORTS[security], _domain(settings)
     server = (
-        smtplib.SMTP_SSL(*where, timeout=timeout, context=tls_context())
+        _TLSClient(*where, timeout=timeout, context=tls_context())
         if security == "tls"
-        else smtplib.SMTP(*where, timeout=timeout)
+        else _Client(*where, timeout=timeout)
     )
     with closing(server):
         if security == "starttls":
@@ -182,6 +228,16 @@ def outage_of(error: BaseException | None) -> str | None:
     _, words = _reply_of(error) or (0, "")
     found = (key for key, pattern in OUTAGE_REPLIES.items() if re.search(pattern, words, re.I))
     return next(found, None)
+
+
+def refuses_sender(error: BaseException | None) -> bool:
+    """Return whether a server's reply blames our address or machine, and not this one mail."""
+    if (reply := _reply_of(error)) is None:
+        return False
+    code, words = reply
+    if isinstance(error, smtplib.SMTPRecipientsRefused | smtplib.SMTPDataError):
+        return code == AUTHENTICATION_REQUIRED or bool(SENDER_REPLIES.search(words))
+    return code != TOO_LARGE
 
 
 def _reply_of(error: BaseException | None) -> tuple[int, str] | None:

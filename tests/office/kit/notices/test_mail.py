@@ -1,5 +1,6 @@
 """Notices through the job queue to a real SMTP server on this machine."""
 
+import asyncio
 import socket
 import ssl
 from collections.abc import Iterator
@@ -353,6 +354,61 @@ def test_a_provider_without_passwords_is_named(smtp: MailServer, answer: str, re
     with pytest.raises(UserError) as caught:
         check_server(replace(smtp.settings, smtp_user="vp", smtp_password="pw"))
     assert caught.value.reason.partition(".mail_")[2] == reason
+
+
+@pytest.mark.parametrize(
+    ("answer", "is_ours"),
+    [
+        ("553 5.7.1 <vp@example.test>: Sender address rejected: not owned by user", True),
+        ("554 5.7.1 <lam@example.test>: Relay access denied", True),
+        ("554 5.7.1 <unknown[10.0.0.2]>: Client host rejected: Access denied", True),
+        ("530 5.7.0 Must issue a STARTTLS command first", True),
+        ("554 5.2.252 SendAsDenied; vp not allowed to send as hdnd", True),
+        ("550 5.1.1 <lam@example.test>: Recipient address rejected: User unknown", False),
+        ("550 5.1.1 Recipient address rejected: User unknown in relay recipient table", False),
+        ("552 5.2.2 Mailbox full", False),
+    ],
+)
+def test_a_refusal_of_our_sender_is_the_servers_fault_and_is_retried(smtp, answer, is_ours):
+    async def refuse(*_):
+        return answer
+
+    smtp.handle_RCPT = refuse
+    smtp.start()
+    with pytest.raises(UserError, match="mail_refused") as caught:
+        send_mail(smtp.settings, ADDRESS, "a", "b")
+    failure = server_failure(smtp.settings, caught.value)
+    assert (isinstance(caught.value, Retry), bool(failure)) == (is_ours, is_ours)
+    assert not failure or (failure.reason, failure.values["answer"]) == (
+        "admin.mail_sender",
+        answer[:3],
+    )
+
+
+def test_mail_waits_while_our_password_is_refused(smtp):
+    refusal = AuthResult(success=False, handled=False, message="535 5.7.8 Bad credentials")
+    smtp.start(authenticator=lambda *_: refusal, auth_require_tls=False)
+    with pytest.raises(Retry, match="sign_in_refused"):
+        send_mail(replace(smtp.settings, smtp_user="vp", smtp_password="pw"), ADDRESS, "a", "b")
+
+
+@pytest.mark.slow
+def test_a_server_may_take_long_over_the_message_itself(smtp, monkeypatch):
+    monkeypatch.setattr("office.kit.notices.smtp.TIMEOUT", 2)
+    monkeypatch.setattr("office.kit.notices.smtp._skip_until", {})
+    accept = smtp.handle_DATA
+
+    async def scan(server, session, envelope):
+        await asyncio.sleep(2.5)
+        return await accept(server, session, envelope)
+
+    smtp.handle_DATA = scan
+    smtp.start()
+    send_mail(smtp.settings, ADDRESS, "a", "b")
+    assert len(smtp.mails) == 1
+    monkeypatch.setattr("office.kit.notices.smtp.MESSAGE_TIMEOUT", 0.1)
+    with pytest.raises(Retry, match="unconfirmed"):
+        send_mail(smtp.settings, ADDRESS, "a", "b")
 
 
 def test_mail_waits_for_a_server_that_takes_only_tokens(smtp: MailServer) -> None:
