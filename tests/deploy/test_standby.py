@@ -193,6 +193,8 @@ async def the_old_one_comes_back(hall: Hall) -> None:
     before = rows(hall.first)
     await pressed_at_last(hall.tablet, hall.vote, Choice.FOR)
     assert rows(hall.first) == before
+    by_mistake = await asyncio.to_thread(hall.second.run, "rejoin")
+    assert "run rejoin on the other one" in by_mistake.stderr
     await asyncio.to_thread(hall.first.done, "rejoin")
     await hall.desk.until(lambda _: kept(hall.desk)["two"], NOTICED_SECONDS)
     state = await asyncio.to_thread(hall.first.done, "state")
