@@ -38,6 +38,7 @@ class Origins:
         self._port = port
         self._hosts: tuple[str, ...] = ()
         self._added: tuple[str, ...] = ()
+        self.certified: frozenset[str] = frozenset()  # the hosts of an installed certificate
         self._configured = bool(configured)
         self._set_origins(configured)
         self.refresh()

@@ -93,6 +93,7 @@ class AddressMonitor:
         installed = load_installed(self._folder)
         if installed:
             self._origins.add_certified(installed.hosts)
+        self._origins.certified = frozenset(installed.hosts if installed else ())
         self._installed = installed
         self._installed_version = version
 

@@ -1,5 +1,6 @@
 """Middleware for every request: host and origin checks, body limits and security headers."""
 
+import re
 from collections.abc import Iterable
 from contextlib import suppress
 
@@ -10,11 +11,13 @@ from starlette.responses import PlainTextResponse
 from starlette.routing import compile_path
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
+from hub.addresses import is_address
 from hub.catalogue import text
 from hub.settings import Settings
 
 SAFE_METHODS = frozenset({"GET", "HEAD", "OPTIONS"})
 ANY_HOST = frozenset({"/healthz", "/readyz"})  # a load balancer uses the IP address
+BY_ADDRESS = re.compile(r"/(certificate|static)(/|$)")  # a browser may refuse the hub's name
 POLICY = (
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:; "
     "font-src 'self'; connect-src 'self' {socket}; media-src 'self' blob:; worker-src 'self'; "
@@ -45,6 +48,7 @@ class SecurityHeadersMiddleware:
         self._app = app
         self._policy = FRAMING_POLICY if framing else POLICY
         self._secure = settings.secure
+        self._settings = settings
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
@@ -68,7 +72,20 @@ class SecurityHeadersMiddleware:
         for name, value in HEADERS.items():
             headers.setdefault(name, value)
         if self._secure and not host.startswith("localhost"):
-            headers.setdefault("strict-transport-security", f"max-age={YEAR}")
+            headers.setdefault("strict-transport-security", f"max-age={self._hsts_seconds(host)}")
+
+    def _hsts_seconds(self, host: str) -> int:
+        """Return how long a browser is to allow no way past a certificate error on this host.
+
+        Under the hub's own authority that is never, or a device could not fetch a new one.
+        """
+        is_certified = _name_of(host) in self._settings.allowed_origins.certified
+        return 0 if self._settings.own_certificate and not is_certified else YEAR
+
+
+def _name_of(host: str) -> str:
+    """Return the name or address in a Host header."""
+    return re.sub(r":\d+$", "", host).strip("[]").lower()
 
 
 class TrustedOriginMiddleware:
@@ -91,8 +108,10 @@ class TrustedOriginMiddleware:
 
     def _is_trusted(self, scope: Scope) -> bool:
         headers = Headers(scope=scope)
-        if headers.get("host", "").lower() not in self._origins.allowed_hosts:
-            return scope["type"] == "http" and scope["path"] in ANY_HOST
+        host = headers.get("host", "").lower()
+        if host not in self._origins.allowed_hosts:
+            is_for_trust = is_address(_name_of(host)) and BY_ADDRESS.match(scope["path"])
+            return scope["type"] == "http" and (scope["path"] in ANY_HOST or bool(is_for_trust))
         if scope["type"] == "http" and scope["method"] in SAFE_METHODS:
             return True
         origins = headers.getlist("origin")

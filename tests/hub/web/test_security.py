@@ -100,8 +100,30 @@ def test_over_https_cookies_never_travel_in_the_clear(house: House) -> None:
     assert cookie.startswith("__Host-nt-device=")
     assert "Secure" in cookie
     assert "wss://" in answer.headers["content-security-policy"]
-    elsewhere = house.guest().open("/sign-in", host="hop.nghean.gov.vn")
-    assert elsewhere.headers["strict-transport-security"] == "max-age=31536000"
+
+
+@pytest.mark.parametrize(
+    ("behind_proxy", "certified", "seconds"),
+    [(True, (), 31536000), (False, ("hop.example",), 31536000), (False, ("other.example",), 0)],
+)
+def test_a_warning_stays_passable_under_the_hubs_own_authority(
+    house, behind_proxy, certified, seconds
+):
+    house.rebuilt(origins=("https://hop.example",), tls=True, behind_proxy=behind_proxy)
+    house.doors.settings.allowed_origins.certified = frozenset(certified)
+    answer = house.guest().open("/sign-in", host="hop.example")
+    assert answer.headers["strict-transport-security"] == f"max-age={seconds}"
+
+
+def test_the_authority_can_be_fetched_by_address_and_nothing_else_can(house):
+    house.rebuilt(origins=("https://hop.example",))
+    asked = (
+        ("/certificate", "10.0.0.7:8000"),
+        ("/sign-in", "10.0.0.7:8000"),
+        ("/certificate", "x.vn"),
+    )
+    answers = [house.guest().open(path, host=host).status_code for path, host in asked]
+    assert answers == [200, 421, 421]
 
 
 def test_large_bodies_are_refused(house: House) -> None:
