@@ -82,6 +82,7 @@ SERVING = "nghitruong province sign-in >/dev/null"
 MAY_GROW = {"audit", "office_migration"}
 MAY_CHANGE = {
     "live_version",  # names the last migration
+    "worker_heartbeat",
     *("sqlite_sequence", "job", "connection_status", "exchange_link", "door_session"),
     *("centre_day", "kpi_session", "ledger_watched", "resolution_watched"),  # derived by jobs
 }

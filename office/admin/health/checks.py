@@ -63,7 +63,7 @@ from office.kit.files.quota import used_mb
 from office.kit.files.store import open_store
 from office.kit.files.tables import files
 from office.kit.jobs.queue import queue_time
-from office.kit.jobs.tables import ACTIVE, State, jobs
+from office.kit.jobs.tables import ACTIVE, State, heartbeat, jobs
 from office.kit.notices.mail_check import check_server
 from office.kit.notices.sender import FAULT as MAIL_FAULT
 from office.kit.registry import job_kinds
@@ -365,8 +365,8 @@ def check_jobs(installation: Installation) -> Iterator[Finding]:
     if not installation.running:
         yield Finding(Status.UNUSED, "jobs_no_hub")
         return
-    times = select(func.max(jobs.c.updated_at), func.min(jobs.c.due_at))
-    rows = installation.office_rows(jobs, times.where(jobs.c.kind.in_(list(job_kinds()))))
+    due = select(func.min(jobs.c.due_at)).where(jobs.c.kind.in_(list(job_kinds())))
+    rows = installation.office_rows(heartbeat, select(heartbeat.c.at, due.scalar_subquery()))
     last_run, next_due = rows[0] if rows else (None, None)
     if last_run is None:
         yield Finding(Status.UNUSED, "jobs_none")

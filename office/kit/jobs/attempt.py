@@ -91,7 +91,9 @@ class Attempt:
         """Extend the lease, and save the progress and `values`. Return False if it is lost."""
         with write_rows(self._office) as connection:
             now = queue.queue_time(connection)
-            return queue.update_leased(connection, self._row, now, **self._progress, **values)
+            is_held = queue.update_leased(connection, self._row, now, **self._progress, **values)
+            queue.note_heartbeat(connection, now)
+            return is_held
 
     def release(self) -> None:
         """Return the job to the queue without counting this attempt."""

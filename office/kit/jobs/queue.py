@@ -21,7 +21,7 @@ from hub.meeting.base import SECOND
 from office.kit.council.workspace import current_workspace
 from office.kit.database.records import fetch_all
 from office.kit.jobs.kinds import Interrupted, Job, JobKind, Outcome
-from office.kit.jobs.tables import ACTIVE, STOPPED, State, StoredJob, jobs
+from office.kit.jobs.tables import ACTIVE, STOPPED, State, StoredJob, heartbeat, jobs
 
 LEASE = 30 * SECOND
 CLOCK_JUMP = timedelta(days=30)  # a job this overdue suggests a wrong clock
@@ -30,6 +30,7 @@ _SCHEDULE = text(
     "INSERT INTO job (kind, periodic, args, state, due_at, updated_at, attempts, done, total) "
     "VALUES (:kind, :kind, '{}', 'waiting', :due_at, :now, 0, 0, 0) ON CONFLICT DO NOTHING"
 )
+_EXPECT_WORKER = text("INSERT INTO worker_heartbeat VALUES (1, :now) ON CONFLICT DO NOTHING")
 _CLOCK_WENT_BACK = jobs.c.updated_at > bindparam("lease_end")
 _NEXT_DUE = (
     select(jobs.c.id)
@@ -89,6 +90,7 @@ def replace_args[Args](connection: Connection, job: Job[Args], args: Args) -> No
 
 def schedule(connection: Connection, kinds: Iterable[JobKind], now: int) -> None:
     """Create the row of each periodic kind that has none, due after its first period."""
+    connection.execute(_EXPECT_WORKER, {"now": now})  # so that one that never starts is missed
     for kind in kinds:
         if kind.every:
             due_at = next_turn(kind.every, now)
@@ -159,6 +161,11 @@ def claim(connection: Connection, kinds: Iterable[str], now: int) -> StoredJob |
     statement = statement.where(jobs.c.id == first).returning(jobs)
     row = connection.execute(statement, _parameters(kinds, now)).first()
     return None if row is None else StoredJob.from_row(row)
+
+
+def note_heartbeat(connection: Connection, now: int) -> None:
+    """Record that a worker is at work. A job's row cannot say so, since people change it too."""
+    connection.execute(heartbeat.update().values(at=now))
 
 
 def update_leased(connection: Connection, job: StoredJob, now: int, **values: object) -> bool:

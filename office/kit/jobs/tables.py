@@ -45,6 +45,13 @@ jobs = Table(
     sqlite_autoincrement=True,
 )
 
+heartbeat = Table(
+    "worker_heartbeat",
+    office,
+    Column("id", Integer, primary_key=True, autoincrement=False),  # one row, for all workers
+    Column("at", BigInteger, nullable=False),  # when one last took a job, or reported on it
+)
+
 
 class StoredJob(Record, frozen=True):
     """A job as the queue stores it. The function that runs it gets a `Job` instead."""

@@ -255,6 +255,7 @@ class Worker:
             now = queue.queue_time(connection)
             queue.postpone_after_clock_jump(connection, self._kinds.values(), now)
             row = queue.claim(connection, kinds, now)
+            queue.note_heartbeat(connection, now)
         return (settings, row) if row else None
 
 

@@ -101,6 +101,10 @@ def test_a_stopped_worker_is_a_problem_until_it_runs_again(house):
     assert result(house, "jobs") == "ok jobs_ok"
     house.later(2 * 60)
     assert result(house, "jobs") == "problem jobs_stopped"
+    with write(house.office) as connection:  # somebody queues a job, and stops it again
+        stopped = {"kind": next(iter(job_kinds())), "args": {}, "state": "cancelled"}
+        connection.execute(jobs.insert().values(**stopped, updated_at=house.now))
+    assert result(house, "jobs") == "problem jobs_stopped"
     house.work()
     assert result(house, "jobs") == "ok jobs_ok"
 
