@@ -2574,7 +2574,7 @@ export interface CloseVote {
 }
 
 /**
- * Close a vote whose time is up; asked by the hub alone.
+ * Close a vote whose time is up, or interrupt it after an outage; asked by the hub alone.
  *
  * The clock ends receipt: what was received in time may still be on its way into the journal, so
  * the closing waits for the grace that the settings give it.
