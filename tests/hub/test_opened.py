@@ -17,10 +17,12 @@ from db import journal
 from db.box_keys import BoxName, KeyFolder
 from hub import settings
 from hub.app import replay
+from hub.auth import accounts
 from hub.auth.service import DAY, Door
 from hub.errors import UserError
 from hub.meeting.base import HALL, HUB_ACTOR, CommandContext
 from hub.meeting.kinds import AttendanceKind
+from hub.meeting.people import Role
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.session import OpenSitting, PlanSession
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
@@ -31,6 +33,7 @@ from nghitruong.app.application import Application
 from nghitruong.app.asgi import ASGIApplication
 from nghitruong.app.live import LiveMeeting
 from nghitruong.app.session_cache import TooManyOpen
+from tests.hub.auth.hall import THE_HUB
 from tests.hub.forked import ForkedHub
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, plan
 from tests.hub.past import hold
@@ -173,6 +176,8 @@ async def test_a_page_shows_how_far_the_reading_is_and_then_the_session(
 ) -> None:
     monkeypatch.setattr(replay, "BATCH_SIZE", 1)
     monkeypatch.setattr(replay, "PAUSE_SECONDS", 0.25)
+    duty = frozenset({Role.CLERK})  # a past session's list no longer makes a clerk
+    accounts.set_standing(hub.doors, CLERK, duty, THE_HUB, hub.clock.now())
     async with a_house(hub) as house:
         way = ASGITransport(ASGIApplication(house, lambda: None))
         cookies = await asyncio.to_thread(hub.cookies, CLERK, Door.DESK)
