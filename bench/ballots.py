@@ -27,6 +27,7 @@ from hub.meeting.kinds import AttendanceKind, Choice
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.session import OpenSitting, Plan
+from hub.meeting.state.vote_state import A_MOTION
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.hub.meeting.sentences import CHAIR, CLERK, people, plan
@@ -114,7 +115,7 @@ def opening(voters: int) -> tuple[tuple[str, Command], ...]:
     return (
         (CHAIR, OpenSitting(sitting="B1")),
         (CLERK, present),
-        (CLERK, PrepareVote(title="Nghị quyết", seconds=VOTE_SECONDS)),
+        (CLERK, PrepareVote(title="Nghị quyết", about=A_MOTION, seconds=VOTE_SECONDS)),
     )
 
 

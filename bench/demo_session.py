@@ -7,6 +7,7 @@ from pathlib import Path
 
 from hub.auth.service import Door
 from hub.meeting.speaking.floor import EndSpeech
+from hub.meeting.state.vote_state import A_MOTION
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
@@ -40,7 +41,11 @@ async def open_vote(chair: SocketScreen) -> AsyncIterator[str]:
     """Give the id of an open vote, whose result is declared at the end."""
     if speech := chair.parts["floor"].get("speech"):
         await chair.ask(EndSpeech(speech=speech["id"]))
-    vote = str((await chair.ask(PrepareVote(title="Biểu quyết thử", seconds=900)))["number"])
+    vote = str(
+        (await chair.ask(PrepareVote(title="Biểu quyết thử", about=A_MOTION, seconds=900)))[
+            "number"
+        ]
+    )
     await chair.ask(OpenVote(vote=vote))
     yield vote
     await chair.ask(CloseVote(vote=vote))

@@ -20,6 +20,7 @@ from hub.meeting.sitting.hall import ShowScene
 from hub.meeting.sitting.session import Plan
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.state.meeting import Item
+from hub.meeting.state.vote_state import A_MOTION
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
@@ -112,7 +113,9 @@ async def agenda(room: Room, events: int) -> None:
 
 async def ballots(room: Room, events: int) -> None:
     """Let the tablets press together, again and again."""
-    prepared = await room.clerk.ask(PrepareVote(title="Nghị quyết", seconds=VOTE_SECONDS))
+    prepared = await room.clerk.ask(
+        PrepareVote(title="Nghị quyết", about=A_MOTION, seconds=VOTE_SECONDS)
+    )
     vote = str(prepared["number"])
     await room.desk.ask(OpenVote(vote=vote))
     numbers = [0] * VOTING

@@ -13,6 +13,7 @@ from hub.meeting.speaking.floor import EndSpeech, GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
 from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import A_MOTION
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
@@ -45,7 +46,7 @@ def _item(delegates: list[str], item: int) -> Iterator[tuple[str, Told]]:
         yield who, AskToSpeak()
         yield CHAIR, _give_floor
         yield CHAIR, _end_speech
-    yield CLERK, PrepareVote(title=f"Nghị quyết {item}", seconds=VOTE_SECONDS)
+    yield CLERK, PrepareVote(title=f"Nghị quyết {item}", about=A_MOTION, seconds=VOTE_SECONDS)
     yield CHAIR, lambda meeting: OpenVote(vote=vote_of(meeting))
     for who in delegates:
         yield who, _press(who, CHOICES[item % 2])

@@ -19,6 +19,7 @@ from bench.office import VOTERS
 from bench.product import started
 from bench.rounds import Unable
 from hub.auth.audit import ActingUser
+from hub.meeting.state.vote_state import A_MOTION
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
@@ -96,7 +97,7 @@ async def _result(hub: Hub, pages: list[OpenPage], title: str) -> float:
     for page in pages:
         page.expect(title.encode())
     async with hub.screen(CHAIR, "desk") as desk:
-        await desk.ask(PrepareVote(title=title))
+        await desk.ask(PrepareVote(title=title, about=A_MOTION))
         await desk.until(lambda parts: parts["vote"].get("title") == title)
         vote = desk.parts["vote"]["id"]
         await desk.ask(OpenVote(vote=vote))

@@ -70,7 +70,8 @@ export function ReliefForm({ desk, ...known }: { desk: Desk; name?: string; post
   const taking = at.how === "remove" ? secretly : at.how === "release" ? freely : openly;
   const preparing = desk.facts.value.desk?.preparing;
   const time = preparing && isTimed(taking) ? { seconds: secondsFor(taking, preparing.seconds) } : {};
-  const submit = (): Promise<boolean> => desk.ask({ do: "PrepareVote", title, ...formOf(taking), ...time, ...(item === undefined ? {} : { item }) });
+  const about = { kind: "relief", part: [at.how, at.name.trim(), at.how === "release" ? "" : at.post.trim()].join("; ") } as const;
+  const submit = (): Promise<boolean> => desk.ask({ do: "PrepareVote", title, about, ...formOf(taking), ...time, ...(item === undefined ? {} : { item }) });
   return (
     <FormFrame desk={desk} title={say("desk.relief")} about={title} submit={say("desk.prepare")} onSubmit={submit}>
       <fieldset class="picks"><legend>{say("desk.persons_matter")}</legend>

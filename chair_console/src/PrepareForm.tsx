@@ -12,10 +12,14 @@ import { type Facts, itemOf } from "./facts.ts";
 import { FormFrame } from "./FormFrame.tsx";
 import { stepsOf } from "./guidance.ts";
 import { proposesHands } from "./hands.ts";
-import { type Question, readsAs } from "./series.ts";
+import type { Question } from "./series.ts";
 import { ruleName, say, told } from "./words.ts";
 
 const VISIBLE: readonly Visibility[] = ["live", "after_close", "when_declared"];
+const CHOICES = ["draft", "motion", "procedure"] as const;
+const CHOICE_WORDS = { draft: "desk.vote_on_item", motion: "desk.motion", procedure: "desk.procedural" } as const;
+
+type Choice = (typeof CHOICES)[number];
 
 interface Draft {
   readonly title: string;
@@ -23,10 +27,8 @@ interface Draft {
   readonly rule: string;
   readonly seconds: number;
   readonly visibility: Visibility;
-  /** Another matter than the item under way; until somebody says so, the wording decides. */
-  readonly aside?: boolean;
-  /** How the item's own question was worded before this form changes it. */
-  readonly put: string;
+  /** What the vote is about, once somebody has said so. */
+  readonly choice: Choice | undefined;
 }
 
 function begun(f: Facts, from: VotePart | undefined, question: Question | undefined): Draft {
@@ -38,32 +40,40 @@ function begun(f: Facts, from: VotePart | undefined, question: Question | undefi
     rule: from?.rule.id ?? first ?? "",
     seconds: from?.seconds || known?.seconds || 30,
     visibility: from?.visibility ?? known?.visibility ?? "live",
-    put: from?.about === undefined ? from?.title ?? "" : "",
+    choice: chosenIn(from),
   };
 }
 
-function isAside(f: Facts, draft: Draft): boolean {
-  return draft.aside ?? !readsAs(draft.title, `${draft.put} ${itemOf(f, f.agenda?.under_way)?.title ?? ""}`);
+/** The item's own title is a vote on that item. Under any other, the user has to say what it is about. */
+function choiceOf(f: Facts, draft: Draft): Choice | undefined {
+  const item = itemOf(f, f.agenda?.under_way);
+  return draft.choice ?? (draft.title.trim() === item?.title.trim() ? "draft" : undefined);
 }
 
 /** An amendment, a list or a repeat stays what it is, however it is reworded. */
 function mayChooseSubject(f: Facts, from: VotePart | undefined, question: Question | undefined): boolean {
   const item = f.agenda?.under_way;
-  const plain = from?.about === undefined || (from.about.kind === "procedure" && from.about.part === undefined);
-  return item !== undefined && question === undefined && plain && from?.repeats === undefined && (from?.item ?? item) === item;
+  const plain = from?.about === undefined || chosenIn(from) !== undefined;
+  return item !== undefined && question === undefined && plain && from?.repeats === undefined && (from === undefined || from.item === item);
+}
+
+function chosenIn(from: VotePart | undefined): Choice | undefined {
+  return CHOICES.find((kind) => kind === from?.about?.kind && from.about.part === undefined);
 }
 
 /** The item's own vote is about what the gold key's would be: the programme, or a draft taken out of its list. */
 function subjectOf(f: Facts, draft: Draft): PrepareVote["about"] {
-  if (isAside(f, draft)) return { kind: "procedure" };
-  const own = stepsOf(f).find(({ kind, item }) => (kind === "vote" || kind === "adopt_agenda") && item === f.agenda?.under_way)?.command;
-  return own?.do === "PrepareVote" ? own.about : undefined;
+  const kind = choiceOf(f, draft);
+  if (kind !== "draft") return kind && { kind };
+  const own = stepsOf(f).find((step) => (step.kind === "vote" || step.kind === "adopt_agenda") && step.item === f.agenda?.under_way)?.command;
+  return (own?.do === "PrepareVote" && own.item === f.agenda?.under_way ? own.about : undefined) ?? { kind };
 }
 
 function commandOf(f: Facts, draft: Draft, from: VotePart | undefined, question: Question | undefined): PrepareVote {
   const item = from ? from.item : question?.item ?? f.agenda?.under_way;
-  const about = mayChooseSubject(f, from, question) ? subjectOf(f, draft) : question?.about ?? from?.about;
   const repeats = from?.repeats;
+  const outsideItems = item === undefined && repeats === undefined ? ({ kind: "motion" } as const) : undefined;
+  const about = mayChooseSubject(f, from, question) ? subjectOf(f, draft) : question?.about ?? from?.about ?? outsideItems;
   const timed = isTimed(draft.form);
   return {
     do: "PrepareVote", title: draft.title.trim(), ...formOf(draft.form), rule: draft.rule, visibility: draft.visibility,
@@ -105,10 +115,10 @@ function About({ f, draft, change }: PartProps): JSX.Element {
   return (
     <fieldset class="picks">
       <legend>{say("desk.vote_about")}</legend>
-      {[false, true].map((aside) => (
-        <label class="pick" key={String(aside)}>
-          <input type="radio" name="about" checked={isAside(f, draft) === aside} onChange={() => change({ aside })} />
-          <span>{say(aside ? "desk.procedural" : "desk.vote_on_item")}</span>
+      {CHOICES.map((choice) => (
+        <label class="pick" key={choice}>
+          <input type="radio" name="about" required checked={choiceOf(f, draft) === choice} onClick={() => change({ choice })} />
+          <span>{say(CHOICE_WORDS[choice])}</span>
         </label>
       ))}
     </fieldset>

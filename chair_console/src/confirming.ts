@@ -43,7 +43,7 @@ function electedTo(election: ElectionShape, post: string): readonly string[] {
 }
 
 export function voteOnResolution(f: Facts, election: ElectionShape, item = election.item): Doing {
-  return prepare(f, { title: confirmingTitle(f, election) }, item);
+  return prepare(f, { title: confirmingTitle(f, election), about: { kind: "confirmation", of: election.id } }, item);
 }
 
 /** One election for each resolution that is owed. */

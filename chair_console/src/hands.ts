@@ -38,7 +38,7 @@ export function deviceWarning(f: Facts, vote: VotePart): Phrase | undefined {
   return vote.form === "named" && vote.sheet === undefined && tooFew ? ["desk.few_devices", devices] : undefined;
 }
 
-function repeatCommand({ id, title, item, rule }: VotePart): PrepareVote {
+function repeatCommand({ id, title, item, rule, about }: VotePart): PrepareVote {
   return {
     do: "PrepareVote",
     title,
@@ -46,6 +46,7 @@ function repeatCommand({ id, title, item, rule }: VotePart): PrepareVote {
     rule: rule.id,
     repeats: id,
     ...(item === undefined ? {} : { item }),
+    ...(about === undefined ? {} : { about }),
   };
 }
 

@@ -1,5 +1,6 @@
 /** What is happening now: one of a few phases, in the order of how much they press. */
 
+import { isStandalone } from "../../hub/client/series.ts";
 import { type Facts, type Shown, itemOf, sittingOf } from "./facts.ts";
 import type { VotePart } from "../../hub/client/protocol.ts";
 
@@ -28,7 +29,7 @@ function standing(f: Shown, vote: VotePart): boolean {
   const item = itemOf(f, f.agenda?.under_way);
   // Not by the vote's opening: a break during the count sets the item's `started_at` anew.
   const endedUnderIt = item !== undefined && (item.started_at ?? 0) < (over ?? 0);
-  if (over === undefined || vote.left_behind || (vote.item !== item?.id && vote.about === undefined && !endedUnderIt)) return false;
+  if (over === undefined || vote.left_behind || (vote.item !== item?.id && isStandalone(vote.about) && !endedUnderIt)) return false;
   const begun = [item?.started_at, f.floor?.speech?.started_at];
   return begun.every((at) => (at ?? 0) <= over);
 }

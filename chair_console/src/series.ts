@@ -1,6 +1,5 @@
 /** What the desk can do with votes that belong together: the next of each, and what stands before it. */
 
-import { fold } from "../../hub/client/names.ts";
 import { amendmentsOf, isOver, listed, partsOf } from "../../hub/client/series.ts";
 import type { AmendmentShape, DraftShape, SeriesShape, SubjectShape } from "../../hub/client/protocol.ts";
 import type { Asking, Doing } from "./asking.ts";
@@ -55,15 +54,6 @@ export function ofAmendment(amendment: AmendmentShape): Question | undefined {
 
 export function prepares(what: Question): Doing {
   return { open: { is: "prepare", question: what } };
-}
-
-const COMMON = /\b(bieu quyet|thong qua|du thao|toan van|nghi quyet|ve viec|ve|cua|va)\b/gu;
-
-/** Whether a typed question still reads as the item's title, shortened or corrected; else it is another matter. */
-export function readsAs(typed: string, title: string): boolean {
-  const words = (text: string): readonly string[] => fold(text).replace(COMMON, "").match(/\w+/gu) ?? [];
-  const known = new Set(words(title));
-  return words(typed).filter((word) => known.has(word)).length >= 0.7 * words(typed).length;
 }
 
 export function dropSeries(series: SeriesShape): Doing {

@@ -1,5 +1,6 @@
 /** Where more than one way leads on from a vote: after an annulment, and after a result on persons. */
 
+import { isStandalone } from "../../hub/client/series.ts";
 import type { VotePart } from "../../hub/client/protocol.ts";
 import type { Doing } from "./asking.ts";
 import { onPaper } from "./box/ways.ts";
@@ -55,6 +56,6 @@ function afterAnnulment(f: Facts, vote: VotePart): Way[] {
 
 function afterResult(f: Facts, vote: VotePart): Way[] {
   if (f.desk?.ahead?.failed_programme === vote.id) return [{ label: ["desk.way.programme"], does: { open: { is: "item" } } }];
-  const onOne = itemOf(f, vote.item)?.kind === "personnel" && vote.about === undefined && vote.sheet === undefined;
+  const onOne = itemOf(f, vote.item)?.kind === "personnel" && isStandalone(vote.about) && vote.sheet === undefined;
   return onOne ? [{ label: ["desk.way.more_persons"], does: { open: { is: "persons" } } }] : [];
 }

@@ -36,7 +36,7 @@ export interface Voting {
 export function tooLate({ vote, votes, proceedings }: Voting, item: string): "draft_decided" | "draft_put_to_vote" | undefined {
   const ofWhole = (one: Pick<VotePart, "item" | "about">): boolean => {
     if (one.about?.kind === "consent") return listedIn(proceedings, one.about.of, item);
-    return one.item === item && (one.about === undefined || one.about.kind === "whole");
+    return one.item === item && (one.about === undefined || one.about.kind === "draft" || one.about.kind === "whole");
   };
   const past = Object.values(votes?.votes ?? {});
   if (past.some((one) => one.stage === "declared" && ofWhole(one))) return "draft_decided";

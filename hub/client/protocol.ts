@@ -133,8 +133,8 @@ export type Stage = "planned" | "open" | "suspended" | "closed";
 /** The kind of action suggested to the chair. */
 export type StepKind = "adopt_agenda" | "next_item" | "discuss" | "explain" | "amendment" | "issue" | "consent" | "vote" | "counting_board" | "secret_vote" | "close_list" | "election_ballot" | "confirm_election" | "end_discussion" | "summary" | "plan_election" | "nominate" | "name_persons" | "relief" | "repeat" | "put_away" | "change_agenda" | "to_groups" | "end_groups" | "hear_guests" | "hear_members" | "conclude" | "decide_issues" | "hand_over";
 
-/** What a vote is about, where it is one of several that belong together. */
-export type SubjectKind = "procedure" | "issue" | "whole" | "consent" | "amendment" | "agenda";
+/** What a vote is about. */
+export type SubjectKind = "draft" | "confirmation" | "relief" | "motion" | "procedure" | "issue" | "whole" | "consent" | "amendment" | "agenda";
 
 /** A part of a body's members: none, more than half, or at least two thirds. */
 export type Threshold = "none" | "majority" | "two_thirds";
@@ -475,6 +475,9 @@ export type RefusalReason =
   | "stale"
   | "stands_there_already"
   | "start_has_passed"
+  | "subject_incomplete"
+  | "subject_needed"
+  | "subject_needed_decided"
   | "text_needed"
   | "text_too_long"
   | "title_needed"
@@ -3574,7 +3577,7 @@ export interface PrepareSeries {
   readonly room?: string;
 }
 
-/** What a vote is about beside its title: a series or one part of it, or an amendment. */
+/** What a vote is about. `of` is the id of a series, amendment, election or proposal. */
 export interface Subject {
   readonly kind: SubjectKind;
   readonly of?: string;
@@ -3584,6 +3587,8 @@ export interface Subject {
 /**
  * Put a question before the room; nobody can vote until it is opened.
  *
+ * `about` says what it decides. Without it or `repeats`, a first vote under an item is on that
+ * item's draft, and one that might repeat a decided matter is refused.
  * Left out, duration and visibility are the council's settings; hands and paper have no clock.
  * A secret vote that is `verifiable` is encrypted on the tablets and opened by the committee.
  */
@@ -5516,6 +5521,9 @@ export const BEHIND: { readonly [R in RefusalReason]?: Ground } = {
   speaker_shut_out: "closed_sitting",
   speech_interrupted: "speaking_order",
   staff_by_administrator: "rights",
+  subject_incomplete: "issue_by_issue",
+  subject_needed: "issue_by_issue",
+  subject_needed_decided: "issue_by_issue",
   too_many_amendments: "amendments_waiting",
   too_many_chosen: "election_ballot",
   too_many_nominations: "candidates",

@@ -187,8 +187,12 @@ class Base(StrEnum):
 
 
 class SubjectKind(StrEnum):
-    """What a vote is about, where it is one of several that belong together."""
+    """What a vote is about."""
 
+    DRAFT = "draft"  # the item's own draft or question, as a whole
+    CONFIRMATION = "confirmation"  # the resolution on the election that `of` names
+    RELIEF = "relief"  # from office; `part` names the person and the post
+    MOTION = "motion"  # any other decision; only its repeat replaces it
     PROCEDURE = "procedure"  # how to go on, not the draft itself
     ISSUE = "issue"
     WHOLE = "whole"

@@ -163,7 +163,8 @@ class Procedure:
         names = ", ".join(held.candidates[key].name for key in held.elected)
         posts = text("vi", "desk.confirming_post", post=told.post, names=names)
         title = text("vi", "desk.confirming_title", posts=posts)
-        self._by_hands(PrepareVote(title=title, item=item.id, form=Form.HANDS), 0)
+        about = Subject(kind=SubjectKind.CONFIRMATION, of=election)
+        self._by_hands(PrepareVote(title=title, item=item.id, form=Form.HANDS, about=about), 0)
 
     def _rate(self, item: Item) -> None:
         rating, people = self._told.rating, self._meeting.people

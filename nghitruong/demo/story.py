@@ -26,7 +26,7 @@ from hub.meeting.speaking.floor import EndSpeech, GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
 from hub.meeting.state.meeting import Item, Meeting, SeatPlan, Sitting
-from hub.meeting.state.vote_state import Subject
+from hub.meeting.state.vote_state import THE_DRAFT, Subject
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
@@ -192,8 +192,8 @@ class Story:
         self._do(self._chair, FinishItem(item=item.id))
 
     def _vote(self, item: Item) -> None:
-        programme = Subject(kind=SubjectKind.AGENDA) if not self._meeting.votes else None
-        self._do(self._chair, PrepareVote(title=item.title, item=item.id, about=programme), 30)
+        about = THE_DRAFT if self._meeting.votes else Subject(kind=SubjectKind.AGENDA)
+        self._do(self._chair, PrepareVote(title=item.title, item=item.id, about=about), 30)
         vote = self._meeting.rooms[HALL].vote or ""
         self._do(self._chair, OpenVote(vote=vote), 20)
         frozen = self._meeting.votes[vote].frozen
@@ -203,7 +203,7 @@ class Story:
             self._do(person, CastBallot(vote=vote, choice=self._choice()), 0.2)
         self._do(self._chair, CloseVote(vote=vote), 5)
         self._do(self._chair, DeclareResult(vote=vote), 10)
-        if programme:  # and with it the groups of issues
+        if about != THE_DRAFT:  # the programme, and with it the groups of issues
             self._questioning.adopted(vote)
         self._procedure.after_vote(item, vote)
 

@@ -17,6 +17,7 @@ from hub.meeting.sitting.sittings import CloseSitting, ResumeSitting, SuspendSit
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
+from hub.meeting.state.vote_state import A_MOTION
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
@@ -118,7 +119,7 @@ class Hall:
         """Put a question, open the vote on it, and return the vote's id."""
         _, item = items_of(self.step)
         title = text(self.language, "rehearsal.question", number=self.step)
-        prepare_vote = PrepareVote(title=title, item=item, seconds=LONG)
+        prepare_vote = PrepareVote(title=title, item=item, about=A_MOTION, seconds=LONG)
         vote = str(await self.tell(Phase.VOTE, "vote", prepare_vote))
         await self.tell(Phase.VOTE, "vote", OpenVote(vote=vote))
         return vote

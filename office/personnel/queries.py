@@ -15,10 +15,11 @@ from sqlalchemy import Connection, select
 from hub.meeting.agenda.agenda_tree import with_parts
 from hub.meeting.agenda.confirmations import Confirmation, confirmations
 from hub.meeting.agenda.purposes import CANDIDATES, RESOLUTION, TOLD, says
-from hub.meeting.kinds import Stage
+from hub.meeting.kinds import Stage, SubjectKind
 from hub.meeting.personnel.offices import abbreviated
 from hub.meeting.public_record import public_record
 from hub.meeting.state.meeting import Item, Meeting
+from hub.meeting.state.vote_state import A_MOTION, THE_DRAFT, Subject
 from hub.meeting.votes.effective_results import is_adopted, results_of
 from office.deadlines.calculator import Deadlines
 from office.documents.access import select_versions
@@ -110,6 +111,15 @@ class Matter:
     def key(self) -> str:
         """The name of the matter in addresses."""
         return matter_key(self.item)
+
+    def subject_of(self, filing: Filing) -> Subject:
+        """Return what the vote on a filed draft is about. Its item may have a text of its own."""
+        item = filing.item
+        if says(RESOLUTION, item.title) and rules.files_for(item.title):
+            return THE_DRAFT
+        filed = (decision for decision in self.decisions if decision.key in filing.decisions)
+        election = next((decision.election for decision in filed if decision.election), None)
+        return Subject(kind=SubjectKind.CONFIRMATION, of=election) if election else A_MOTION
 
 
 def matter_key(item: str) -> str:

@@ -163,7 +163,7 @@ def read_decisions(meeting: Meeting) -> tuple[list[Decision], list[Vote]]:
     for vote in meeting.votes.values():
         if vote.election and vote.sheet_result:
             decisions += _elected(meeting, vote, vote.sheet_result.outcomes)
-        if not (vote.result and says(RELIEF, vote.title)) or vote.about:
+        if not (vote.result and says(RELIEF, vote.title)) or not vote.is_standalone:
             continue
         relief, is_resolution = parse_relief(vote.title), says(RESOLUTION, vote.title)
         found = list(_relieved(meeting, vote, relief)) if relief else []

@@ -166,14 +166,17 @@ def prepare_vote(
     request: PageRequest, context: SessionContext, business: PersonnelBusiness
 ) -> None:
     """Put a filed draft before the hall. After an election, the desk offers this by itself."""
-    filings = _get_matter(request, business).filings
-    filing = next((filed for filed in filings if filed.item.id == request.form.get("item")), None)
+    matter = _get_matter(request, business)
+    filing = next(
+        (filed for filed in matter.filings if filed.item.id == request.form.get("item")), None
+    )
     if filing is None or filing.outdated or filing.adopted:
         raise UserError("changed_meanwhile")
     waiting = context.meeting.votes.get(context.meeting.rooms[HALL].vote or "")
     title = say("personnel.vote_title", subject=filing.title)
     if waiting is None or waiting.stage is not VoteStage.PREPARED:
-        run_commands(request, context, PrepareVote(title=title, item=filing.item.id))
+        about = matter.subject_of(filing)
+        run_commands(request, context, PrepareVote(title=title, item=filing.item.id, about=about))
     elif waiting.title != title:
         raise UserError("personnel.other_vote_waits")
 

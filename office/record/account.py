@@ -173,6 +173,7 @@ class Account(Struct, frozen=True, kw_only=True, dict=True):
     voted_items: dict[str, tuple[str, ...]] = {}  # by declared vote, whether or not it stands
     descriptions: dict[str, Description] = {}  # by vote
     conflicts: tuple[tuple[str, str], ...] = ()  # a result, and one that reversed it without reason
+    replaced_by_title: tuple[tuple[str, str], ...] = ()  # a result, and the old vote that did so
     restored: dict[str, tuple[str, ...]] = {}  # by annulled vote: earlier results that stand again
     turnovers: dict[str, Turnover] = {}  # by vote
     reopenings: dict[int, str] = {}  # the reasons, by event

@@ -28,7 +28,7 @@ from hub.meeting.votes.adopted_amendments import adopted_amendments
 from hub.meeting.votes.dependencies import lost_ground
 from hub.meeting.votes.descriptions import describe
 from hub.meeting.votes.drafts import deciding, drafts
-from hub.meeting.votes.effective_results import Results, results_of
+from hub.meeting.votes.effective_results import Results, replaced_by_title, results_of
 from hub.meeting.votes.vote_end import VoteInterrupted
 from hub.meeting.votes.vote_results import ResultDeclared
 from hub.meeting.votes.vote_subjects import amendment_outcome, of_amendment, vote_about
@@ -154,6 +154,7 @@ class AccountBuilder:
                 if key in votes
             },
             conflicts=tuple(dict.fromkeys(filter(votes.issuperset, conflicts))),
+            replaced_by_title=tuple(filter(votes.issuperset, replaced_by_title(meeting))),
             restored=_restored(visible_export, results),
             turnovers={
                 key: vote.turnover

@@ -57,7 +57,8 @@ async def test_no_draft_is_passed_over_by_another_matter_or_an_annulment(chamber
     page = await at_the_draft(chamber)
     await other(page, "Chuẩn bị biểu quyết")
     await page.get_by_label("Nội dung biểu quyết").fill("Làm việc thêm đến 12 giờ")
-    assert await page.get_by_label("Việc khác, không quyết định mục này").is_checked()
+    assert await page.locator("[name=about]:checked").count() == 0
+    await page.get_by_label("Việc điều hành, không quyết định mục này").check()
     await sound(page, "advice-other-matter")
     await page.get_by_role("radio", name="Công khai, ghi tên").check()
     await page.get_by_role("button", name="Chuẩn bị", exact=True).click()

@@ -11,6 +11,7 @@ from hub.meeting.sitting.attendance import ATTENDING
 from hub.meeting.sitting.notes import notes_on
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.state.host_state import Host, MeetingPurpose, NoteKind
+from hub.meeting.state.vote_state import THE_DRAFT
 from hub.meeting.votes.vote_start import PrepareVote
 
 GUESTS = frozenset({Role.INVITEE, Role.BEHALF})
@@ -21,7 +22,7 @@ def body_steps(at: Place, host: Host) -> Iterator[Step]:
     if host.instant or at.item.kind in CEREMONIES:
         return
     voted = any(
-        vote.item == at.item.id and vote.stage is VoteStage.DECLARED and vote.about is None
+        vote.item == at.item.id and vote.stage is VoteStage.DECLARED and vote.is_standalone
         for vote in at.meeting.votes.values()
     )
     if not notes_on(at.meeting, at.item.id, NoteKind.CONCLUSION):
@@ -32,7 +33,7 @@ def body_steps(at: Place, host: Host) -> Iterator[Step]:
         yield Step(StepKind.CONCLUDE, at.item.id)
     to_adopt = at.item.kind is ItemKind.VOTE or asks_for_vote(at.item.title)
     if not voted and (host.rules.always_votes or to_adopt):
-        command = PrepareVote(room=at.room, title=at.item.title, item=at.item.id)
+        command = PrepareVote(room=at.room, title=at.item.title, item=at.item.id, about=THE_DRAFT)
         yield Step(StepKind.VOTE, at.item.id, command)
 
 

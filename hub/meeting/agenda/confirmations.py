@@ -8,8 +8,8 @@ from typing import NamedTuple
 
 from hub.errors import UserError
 from hub.meeting.agenda.progress import goes_on, progress
-from hub.meeting.agenda.purposes import RESOLUTION, TEXTS, says
-from hub.meeting.kinds import VoteStage
+from hub.meeting.agenda.purposes import ON_A_RESULT, RESOLUTION, TEXTS, says
+from hub.meeting.kinds import SubjectKind, VoteStage
 from hub.meeting.personnel.offices import Office, abbreviated, office_of, parse_posts
 from hub.meeting.state.election_state import Election, Post
 from hub.meeting.state.meeting import Meeting
@@ -18,7 +18,6 @@ from hub.meeting.votes.effective_results import is_adopted, results_of
 from hub.meeting.votes.votes import sheet_of
 
 ON_AN_ELECTION = re.compile(r"\bnghi quyet\b.*\b(ket qua bau|bau(?!$)|nhan su)\b")
-ON_A_RESULT = re.compile(r"\bxac nhan ket qua bau\b")
 BODY_WORDS = re.compile(r"\b(cua )?(hdnd|ubnd)\b.*")
 
 
@@ -71,7 +70,8 @@ def without_resolution(meeting: Meeting) -> list[tuple[Confirmation, Post, Vote]
 
 def refuse_unelected(meeting: Meeting, vote: Vote) -> None:
     """Raise UserError for a resolution that would confirm an election which is still to be held."""
-    if vote.about or vote.sheet or not says(ON_A_RESULT, vote.title):
+    is_confirming = vote.is_about(SubjectKind.CONFIRMATION) or says(ON_A_RESULT, vote.title)
+    if vote.sheet or not (vote.is_standalone and is_confirming):
         return
     posts = [(each, post) for each in meeting.elections.values() for post in each.posts]
     named = [(each, post) for each, post in posts if _names(vote.title, post)]
@@ -125,7 +125,7 @@ def _confirmation(meeting: Meeting, election: Election, post: Post, ballot: Vote
             continue
         if planned and results.drafts.get(planned) == vote.id:
             return Confirmation(election.id, post.id, planned, vote.id)
-        if not vote.about and _confirms(vote, own, post):
+        if vote.is_standalone and _confirms(vote, own, post):
             return Confirmation(election.id, post.id, vote.item or "", vote.id)
     if planned and planned not in results.drafts:
         return Confirmation(election.id, post.id, planned, planned=True)
@@ -148,7 +148,7 @@ def _last_ballot(meeting: Meeting, election: Election, post: Post) -> Vote | Non
 def _planned_item(meeting: Meeting, own: str, post: Post) -> str | None:
     """Return the item that names the post's resolution, or the next one that names no post."""
     now = progress(meeting)
-    if now.purposes.get(own) in TEXTS and says(RESOLUTION, meeting.items[own].title):
+    if now.purposes.get(own) in TEXTS and _is_own_resolution(meeting, own):
         return own
     items = [
         meeting.items[key]
@@ -162,8 +162,18 @@ def _planned_item(meeting: Meeting, own: str, post: Post) -> str | None:
     return next(iter([key for key in naming if key in later] or naming or general), None)
 
 
+def _is_own_resolution(meeting: Meeting, item: str) -> bool:
+    """Say whether the resolution of the item under which an election is held also confirms it.
+
+    Earlier releases took any resolution for that, and what they recorded keeps its meaning.
+    """
+    title, vote = meeting.items[item].title, results_of(meeting).drafts.get(item)
+    is_old = vote is not None and meeting.votes[vote].about is None
+    return says(RESOLUTION if is_old else ON_AN_ELECTION, title)
+
+
 def _confirms(vote: Vote, own: str, post: Post) -> bool:
-    if not says(ON_AN_ELECTION, vote.title):
+    if not (vote.is_about(SubjectKind.CONFIRMATION) or says(ON_AN_ELECTION, vote.title)):
         return False
     return (vote.item or "") == own or _names(vote.title, post)
 

@@ -1,7 +1,7 @@
 """Which results on persons a resolution confirms, under whatever item it is put to the vote.
 
 Such a result is a ballot of an election, a confidence ballot, or a vote that relieves somebody of
-a post. Nothing records the link, so it is read from the titles and the programme.
+a post. Unless the vote names its election, the link is read from the titles and the programme.
 """
 
 import re
@@ -11,7 +11,7 @@ from unicodedata import normalize
 from hub.errors import UserError
 from hub.meeting.agenda.confirmations import ON_AN_ELECTION, confirms_post
 from hub.meeting.agenda.purposes import ABOUT_REMOVAL, RESOLUTION, is_procedural, plain, says
-from hub.meeting.kinds import VoteStage
+from hub.meeting.kinds import SubjectKind, VoteStage
 from hub.meeting.personnel.offices import Office, office_of, parse_posts
 from hub.meeting.personnel.sheet_results import Standing
 from hub.meeting.personnel.sheets import Sheet, SheetKind
@@ -71,7 +71,8 @@ def refuse_confirming_annulled(meeting: Meeting, vote: Vote) -> None:
 def is_relief(vote: Vote) -> bool:
     """Say whether a vote itself takes a post or a mandate from somebody."""
     before, *after = LEAVING.split(plain(vote.title), maxsplit=1)
-    return bool(after) and not (vote.about or vote.sheet or ABOUT_REMOVAL.search(before))
+    is_worded = bool(after) and vote.is_standalone and not ABOUT_REMOVAL.search(before)
+    return vote.is_about(SubjectKind.RELIEF) or (is_worded and not vote.sheet)
 
 
 def mentions(title: str, name: str) -> bool:
@@ -82,8 +83,10 @@ def mentions(title: str, name: str) -> bool:
 
 def _resolution_titles(meeting: Meeting, vote: Vote, item: str) -> list[str]:
     """Return the titles under which a vote adopts a resolution: its own, and its item's."""
-    if vote.sheet or (vote.about and not item):
+    if vote.sheet or not (vote.is_standalone or item):
         return []
+    if vote.is_about(SubjectKind.CONFIRMATION):
+        return [vote.title]
     titles = [] if len(drafts(meeting, vote)) > 1 else [vote.title]
     if item and not is_procedural(vote.title, meeting.items[item]):
         titles.append(meeting.items[item].title)

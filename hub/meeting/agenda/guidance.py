@@ -61,7 +61,7 @@ from hub.meeting.state.election_state import Candidate, Election
 from hub.meeting.state.meeting import Item, Meeting
 from hub.meeting.state.procedure_state import Draft, Series
 from hub.meeting.state.question_state import GroupStage
-from hub.meeting.state.vote_state import Subject, Vote
+from hub.meeting.state.vote_state import THE_DRAFT, Subject, Vote
 from hub.meeting.votes.committee import OPEN_FORMS, is_person, sheets_to_come
 from hub.meeting.votes.drafts import deciding
 from hub.meeting.votes.effective_results import draft_decided, is_adopted
@@ -90,7 +90,7 @@ def on_draft(at: Place) -> Iterator[Step]:
         yield _vote(at, StepKind.CONSENT, series.title, about)
     else:
         yield from _before_the_whole(at)
-        yield _vote(at, StepKind.VOTE, at.item.title, about)
+        yield _vote(at, StepKind.VOTE, at.item.title, about or THE_DRAFT)
 
 
 def on_drafts(at: Place) -> Iterator[Step]:
@@ -140,10 +140,12 @@ def _in_list(at: Place) -> tuple[Series, Draft] | tuple[None, None]:
     return next(result, None) or (None, None)
 
 
-def _vote(at: Place, kind: StepKind, title: str, about: Subject | None) -> Step:
+def _vote(at: Place, kind: StepKind, title: str, about: Subject) -> Step:
     votes = (vote for vote in reversed(at.meeting.votes.values()) if vote.opened_at is not None)
     alike = (
-        vote for vote in votes if (vote.item, vote.about, vote.sheet) == (at.item.id, about, None)
+        vote
+        for vote in votes
+        if (vote.item, vote.about or THE_DRAFT, vote.sheet) == (at.item.id, about, None)
     )
     last = next(alike, None)
     repeats = (
@@ -240,7 +242,7 @@ def _agreed(at: Place, about: Subject, words: str) -> str | None:
 
 
 def _relief_due(at: Place) -> bool:
-    votes = (vote for vote in _votes(at) if vote.stage is VoteStage.DECLARED and not vote.about)
+    votes = (vote for vote in _votes(at) if vote.stage is VoteStage.DECLARED and vote.is_standalone)
     return says(RELIEF, at.item.title) and not any(votes)
 
 

@@ -165,7 +165,8 @@ def _owes(meeting: Meeting, so_far: Progress, item: str) -> bool:
 
 def _elects(vote: Vote) -> bool:
     """Say whether a vote stood for an election that nobody has put down as one."""
-    return vote.about is None and not says(RELIEF, vote.title)
+    is_relief = vote.is_about(SubjectKind.RELIEF) or says(RELIEF, vote.title)
+    return vote.is_standalone and not is_relief
 
 
 def _owes_board(meeting: Meeting, so_far: Progress, item: str) -> bool:

@@ -46,6 +46,7 @@ ABOUT_REMOVAL = re.compile(
 )
 MANDATE = re.compile(r"( tu cach)? dai bieu\b")
 RESOLUTION = re.compile(r"\bnghi quyet\b")
+ON_A_RESULT = re.compile(r"\bxac nhan ket qua bau\b")
 SEVERAL = re.compile(r"\b(cac|\d+)( to trinh( va)?)?( du thao)? $")
 TOLD = re.compile(
     r"^(bao cao|to trinh|trinh bay|phat bieu|thao luan)|\b(cong bo|ra mat|tang hoa)\b"
@@ -115,6 +116,19 @@ def has_one_draft(item: Item) -> bool:
     text = item.kind is ItemKind.SUBMISSION or says(RESOLUTION, item.title) or has_a_text(item)
     persons = item.kind is ItemKind.PERSONNEL or _on_persons(item.title)
     return text and not (persons or _of_several(item))
+
+
+def takes_several_decisions(item: Item) -> bool:
+    """Say whether an item is about persons or several drafts, and has no one text to adopt."""
+    if _worded(item) in TEXTS:
+        return _of_several(item)
+    return item.kind is ItemKind.PERSONNEL or _worded(item) is not None
+
+
+def adopts_one_text(item: Item) -> bool:
+    """Say whether an item has one text, which only a vote on that text can decide."""
+    has_text = _worded(item) in TEXTS or has_one_draft(item)
+    return has_text and not _of_several(item)
 
 
 def purposes_of(items: Sequence[Item]) -> tuple[dict[str, Purpose], dict[str, str]]:

@@ -7,7 +7,7 @@ from hub.meeting.agenda.steps import Place, Step
 from hub.meeting.conditions import MAX_TITLE_LENGTH
 from hub.meeting.kinds import StepKind
 from hub.meeting.state.meeting import Item, Meeting
-from hub.meeting.state.vote_state import Vote
+from hub.meeting.state.vote_state import THE_DRAFT, Vote
 from hub.meeting.votes.effective_results import results_of
 from hub.meeting.votes.vote_start import PrepareVote, RepeatVote
 from hub.meeting.votes.votes import just_annulled
@@ -35,6 +35,8 @@ def on_reopened(at: Place) -> Iterator[Step]:
     )
     tried = any(int(entry.id) > at.meeting.procedure.reopened[at.item.id] for entry in ours)
     if vote and not tried:
-        alone = PrepareVote(title=at.item.title[:MAX_TITLE_LENGTH], item=at.item.id)
+        alone = PrepareVote(
+            title=at.item.title[:MAX_TITLE_LENGTH], item=at.item.id, about=THE_DRAFT
+        )
         command = alone if len(results.matters[vote]) > 1 else RepeatVote(vote=vote)
         yield Step(StepKind.REPEAT, at.item.id, command, vote)

@@ -118,7 +118,7 @@ _BEHIND: dict[str, str] = {
         agenda_adopted""",
     "issue_by_issue": """
         amendments_unsettled issues_unfinished draft_decided decided_already amendment_voted_on
-        vote_on_other_subject""",
+        vote_on_other_subject subject_needed subject_needed_decided subject_incomplete""",
     "amendments": """
         amends_for_another amends_without_mandate draft_put_to_vote not_your_amendment""",
     "amendments_waiting": "too_many_amendments",

@@ -233,5 +233,5 @@ def _decided_by(meeting: Meeting, votes: Iterable[Vote]) -> set[str]:
     """Return the items that these votes decide as a whole. A ballot on people decides its own."""
     items: set[str] = set()
     for vote in votes:
-        items.update((vote.item,) if vote.item and not vote.about else drafts(meeting, vote))
+        items.update((vote.item,) if vote.item and vote.is_standalone else drafts(meeting, vote))
     return items

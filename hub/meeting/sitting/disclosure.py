@@ -8,6 +8,7 @@ from collections.abc import Iterator
 
 from hub.meeting.agenda.agenda import ItemStarted
 from hub.meeting.base import Event
+from hub.meeting.kinds import SubjectKind
 from hub.meeting.questioning.question_stages import groups_on, latest_round
 from hub.meeting.sitting.hall import SceneShown
 from hub.meeting.sitting.summaries import SummarySent
@@ -54,6 +55,8 @@ def matters_of(meeting: Meeting, vote: Vote) -> Iterator[Matter]:
 
 
 def _of_subject(meeting: Meeting, about: Subject) -> Iterator[Matter]:
+    if about.kind is SubjectKind.CONFIRMATION:
+        return  # its title says who was elected; the other candidates need not be known
     if about == of_candidates(about.of) and about.of in meeting.elections:
         yield "election", about.of
         named = meeting.elections[about.of].candidates.values()

@@ -200,7 +200,7 @@ def _is_latest(meeting: Meeting, room: Room, vote: Vote) -> bool:
     item = meeting.items.get(room.item or "")
     # Not by the vote's opening: a break during the count sets the item's `started_at` anew.
     declared_under_it = item and (item.started_at or 0) < (vote.declared_at or 0)
-    if vote.item != room.item and vote.about is None and not declared_under_it:
+    if vote.item != room.item and vote.is_standalone and not declared_under_it:
         return False  # what belongs to others may be about a draft that is not under way itself
     begun = (item and item.started_at, room.speech and room.speech.started_at)
     return all((at or 0) <= (vote.declared_at or 0) for at in begun)

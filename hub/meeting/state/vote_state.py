@@ -127,11 +127,18 @@ class SheetResult(Struct, frozen=True, kw_only=True):
 
 
 class Subject(Struct, frozen=True, kw_only=True):
-    """What a vote is about beside its title: a series or one part of it, or an amendment."""
+    """What a vote is about. `of` is the id of a series, amendment, election or proposal."""
 
     kind: SubjectKind
     of: str = ""
     part: str = ""
+
+
+THE_DRAFT = Subject(kind=SubjectKind.DRAFT)
+A_MOTION = Subject(kind=SubjectKind.MOTION)
+# These are taken under an item without being a vote on its text.
+BESIDE_THE_DRAFT = frozenset({SubjectKind.CONFIRMATION, SubjectKind.RELIEF, SubjectKind.MOTION})
+STANDALONE = BESIDE_THE_DRAFT | {SubjectKind.DRAFT}
 
 
 class VoteText(Struct, frozen=True, kw_only=True):
@@ -196,7 +203,7 @@ class Vote(Struct, frozen=True, kw_only=True):
     visibility: Visibility = Visibility.LIVE
     names_shown: bool = True  # how each voted may be seen after declaring
     stage: VoteStage = VoteStage.PREPARED
-    about: Subject | None = None
+    about: Subject | None = None  # a sheet has none, nor have many votes of earlier releases
     repeats: str | None = None
     repeated_by: str | None = None
     repeat_reason: str = ""  # why a matter that had a result was voted on again
@@ -247,6 +254,15 @@ class Vote(Struct, frozen=True, kw_only=True):
     def ran_during(self, outage_at: int) -> bool:
         """Return whether an outage reached into the time since it was opened, or last went on."""
         return outage_at > (self.resumed_at or self.opened_at or outage_at)
+
+    def is_about(self, *kinds: SubjectKind) -> bool:
+        """Return whether the vote states a subject of one of these kinds."""
+        return self.about is not None and self.about.kind in kinds
+
+    @property
+    def is_standalone(self) -> bool:
+        """Whether it is on something other than procedure, the agenda, an amendment or a series."""
+        return self.about is None or self.about.kind in STANDALONE
 
     @property
     def unissued(self) -> int:

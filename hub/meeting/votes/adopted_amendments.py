@@ -2,7 +2,7 @@
 
 from hub.meeting.kinds import SubjectKind
 from hub.meeting.state.meeting import Meeting
-from hub.meeting.state.vote_state import Vote
+from hub.meeting.state.vote_state import BESIDE_THE_DRAFT, Vote
 from hub.meeting.votes.drafts import drafts
 
 
@@ -12,7 +12,8 @@ def adopted_amendments(meeting: Meeting, vote: Vote) -> dict[str, Vote]:
     Opening the vote fixes them: what is annulled or repeated later was still part of its text.
     """
     procedure = meeting.procedure
-    items = drafts(meeting, vote) if procedure.order and not vote.sheet else ()
+    is_on_text = not (vote.sheet or vote.is_about(*BESIDE_THE_DRAFT))
+    items = drafts(meeting, vote) if procedure.order and is_on_text else ()
     proposed = [key for key in procedure.order if procedure.amendments[key].item in items]
     if not proposed:
         return {}

@@ -21,7 +21,7 @@ from hub.meeting.kinds import SubjectKind, VoteStage
 from hub.meeting.personnel.consequences import Consequence
 from hub.meeting.personnel.sheets import SheetKind
 from hub.meeting.state.meeting import Meeting
-from hub.meeting.state.vote_state import Vote
+from hub.meeting.state.vote_state import BESIDE_THE_DRAFT, Vote
 from hub.meeting.votes.drafts import drafts
 from hub.meeting.votes.effective_results import Results, results_of, would_replace
 from hub.meeting.votes.matters import PART, draft_of
@@ -147,10 +147,12 @@ def _text_depends(meeting: Meeting, results: Results, later: Vote, item: str, vo
     whole = draft_of(item) in results.matters[later.id]
     if draft_of(vote.item or "") in results.matters[vote.id]:
         return False
-    if vote.about is None:
+    if vote.is_standalone:
         return whole and says(PART, vote.title)
+    if later.is_about(*BESIDE_THE_DRAFT):
+        return False
     decides = whole or later.stage is not VoteStage.DECLARED or results.drafts.get(item) == later.id
-    return decides and vote.about.kind in (SubjectKind.AMENDMENT, SubjectKind.ISSUE)
+    return decides and vote.is_about(SubjectKind.AMENDMENT, SubjectKind.ISSUE)
 
 
 def _is_same_text(meeting: Meeting, item: str, other: str) -> bool:

@@ -4,8 +4,8 @@ import re
 
 from msgspec import Struct
 
-from hub.meeting.agenda.confirmations import ON_A_RESULT, ON_AN_ELECTION
-from hub.meeting.agenda.purposes import ABOUT_REMOVAL, RELIEF, RESOLUTION, plain, says
+from hub.meeting.agenda.confirmations import ON_AN_ELECTION
+from hub.meeting.agenda.purposes import ABOUT_REMOVAL, ON_A_RESULT, RELIEF, RESOLUTION, plain, says
 from hub.meeting.kinds import SubjectKind, VoteKind
 from hub.meeting.personnel.sheet_views import rounds
 from hub.meeting.state.meeting import Meeting
@@ -52,10 +52,10 @@ def _lines(meeting: Meeting, vote: Vote) -> tuple[Candidacy, ...]:
 
 
 def vote_kind(meeting: Meeting, vote: Vote) -> VoteKind:
-    """Return what a vote decides: by its ballot or its subject, or else by its title."""
+    """Return what a vote decides: by its ballot or subject; for a draft or motion, by title."""
     if vote.sheet:
         return VoteKind(vote.sheet.kind)
-    if vote.about:
+    if vote.about and not vote.is_about(SubjectKind.DRAFT, SubjectKind.MOTION):
         return _kind_of_subject(meeting, vote, vote.about)
     if says(ON_A_RESULT, vote.title) or _follows_election(meeting, vote):
         return VoteKind.CONFIRMATION
@@ -66,8 +66,8 @@ def vote_kind(meeting: Meeting, vote: Vote) -> VoteKind:
 
 
 def _kind_of_subject(meeting: Meeting, vote: Vote, about: Subject) -> VoteKind:
-    if about.kind is SubjectKind.AMENDMENT:
-        return VoteKind.AMENDMENT
+    if about.kind in (SubjectKind.AMENDMENT, SubjectKind.CONFIRMATION, SubjectKind.RELIEF):
+        return VoteKind(about.kind)
     if about.kind is SubjectKind.AGENDA:
         return VoteKind.AGENDA_CHANGE if about.of else VoteKind.AGENDA
     if about.kind is SubjectKind.PROCEDURE:

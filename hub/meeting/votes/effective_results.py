@@ -10,14 +10,13 @@ from typing import Any, NamedTuple
 from msgspec.structs import replace
 
 from hub.meeting.agenda.agenda_tree import as_planned
-from hub.meeting.agenda.purposes import RESOLUTION, says
 from hub.meeting.kinds import ResultStatus, VoteStage
 from hub.meeting.memo import memoize_last
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.procedure_state import Procedure
 from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.drafts import drafts
-from hub.meeting.votes.matters import Matter, draft_of, matters_by_vote, wording
+from hub.meeting.votes.matters import Matter, draft_of, matters_by_vote
 from hub.meeting.votes.votes import declared_votes, votes_over, without_ballots
 
 
@@ -143,12 +142,23 @@ def draft_decided(meeting: Meeting, item: str | None) -> bool:
     return item in decided_items(meeting)
 
 
-def decided_elsewhere(meeting: Meeting, title: str, item: str | None) -> str | None:
-    """Return the decided item whose resolution a title names, if it is put under another item."""
-    words = wording(title) if says(RESOLUTION, title) else ""
-    named = [key for key, entry in meeting.items.items() if words and wording(entry.title) == words]
-    decided = (key for key in named if key in results_of(meeting).drafts)
-    return None if item in named else next(decided, None)
+def replaced_by_title(meeting: Meeting) -> list[tuple[str, str]]:
+    """Return each result that an old vote replaced only because of its title, with that vote."""
+    return list(
+        dict.fromkeys(
+            (entry.earlier, entry.later)
+            for entry in results_of(meeting).replacements
+            if not _says_what_it_replaces(meeting, meeting.votes[entry.later], entry.earlier)
+        )
+    )
+
+
+def _says_what_it_replaces(meeting: Meeting, vote: Vote, earlier: str) -> bool:
+    """Say whether a vote has a subject or a sheet, or is a repeat of `earlier` at any remove."""
+    if vote.about or vote.sheet or vote.repeats == earlier:
+        return True
+    old = meeting.votes.get(vote.repeats or "")
+    return old is not None and _says_what_it_replaces(meeting, old, earlier)
 
 
 @memoize_last

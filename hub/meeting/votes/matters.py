@@ -1,4 +1,8 @@
-"""The matters that each vote decides. Two votes on the same matter cannot both stand."""
+"""The matters that each vote decides. Two votes on the same matter cannot both stand.
+
+A vote's subject gives its matter. Earlier releases recorded many votes without one and went by the
+title. Those rules are kept, unchanged, so that their journals give the same results.
+"""
 
 import re
 from functools import lru_cache
@@ -16,8 +20,8 @@ from hub.meeting.agenda.purposes import (
 )
 from hub.meeting.kinds import SubjectKind
 from hub.meeting.state.meeting import Item, Meeting
-from hub.meeting.state.vote_state import Subject, Vote
-from hub.meeting.votes.drafts import drafts
+from hub.meeting.state.vote_state import BESIDE_THE_DRAFT, Subject, Vote
+from hub.meeting.votes.drafts import drafts, is_planned_confirmation
 
 FORMULA = re.compile(
     r"\b(bieu quyet( lai)?|thong qua( lai)?|du thao|nghi quyet|toan (van|bo)|ve( viec)?"
@@ -79,9 +83,29 @@ def _matters(meeting: Meeting, vote: Vote, *, named: bool) -> tuple[Matter, ...]
             line.person or f"{line.name}; {line.posts}".casefold() for line in vote.sheet.lines
         )
         return tuple(Matter(vote.sheet.kind, person) for person in people)
+    if vote.about and vote.about.kind in BESIDE_THE_DRAFT:
+        return (_beside_the_draft(meeting, vote, vote.about),)
     if vote.about:
         return tuple(map(draft_of, drafts(meeting, vote))) or (_subject(meeting, vote, vote.about),)
     return (_question(meeting, vote, named=named),)
+
+
+def _beside_the_draft(meeting: Meeting, vote: Vote, about: Subject) -> Matter:
+    """Return the matter of a confirmation, a relief from office or a motion."""
+    if vote.item and is_planned_confirmation(vote, meeting.items[vote.item]):
+        return draft_of(vote.item)
+    if about.kind is SubjectKind.RELIEF:
+        return Matter(about.kind, " ".join(normalize("NFC", about.part).casefold().split()))
+    if about.kind is SubjectKind.MOTION:
+        return Matter("vote", vote.id)
+    # One resolution confirms all elections of an item. After another ballot it is a new one.
+    ballots = (
+        int(ballot.id)
+        for ballot in meeting.votes.values()
+        if ballot.election and ballot.sheet_result and int(ballot.id) < int(vote.id)
+        if ballot.election == about.of or (vote.item and ballot.item == vote.item)
+    )
+    return Matter(about.kind, str(max(ballots, default=vote.id)))
 
 
 def _subject(meeting: Meeting, vote: Vote, about: Subject) -> Matter:
@@ -97,25 +121,26 @@ def _programme(meeting: Meeting, vote: Vote) -> Matter:
 
 
 def _question(meeting: Meeting, vote: Vote, *, named: bool) -> Matter:
-    """Return the matter of a vote that has only its title and item to go by."""
+    """Return the matter of an old vote, which has only its title and item to go by."""
     if says(PROGRAMME, vote.title) and not says(RESOLUTION, vote.title):
         return _programme(meeting, vote)
     item = meeting.items.get(vote.item or "")
     if item is None and not says(RESOLUTION, vote.title):
         return Matter("vote", vote.id)
-    if item and drafts(meeting, vote) and _is_on_draft(vote.title, item, named=named):
+    if item and drafts(meeting, vote) and is_on_draft(vote.title, item, named=named):
         return draft_of(item.id)
-    return Matter("question", vote.item or "", _with_accents(vote.title))
+    return Matter("question", vote.item or "", with_accents(vote.title))
 
 
 @lru_cache(maxsize=2048)
-def _with_accents(title: str) -> str:
+def with_accents(title: str) -> str:
     """As `wording`, but Hùng and Hưng are two people."""
     kept, words = wording(title).split(), re.findall(r"\w+", normalize("NFC", title).casefold())
     return " ".join(word for word in words if plain(word) in kept)
 
 
-def _is_on_draft(title: str, item: Item, *, named: bool) -> bool:
+def is_on_draft(title: str, item: Item, *, named: bool) -> bool:
+    """Say whether a title reads as an item's draft. `named`: an earlier vote has named that."""
     words, own = wording(title).split(), wording(item.title).split()
     if words == own:
         return True

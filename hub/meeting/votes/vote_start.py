@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from hub.errors import UserError
 from hub.meeting.base import HALL, SECOND, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import require_open_sitting, require_text
-from hub.meeting.kinds import Base, Form, SubjectKind, Visibility, VoteStage
+from hub.meeting.kinds import Base, Form, Visibility, VoteStage
 from hub.meeting.people import Role
 from hub.meeting.personnel.consequences import is_on_all_delegates, under_the_law
 from hub.meeting.personnel.election_results import put_on_ballot, refuse_superseded
@@ -27,11 +27,11 @@ from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.vote_state import Frozen, Rule, Subject, Vote
 from hub.meeting.verifiable.readiness import obstacle
 from hub.meeting.votes.committee import committee_for
-from hub.meeting.votes.effective_results import decided_elsewhere
 from hub.meeting.votes.remote_hands import places_of
+from hub.meeting.votes.unstated_subjects import unstated_subject
 from hub.meeting.votes.vote_quorum import require_quorum
 from hub.meeting.votes.vote_refusals import refuse_inconsistent, refuse_question, refuse_secret
-from hub.meeting.votes.vote_subjects import as_worded, refuse_untimely, subject_of
+from hub.meeting.votes.vote_subjects import refuse_untimely, subject_of
 from hub.meeting.votes.votes import UNDECIDED, find_vote, is_entitled, with_vote
 
 DESK = frozenset({Role.PRESIDING, Role.SECRETARY, Role.CLERK})
@@ -42,6 +42,8 @@ ON_TABLETS = frozenset({Form.NAMED, Form.SECRET})
 class PrepareVote(Command, frozen=True):
     """Put a question before the room; nobody can vote until it is opened.
 
+    `about` says what it decides. Without it or `repeats`, a first vote under an item is on that
+    item's draft, and one that might repeat a decided matter is refused.
     Left out, duration and visibility are the council's settings; hands and paper have no clock.
     A secret vote that is `verifiable` is encrypted on the tablets and opened by the committee.
     """
@@ -59,7 +61,7 @@ class PrepareVote(Command, frozen=True):
 
     def decide(self, meeting: Meeting, context: CommandContext) -> list[Event]:
         self._refuse_wrong(meeting)
-        about, item = subject_of(meeting, *self._meant(meeting), self.repeats)
+        about, item = subject_of(meeting, self._subject(meeting), self.item, self.repeats)
         settings = meeting.settings
         seconds = settings.vote_duration if self.seconds is None else self.seconds
         if not LEAST_SECONDS <= seconds <= MOST_SECONDS:
@@ -79,14 +81,11 @@ class PrepareVote(Command, frozen=True):
         )
         return [prepared.checked(meeting)]
 
-    def _meant(self, meeting: Meeting) -> tuple[Subject | None, str | None]:
-        """Return the subject and item, corrected by what the title says."""
-        if self.repeats:
-            return self.about, self.item
-        unspecific = self.about in (None, Subject(kind=SubjectKind.PROCEDURE))
-        if unspecific and (item := decided_elsewhere(meeting, self.title, self.item)):
-            return None, item
-        return self.about or as_worded(meeting, self.title, self.item), self.item
+    def _subject(self, meeting: Meeting) -> Subject | None:
+        """Return the subject. A repeat needs none, since it takes that of the vote it repeats."""
+        if self.about or self.repeats:
+            return self.about
+        return unstated_subject(meeting, self.title, self.item)
 
     def _refuse_wrong(self, meeting: Meeting) -> None:
         refuse_question(meeting, self.room, self.item, self.repeats)

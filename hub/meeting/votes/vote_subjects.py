@@ -5,11 +5,11 @@ from itertools import chain
 
 from hub.errors import UserError
 from hub.meeting.agenda.agenda_changes import differences, events_of
-from hub.meeting.agenda.purposes import is_procedural
+from hub.meeting.conditions import MAX_TITLE_LENGTH
 from hub.meeting.kinds import ItemStage, Outcome, SeriesKind, SubjectKind, VoteStage
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.procedure_state import Amendment, Draft, Proposal, Series
-from hub.meeting.state.vote_state import Subject, Vote
+from hub.meeting.state.vote_state import A_MOTION, STANDALONE, THE_DRAFT, Subject, Vote
 from hub.meeting.votes.drafts import OF_A_SERIES, deciding
 from hub.meeting.votes.effective_results import draft_decided, results_of
 from hub.meeting.votes.votes import OVER, UNDECIDED, declared_votes, put_by
@@ -108,12 +108,6 @@ def of_candidates(election: str) -> Subject:
     return Subject(kind=SubjectKind.PROCEDURE, of=election, part="candidates")
 
 
-def as_worded(meeting: Meeting, title: str, item: str | None) -> Subject | None:
-    """Return that a question is one of procedure, where nobody said so and its words do."""
-    procedural = item is not None and is_procedural(title, meeting.items[item])
-    return Subject(kind=SubjectKind.PROCEDURE) if procedural else None
-
-
 def amendment_outcome(meeting: Meeting, amendment: Amendment) -> Outcome:
     """Return what has become of an amendment."""
     if amendment.withdrawn:
@@ -143,15 +137,16 @@ def subject_of(
 ) -> tuple[Subject | None, str | None]:
     """Return what a vote to be prepared is about and its item, or raise UserError if it can't be.
 
-    A vote on an item whose draft goes issue by issue is the vote on the whole; one that repeats
-    another is about the same thing.
+    A vote on a draft that goes issue by issue is the vote on the whole. One that repeats another
+    is about the same thing, so the repeat of an old vote may have no subject either.
     """
     old = meeting.votes[repeats] if repeats else None
     if old is not None:
-        if about not in (None, old.about):
+        moved = old.is_standalone and item not in (None, old.item)
+        if moved or about not in (None, old.about or THE_DRAFT):
             raise UserError("vote_on_other_subject")
-        about = old.about
-    series = series_on(meeting, item) if about is None and item else None
+        about, item = old.about or about, item or old.item
+    series = series_on(meeting, item) if about in (None, THE_DRAFT) and item else None
     if series is not None:
         about = Subject(kind=SubjectKind.WHOLE, of=series.id)
     item = _item_of(meeting, about, item)
@@ -162,11 +157,24 @@ def subject_of(
 def _item_of(meeting: Meeting, about: Subject | None, item: str | None) -> str | None:
     if about is None or about.kind in (SubjectKind.PROCEDURE, SubjectKind.AGENDA):
         return item
+    if about.kind in STANDALONE:
+        if not _is_complete(meeting, about, item):
+            raise UserError("subject_incomplete")
+        return item
     if about.kind is SubjectKind.AMENDMENT:
         return known_amendment(meeting, about.of).item
     series = known_series(meeting, about.of)
     own = known_part(series, about.part).item if about.part else None
     return own or series.item or item
+
+
+def _is_complete(meeting: Meeting, about: Subject, item: str | None) -> bool:
+    """Say whether a standalone subject names all that its kind needs, and nothing else."""
+    if about.kind is SubjectKind.CONFIRMATION:
+        return about.of in meeting.elections and not about.part
+    if about.kind is SubjectKind.RELIEF:
+        return 0 < len(about.part.strip()) <= MAX_TITLE_LENGTH and not about.of
+    return about == A_MOTION or (about == THE_DRAFT and item is not None)
 
 
 def refuse_untimely(
@@ -176,7 +184,7 @@ def refuse_untimely(
 
     `vote` is the vote itself once it is prepared, or the one that a new vote repeats.
     """
-    if about is None:
+    if about is None or about == THE_DRAFT:
         _refuse_unamended(meeting, (item,))
     elif about.kind is SubjectKind.AMENDMENT:
         known_amendment(meeting, about.of)

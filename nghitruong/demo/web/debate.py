@@ -65,7 +65,7 @@ class Debate:
         self._guide.make_hall_ready()
         meeting = self._guide.meeting
         vote, following = current_vote(meeting), next_item(meeting, HALL)
-        is_decided = vote is not None and vote.stage is VoteStage.DECLARED and vote.about is None
+        is_decided = vote is not None and vote.stage is VoteStage.DECLARED and vote.is_standalone
         if vote and is_decided and vote.item == meeting.rooms[HALL].item and following:
             self._guide.send(StartItem(item=following))
         if not self._guide.meeting.rooms[HALL].registration:

@@ -16,7 +16,7 @@ from hub.meeting.sitting.presentations import StopPresenting
 from hub.meeting.sitting.sittings import ResumeSitting
 from hub.meeting.speaking.floor import EndSpeech
 from hub.meeting.state.meeting import Meeting
-from hub.meeting.state.vote_state import Subject, Vote
+from hub.meeting.state.vote_state import THE_DRAFT, Subject, Vote
 from hub.meeting.votes.effective_results import results_of
 from hub.meeting.votes.vote_end import CloseVote, ContinueVote, ExtendVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
@@ -80,7 +80,7 @@ class GuidedVote:
         vote = current_vote(self.meeting)
         if vote is None or not is_guided(vote):
             return ""
-        if vote.about:
+        if not vote.is_standalone:
             return "demo.subject_procedure"
         return "demo.subject_road" if vote.item == ROAD_ITEM else "demo.subject_draft"
 
@@ -159,12 +159,18 @@ class GuidedVote:
         item = meeting.items.get(meeting.rooms[HALL].item or "")
         if item and item.kind is ItemKind.VOTE:
             on_draft = (
-                vote for vote in meeting.votes.values() if vote.item == item.id and not vote.about
+                vote
+                for vote in meeting.votes.values()
+                if vote.item == item.id and (vote.about or THE_DRAFT) == THE_DRAFT
             )
             earlier = [vote.id for vote in on_draft if vote.stage in OVER]
             last = earlier[-1] if earlier else None
             draft = PrepareVote(
-                title=item.title, item=item.id, seconds=GUIDED_SECONDS, repeats=last
+                title=item.title,
+                item=item.id,
+                about=THE_DRAFT,
+                seconds=GUIDED_SECONDS,
+                repeats=last,
             )
             with suppress(UserError):  # an amendment comes first, for instance
                 self.send(draft)

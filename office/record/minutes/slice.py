@@ -9,7 +9,14 @@ from office.kit.hooks import ChecklistItem, Phase
 from office.kit.roles import CLOSED_RECORD_READERS, RECORD_KEEPERS, RECORD_READERS
 from office.kit.slice import Area, Entry, Page, Period, Slice
 from office.paperwork.word import MOST_FIELDS
-from office.record.minutes import next_session, settings_views, submission, views, word_views
+from office.record.minutes import (
+    next_session,
+    replaced_by_title,
+    settings_views,
+    submission,
+    views,
+    word_views,
+)
 from office.record.minutes.access import CLOSED, OPEN, SECRETARY
 from office.record.minutes.earlier_papers import check_signing
 from office.record.minutes.queries import load_history
@@ -79,7 +86,7 @@ SLICE = Slice(
             order=13,
         )
     ],
-    jobs=[submission.SUBMIT],
+    jobs=[submission.SUBMIT, replaced_by_title.CHECK],
     paper_page=views.paper_page,
     before_signing=check_signing,
     signing_notes=signing_notes,

@@ -13,6 +13,7 @@ from hub.meeting.sitting.outline import Outline
 from hub.web.requests import PageRequest
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.today import Todo
+from office.record.minutes import replaced_by_title
 from office.record.minutes.access import OPEN
 from office.record.minutes.next_session import find_next_session
 from office.record.minutes.queries import PaperHistory, load_history, load_settings
@@ -27,7 +28,7 @@ def today(request: PageRequest) -> list[Todo]:
     """Return a to-do for each recent session whose minutes need the user's attention."""
     if not request.user.first_session(RECORD_KEEPERS):
         return []
-    outlines, todos = request.site.sessions.outlines(), []
+    outlines, todos = request.site.sessions.outlines(), list(replaced_by_title.todos(request))
     sessions = [
         number
         for number, roles in roles_by_session(request, outlines).items()

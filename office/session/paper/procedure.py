@@ -70,7 +70,9 @@ class Annex:
             ]
         for series in procedure.series.values():
             blocks += [*self._head(series), self._grid(self._rows(series))]
-        blocks += self._boxes(vote for vote in self.meeting.votes.values() if blocks and vote.about)
+        blocks += self._boxes(
+            vote for vote in self.meeting.votes.values() if blocks and not vote.is_standalone
+        )
         return tuple(blocks)
 
     def parts_of(self, vote: Vote) -> tuple[Block, ...]:

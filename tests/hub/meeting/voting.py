@@ -1,7 +1,9 @@
 """The vocabulary of votes: a hall in which people are present, and a vote somewhere on its way."""
 
 from collections.abc import Iterable
+from contextlib import AbstractContextManager
 from typing import Self
+from unittest.mock import patch
 
 import pytest
 from msgspec.structs import replace
@@ -13,7 +15,7 @@ from hub.meeting.people import Person, Role
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.state.meeting import Attendance
-from hub.meeting.state.vote_state import Rule, Vote
+from hub.meeting.state.vote_state import A_MOTION, Rule, Vote
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.hands import EnterHands
 from hub.meeting.votes.secret_ballots import DropSecretBallot, RecordCount
@@ -30,6 +32,11 @@ TITLE = "Nghị quyết về phân bổ dự toán ngân sách"
 def council_of(size: int) -> tuple[str, ...]:
     """Return the numbers of a council of another size."""
     return tuple(f"A{number}" for number in range(1, size + 1))
+
+
+def without_subjects() -> AbstractContextManager[object]:
+    """Record a vote that states no subject as earlier releases did: with none."""
+    return patch("hub.meeting.votes.vote_start.unstated_subject", return_value=None)
 
 
 class Voting(Sitting85):
@@ -97,6 +104,8 @@ class Voting(Sitting85):
     def prepared(self, form: Form = Form.NAMED, **fields: object) -> Self:
         """Let the clerk prepare a vote; the test is about it from now on."""
         self.vote_id = self.meeting.next_id
+        if fields.keys().isdisjoint({"about", "repeats", "item"}):
+            fields["about"] = A_MOTION
         prepare = PrepareVote(title=TITLE, form=form, **fields)  # type: ignore[arg-type]
         self.ask(CLERK, prepare)
         return self
