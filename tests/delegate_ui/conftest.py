@@ -29,6 +29,7 @@ from tests.delegate_ui.sitting import (
     council,
 )
 from tests.delegate_ui.wire import Wire
+from tests.hub.meeting.voting import with_subject
 from tests.hub.served import Hub, Told
 from tests.menus import choose
 from tests.pace import PATIENCE_MS
@@ -102,7 +103,7 @@ class Hall:
     async def vote(self, seconds: int = 60, *, opened: bool = True, **more: Any) -> str:
         """Put a question before the room, and open the vote on it; return its id."""
         asked = PrepareVote(title=RESOLUTION_TITLE, item=RESOLUTION, seconds=seconds, **more)
-        vote = str((await self.ask(asked))["number"])
+        vote = str((await self.ask(with_subject(asked)))["number"])
         if opened:
             await self.ask(OpenVote(vote=vote))
         return vote

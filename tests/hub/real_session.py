@@ -22,6 +22,7 @@ from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote, ReadyToVote
 from nghitruong.demo.screen import Refusal, SocketScreen
+from tests.hub.meeting.voting import with_subject
 from tests.hub.served import Hub
 from tests.office.session.reading.office_files import real
 
@@ -120,7 +121,7 @@ class People:
     async def prepared(self, title: str, item: str, form: Form = Form.NAMED, **more: Any) -> str:
         """Let a secretary prepare a vote; return its id."""
         prepare = PrepareVote(title=title, item=item, form=form, **more)
-        return str((await self.secretary.ask(prepare))["number"])
+        return str((await self.secretary.ask(with_subject(prepare)))["number"])
 
     async def opened(self, vote: str, ready: Iterable[str]) -> None:
         """Open a vote once the tablets of those who are here have told that they are ready."""

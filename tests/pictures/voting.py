@@ -8,6 +8,7 @@ from hub.auth.service import Door
 from hub.catalogue import text
 from hub.meeting.agenda.agenda import FinishItem, StartItem
 from hub.meeting.kinds import Choice, Form
+from hub.meeting.state.vote_state import THE_DRAFT
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.hands import ConfirmCount, EnterHands
 from hub.meeting.votes.room_hands import ReportHands
@@ -40,7 +41,9 @@ class Hall(NamedTuple):
 
 async def _opened(studio: Studio, hall: Hall, item: str, form: Form) -> str:
     title = studio.council.meeting.items[item].title
-    await hall.chair.ask(PrepareVote(title=title, item=item, form=form, seconds=SECONDS))
+    await hall.chair.ask(
+        PrepareVote(title=title, item=item, about=THE_DRAFT, form=form, seconds=SECONDS)
+    )
     await hall.chair.until(lambda parts: parts["vote"].get("stage") == "prepared", PATIENCE)
     vote: str = hall.chair.parts["vote"]["id"]
     await hall.chair.ask(OpenVote(vote=vote))

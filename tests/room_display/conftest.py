@@ -22,6 +22,7 @@ from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from nghitruong.demo.screen import SocketScreen
+from tests.hub.meeting.voting import with_subject
 from tests.hub.served import Hub
 from tests.pace import PATIENCE_MS
 from tests.room_display.council import CHAIR, CLERK, DISPLAY, SITTING, council, ids
@@ -59,7 +60,12 @@ class Past:
     def prepared(self, item: str, **more: Any) -> str:
         """Put the question of an item; return the vote."""
         title = self.meeting.items[item].title
-        return self.did(CHAIR, PrepareVote(title=title, item=item, **more)).rooms[HALL].vote or ""
+        return (
+            self.did(CHAIR, with_subject(PrepareVote(title=title, item=item, **more)))
+            .rooms[HALL]
+            .vote
+            or ""
+        )
 
     def declared(self, item: str, against: int = 9, abstain: int = 7, silent: int = 3) -> str:
         """Vote on an item and declare it; whoever is left over is for it."""

@@ -22,6 +22,7 @@ from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from hub.meeting.state.host_state import NoteKind
 from hub.meeting.state.meeting import Meeting
+from hub.meeting.state.vote_state import A_MOTION, THE_DRAFT
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
@@ -101,7 +102,7 @@ class Sitting:
         if self.meeting.host:
             task = {"assignee": self._chance.choice(BODIES), "kind": NoteKind.CONCLUSION}
             self.lead(WriteNote(item=item, text=words, **task))
-        if self.lead(PrepareVote(title=words, item=item)):
+        if self.lead(PrepareVote(title=words, item=item, about=THE_DRAFT)):
             self.vote(list(self.meeting.votes)[-1])
         for _ in range(WHIMS):
             told = self._crowd.ask(self.meeting, max(self.meeting.at, self._council.clock.now))
@@ -110,7 +111,7 @@ class Sitting:
 
     def _hand_out_paper(self) -> bool:
         """Open a vote on paper, whose count the office enters while the sitting goes on."""
-        prepared = self.lead(PrepareVote(title=SENTENCES[-1], form=Form.PAPER))
+        prepared = self.lead(PrepareVote(title=SENTENCES[-1], about=A_MOTION, form=Form.PAPER))
         return prepared and self.lead(OpenVote(vote=list(self.meeting.votes)[-1]))
 
     def vote(self, vote: str) -> None:

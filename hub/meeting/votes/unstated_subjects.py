@@ -8,6 +8,7 @@ from hub.meeting.agenda.purposes import (
     ON_A_RESULT,
     RELIEF,
     RESOLUTION,
+    adopts_one_text,
     has_one_draft,
     is_procedural,
     says,
@@ -25,7 +26,9 @@ def unstated_subject(meeting: Meeting, title: str, key: str | None) -> Subject:
     item = meeting.items.get(key or "")
     if _might_repeat(meeting, title, key):
         raise UserError("subject_needed_decided")
-    if item and _reads_as_another_matter(title, item):
+    if item and (
+        _reads_as_another_matter(title, item) or _may_be_on_election(meeting, title, item)
+    ):
         raise UserError("subject_needed")
     return THE_DRAFT if item and not takes_several_decisions(item) else A_MOTION
 
@@ -47,6 +50,12 @@ def _is_worded_alike(vote: Vote, title: str, key: str | None) -> bool:
     """Outside any item only a resolution counts, because a break may be asked for twice."""
     comparable = vote.is_standalone and not vote.sheet and (key or says(RESOLUTION, title))
     return bool(comparable) and (vote.item, with_accents(vote.title)) == (key, with_accents(title))
+
+
+def _may_be_on_election(meeting: Meeting, title: str, item: Item) -> bool:
+    """Say whether an election is held under an item's text, and a title is not that text's."""
+    is_held = any(election.item == item.id for election in meeting.elections.values())
+    return is_held and adopts_one_text(item) and wording(title) != wording(item.title)
 
 
 def _reads_as_another_matter(title: str, item: Item) -> bool:

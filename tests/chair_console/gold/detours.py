@@ -16,6 +16,7 @@ from hub.meeting.votes.series import Part, PrepareSeries, TakeOut
 from hub.meeting.votes.vote_results import AnnulVote
 from hub.meeting.votes.vote_start import PrepareVote
 from tests.chair_console.gold.walk import OFFICE, Walk
+from tests.hub.meeting.voting import PROCEDURE
 
 ASIDE = "Kéo dài phiên họp đến 12 giờ"
 
@@ -70,7 +71,7 @@ def closed_time(walk: Walk) -> None:
 
 
 def other_matter(walk: Walk) -> None:
-    walk.ask(walk.chair, PrepareVote(title=ASIDE, item=_item(walk)))
+    walk.ask(walk.chair, PrepareVote(title=ASIDE, item=_item(walk), about=PROCEDURE))
 
 
 def programme_change(walk: Walk) -> None:

@@ -29,6 +29,7 @@ from hub.meeting.speaking.floor import FloorGiven, GiveFloorTo
 from hub.meeting.state.host_state import NoteKind
 from hub.meeting.state.meeting import Item
 from hub.meeting.state.question_state import IssueGroup, OfficeHolder
+from hub.meeting.state.vote_state import THE_DRAFT
 from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes.amendments import ProposeAmendment
 from hub.meeting.votes.vote_end import CloseVote, VoteClosed
@@ -179,7 +180,9 @@ class EventfulCommittee(EventfulSession):
             self.ask(OFFICE, WriteNote(text=text, kind=NoteKind.CONCLUSION, item=item))
             if not self.closed:
                 self.conclusions[text] = item
-            self.ask(self.chair, PrepareVote(title=f"Thông qua {title}", item=item))
+            self.ask(
+                self.chair, PrepareVote(title=f"Thông qua {title}", item=item, about=THE_DRAFT)
+            )
             self.ask(self.chair, OpenVote(vote=self.current.id))
             self._vote(self.current)
             with suppress(UserError):  # the last ballot may have closed it

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from hub.meeting.agenda.progress import THE_BOARD
 from hub.meeting.base import Command
-from hub.meeting.kinds import Form
+from hub.meeting.kinds import Form, SubjectKind
 from hub.meeting.personnel.election_ballots import PrepareElection
 from hub.meeting.personnel.elections import Nominate, PlanElection
 from hub.meeting.personnel.offices import parse_posts
@@ -23,10 +23,11 @@ from hub.meeting.speaking.floor import GiveFloorTo
 from hub.meeting.state.election_state import Post
 from hub.meeting.state.host_state import NoteKind
 from hub.meeting.state.meeting import Meeting
-from hub.meeting.state.vote_state import Vote
+from hub.meeting.state.vote_state import Subject, Vote
 from hub.meeting.votes.vote_start import PrepareVote
 from hub.meeting.votes.votes import frozen_of, sheet_of
 from tests.chair_console.gold.key import Json
+from tests.hub.meeting.voting import with_subject
 
 RELIEF = "Miễn nhiệm chức vụ Ủy viên UBND tỉnh đối với ông Hồ Văn Sáu"
 
@@ -40,13 +41,18 @@ def filled_in(form: Json, meeting: Meeting, room: str) -> Command:
         return PrepareVote(title=f"Ban kiểm phiếu gồm: {names}", item=item, about=THE_BOARD)
     question = form.get("question") or {"title": meeting.items[item].title if item else ""}
     forms: dict[str, Callable[[], Command]] = {
-        "prepare": lambda: msgspec.convert({"item": item, **question}, PrepareVote),
+        "prepare": lambda: with_subject(msgspec.convert({"item": item, **question}, PrepareVote)),
         "closing": lambda: CloseSitting(sitting=form["sitting"]["id"]),
         "conclude": lambda: WriteNote(item=item, kind=NoteKind.CONCLUSION, text="Thống nhất"),
         "issueDecision": lambda: _issue_decision(form["item"], meeting),
         "explain": lambda: GiveFloorTo(person=delegates[3]),
         "summary": lambda: SendSummary(room=room, item=form["item"], points=("Ý",), opinions=1),
-        "relief": lambda: PrepareVote(title=RELIEF, item=item, form=Form.PAPER),
+        "relief": lambda: PrepareVote(
+            title=RELIEF,
+            item=item,
+            form=Form.PAPER,
+            about=Subject(kind=SubjectKind.RELIEF, part="Hồ Văn Sáu"),
+        ),
         "persons": lambda: PrepareRating(title="Phiếu", item=item, persons=(SheetLine(name="An"),)),
         "election": lambda: _of_election(form, meeting),
     }

@@ -17,7 +17,7 @@ from hub.meeting.kinds import (
 )
 from hub.meeting.sitting.session import Plan
 from hub.meeting.state.meeting import Item
-from hub.meeting.state.vote_state import Vote, VoteText
+from hub.meeting.state.vote_state import THE_DRAFT, Vote, VoteText
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.texts import RecordVoteTexts, text_items
 from hub.meeting.votes.vote_end import VoteContinued
@@ -185,10 +185,12 @@ def repeated(walk: TroubledSession) -> None:
 
 
 def prepared_anew(walk: TroubledSession) -> None:
-    """A decided draft may be put under whichever item is under way."""
+    """A decided draft may be put again, whichever item is under way."""
     item = walk.chance.choice(list(DRAFTS))
-    under = walk.meeting.rooms[HALL].item if item in walk.standing else item
-    walk.ask(walk.chair, PrepareVote(title=f"Thông qua dự thảo {DRAFTS[item]}", item=under))
+    walk.ask(
+        walk.chair,
+        PrepareVote(title=f"Thông qua dự thảo {DRAFTS[item]}", item=item, about=THE_DRAFT),
+    )
 
 
 def earlier_annulled(walk: TroubledSession) -> None:

@@ -10,12 +10,12 @@ from msgspec.structs import replace
 
 from hub.errors import UserError
 from hub.meeting.base import HUB_ACTOR, Command
-from hub.meeting.kinds import AttendanceKind, Choice, Form
+from hub.meeting.kinds import AttendanceKind, Choice, Form, SubjectKind
 from hub.meeting.people import Person, Role
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.state.meeting import Attendance
-from hub.meeting.state.vote_state import A_MOTION, Rule, Vote
+from hub.meeting.state.vote_state import A_MOTION, THE_DRAFT, Rule, Subject, Vote
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.hands import EnterHands
 from hub.meeting.votes.secret_ballots import DropSecretBallot, RecordCount
@@ -27,11 +27,19 @@ from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, Sitting85, peop
 FOR, AGAINST, ABSTAIN = Choice.FOR, Choice.AGAINST, Choice.ABSTAIN
 PRESENT_80 = DELEGATES[:80]
 TITLE = "Nghị quyết về phân bổ dự toán ngân sách"
+PROCEDURE = Subject(kind=SubjectKind.PROCEDURE)
 
 
 def council_of(size: int) -> tuple[str, ...]:
     """Return the numbers of a council of another size."""
     return tuple(f"A{number}" for number in range(1, size + 1))
+
+
+def with_subject(vote: PrepareVote) -> PrepareVote:
+    """Return a vote as the desk sends it: on its item's draft, or a motion outside any item."""
+    if vote.about or vote.repeats:
+        return vote
+    return replace(vote, about=THE_DRAFT if vote.item else A_MOTION)
 
 
 def without_subjects() -> AbstractContextManager[object]:
@@ -104,10 +112,8 @@ class Voting(Sitting85):
     def prepared(self, form: Form = Form.NAMED, **fields: object) -> Self:
         """Let the clerk prepare a vote; the test is about it from now on."""
         self.vote_id = self.meeting.next_id
-        if fields.keys().isdisjoint({"about", "repeats", "item"}):
-            fields["about"] = A_MOTION
         prepare = PrepareVote(title=TITLE, form=form, **fields)  # type: ignore[arg-type]
-        self.ask(CLERK, prepare)
+        self.ask(CLERK, with_subject(prepare))
         return self
 
     def opened(self, form: Form = Form.NAMED, **fields: object) -> Self:

@@ -25,6 +25,7 @@ from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote, RepeatVote
 from hub.record.boxes import Box
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, SECRETARY, START, plan
+from tests.hub.meeting.voting import with_subject
 
 PRESENT = DELEGATES[:70]
 FOR, AGAINST, ABSTAIN = Choice.FOR, Choice.AGAINST, Choice.ABSTAIN
@@ -103,7 +104,7 @@ class Recorded:
     def voting(self, form: Form = Form.NAMED, title: str = "Nghị quyết", **more: object) -> str:
         """Prepare and open a vote; return its id."""
         prepare = PrepareVote(title=title, form=form, **more)  # type: ignore[arg-type]
-        vote = self.ask(CLERK, prepare)
+        vote = self.ask(CLERK, with_subject(prepare))
         self.ask(CHAIR, OpenVote(vote=vote))
         return vote
 

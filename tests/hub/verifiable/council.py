@@ -17,6 +17,7 @@ from hub.meeting.kinds import Choice, Form
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.attendance import CheckIn
 from hub.meeting.sitting.session import OpenSitting
+from hub.meeting.state.vote_state import A_MOTION
 from hub.meeting.verifiable.decryption import TurnKey
 from hub.meeting.verifiable.key_ceremony import BeginSealing
 from hub.meeting.viewers import ViewerKind
@@ -35,7 +36,7 @@ from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, plan
 MEMBERS = DELEGATES[10:13]
 PRESENT = DELEGATES[:80]
 TITLE = "Nghị quyết về miễn nhiệm Ủy viên Ủy ban nhân dân tỉnh"
-QUESTION = PrepareVote(title=TITLE, form=Form.SECRET, verifiable=True, seconds=900)
+QUESTION = PrepareVote(title=TITLE, about=A_MOTION, form=Form.SECRET, verifiable=True, seconds=900)
 CHOICES = ("for",) * 6 + ("against", "abstain")
 
 

@@ -26,6 +26,7 @@ from hub.auth.service import Door
 from hub.meeting.kinds import Choice
 from hub.meeting.sitting.sittings import ResumeSitting, SuspendSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
+from hub.meeting.state.vote_state import A_MOTION
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
@@ -71,7 +72,7 @@ class LongSitting:
 
     async def _vote(self) -> None:
         desk = self._desk
-        await desk.ask(PrepareVote(title="Thông qua dự thảo Nghị quyết"))
+        await desk.ask(PrepareVote(title="Thông qua dự thảo Nghị quyết", about=A_MOTION))
         await desk.until(lambda parts: parts.get("vote", {}).get("stage") == "prepared", PATIENCE)
         vote = desk.parts["vote"]["id"]
         await desk.ask(OpenVote(vote=vote))

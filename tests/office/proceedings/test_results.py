@@ -9,6 +9,7 @@ from hub.meeting.sitting.notes import WriteNote
 from hub.meeting.sitting.sittings import CloseSitting
 from hub.meeting.state.host_state import MeetingPurpose, NoteKind
 from hub.meeting.state.meeting import Item
+from hub.meeting.state.vote_state import THE_DRAFT
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
@@ -41,7 +42,7 @@ def vote(ballots, item=FIRST, title=ROAD):
     choices = (Choice.FOR if letter == "y" else Choice.AGAINST for letter in ballots)
     cast = zip((CHAIR, "A2", "A10", "A20"), choices, strict=True)
     return [
-        (CHAIR, PrepareVote(title=title, item=item)),
+        (CHAIR, PrepareVote(title=title, item=item, about=THE_DRAFT)),
         (CHAIR, on_last_vote(OpenVote, repeat_reason="Xem xét lại")),
         *((who, on_last_vote(CastBallot, choice=choice)) for who, choice in cast),
         (CHAIR, on_last_vote(CloseVote)),

@@ -9,7 +9,7 @@ from hub.meeting.kinds import AttendanceKind, Choice, SeriesKind, SubjectKind
 from hub.meeting.sitting.attendance import RecordAttendance
 from hub.meeting.sitting.closed import DecidePrivacy
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
-from hub.meeting.state.vote_state import Subject
+from hub.meeting.state.vote_state import THE_DRAFT, Subject
 from hub.meeting.votes.series import Part, PrepareSeries
 from hub.meeting.votes.vote_end import ContinueVote
 from hub.meeting.votes.vote_quorum import AwaitQuorum
@@ -41,7 +41,7 @@ def record():
 
 def decide(record, count, reason=None, title="Nghị quyết"):
     record.now += MINUTE
-    vote = record.ask(CLERK, PrepareVote(title=title, item="3"))
+    vote = record.ask(CLERK, PrepareVote(title=title, item="3", about=THE_DRAFT))
     record.ask(CHAIR, OpenVote(vote=vote, repeat_reason=reason))
     record.pressed(vote, PRESENT[:count], Choice.FOR)
     return record.over(vote)

@@ -18,6 +18,7 @@ from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from nghitruong.app.bulletins import public_summary
 from tests.hub.meeting.sentences import CHAIR, DELEGATES, Sitting85
+from tests.hub.meeting.voting import with_subject
 from tests.portal.live.published import publish
 
 PATHS = ("/", "/live", "/live/page.json", "/live/band.json")
@@ -48,7 +49,7 @@ class Chamber(Sitting85):
         self._uncache()
 
     def counted(self, title: str, item: str | None = "2", about: Subject | None = None) -> str:
-        self.do(PrepareVote(title=title, item=item, about=about))
+        self.do(with_subject(PrepareVote(title=title, item=item, about=about)))
         vote = self.meeting.rooms["hall"].vote
         self.do(OpenVote(vote=vote))
         self.given(*((it, CastBallot(vote=vote, choice=Choice.FOR)) for it in DELEGATES[:61]))

@@ -7,6 +7,7 @@ from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.agenda.guidance import next_steps
 from hub.meeting.agenda.progress import THE_BOARD
 from hub.meeting.kinds import Form, StepKind
+from hub.meeting.state.vote_state import A_MOTION
 from hub.meeting.votes.committee import ChooseCommittee
 from hub.meeting.votes.vote_start import PrepareVote
 from tests.hub.meeting.electing import Electing
@@ -16,7 +17,11 @@ from tests.hub.meeting.voting import PRESENT_80
 
 def after_the_vote_on_the_committee(*, election):
     hall = Electing(secret_verifiable=True).planned().named("ct", "Lê Văn An").listed()
-    ballot = hall.ballot("ct") if election else PrepareVote(title="Miễn nhiệm", form=Form.SECRET)
+    ballot = (
+        hall.ballot("ct")
+        if election
+        else PrepareVote(title="Miễn nhiệm", about=A_MOTION, form=Form.SECRET)
+    )
     ballot = replace(ballot, verifiable=True, seconds=240)
     hall.asked(ballot).asked(PrepareVote(title="Bầu Ban kiểm phiếu", about=THE_BOARD))
     return hall.let_open().pressed(PRESENT_80).closed().declared(), ballot

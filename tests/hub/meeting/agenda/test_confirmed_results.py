@@ -23,6 +23,7 @@ from hub.meeting.votes.vote_subjects import of_candidates
 from tests.hub.meeting.sentences import CHAIR
 from tests.hub.meeting.votes.test_dependencies import annul, blocked_by
 from tests.hub.meeting.votes.test_effective_results import FEES, ON_FEES, WHY, Council
+from tests.hub.meeting.voting import without_subjects
 
 VICE = "Phó Chủ tịch HĐND tỉnh"
 ELECTED = f"Nghị quyết xác nhận kết quả bầu {VICE}"
@@ -128,9 +129,10 @@ def test_a_common_list_rests_on_an_election_only_for_the_resolution_that_confirm
 
 def test_a_resolution_in_the_same_words_keeps_the_relief_that_it_took_the_place_of():
     hall, title = Personnel("Việc khác"), f"Nghị quyết về việc {RELIEF}"
-    vote = hall.relieves()
-    hall.adopts(title, "persons")
-    blocked_by(hall, title, annul(vote), PrepareVote(title=RELIEF, item="persons"))
+    with without_subjects():
+        vote = hall.relieves()
+        hall.adopts(title, "persons")
+        blocked_by(hall, title, annul(vote), PrepareVote(title=RELIEF, item="persons"))
 
 
 def test_each_step_from_a_list_to_a_dismissal_keeps_the_one_before():

@@ -14,7 +14,7 @@ from hub.meeting.kinds import Form, ItemKind, StepKind, SubjectKind
 from hub.meeting.personnel.elections import CloseCandidates, PlanElection
 from hub.meeting.state.election_state import Post
 from hub.meeting.state.meeting import Item
-from hub.meeting.state.vote_state import Subject
+from hub.meeting.state.vote_state import A_MOTION, THE_DRAFT, Subject
 from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes.committee import ChooseCommittee
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
@@ -138,7 +138,7 @@ def test_a_ballot_put_by_on_paper_still_waits_for_no_committee() -> None:
     ("title", "kind", "list_about"),
     [
         ("Nghị quyết về học phí", ItemKind.DRAFT_RESOLUTION, BY_VOTE),
-        ("Quy định mức học phí", ItemKind.DRAFT_RESOLUTION, None),
+        ("Quy định mức học phí", ItemKind.DRAFT_RESOLUTION, A_MOTION),
         ("Nghị quyết xác nhận kết quả bầu Chủ tịch UBND", ItemKind.VOTE, BY_VOTE),
     ],
 )
@@ -151,5 +151,7 @@ def test_a_resolution_still_owes_its_vote_after_an_election_under_its_item(
     hall.ask(CLERK, CloseCandidates(election=hall.election_id, vote=hall.vote_id))
     hall.voted("Ban").counted_by().ballot_on("ct").result(y=60)
     assert (hall.elected(), progress(hall.meeting).owed & {"9"}) == (["An"], {"9"})
-    assert next_steps(hall.meeting, HALL)[-1].command == PrepareVote(title=title, item="9")
+    assert next_steps(hall.meeting, HALL)[-1].command == PrepareVote(
+        title=title, item="9", about=THE_DRAFT
+    )
     assert "9" in progress(hall.voted(title, None).meeting).decided

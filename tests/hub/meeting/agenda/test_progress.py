@@ -12,7 +12,7 @@ from hub.meeting.agenda.programme import ChangeItem
 from hub.meeting.agenda.progress import THE_BOARD
 from hub.meeting.base import HALL
 from hub.meeting.desk_part import desk_part
-from hub.meeting.kinds import ItemKind, SeriesKind, StepKind
+from hub.meeting.kinds import ItemKind, SeriesKind, StepKind, SubjectKind
 from hub.meeting.personnel.elections import PlanElection
 from hub.meeting.personnel.sheet_setup import PrepareRating
 from hub.meeting.personnel.sheets import SheetLine
@@ -21,6 +21,7 @@ from hub.meeting.sitting.group_closure import EndGroupDiscussions
 from hub.meeting.sitting.hall import scene_part
 from hub.meeting.sitting.sittings import CloseSitting
 from hub.meeting.state.meeting import Item, Room
+from hub.meeting.state.vote_state import Subject
 from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes.amendments import ProposeAmendment
 from hub.meeting.votes.committee import ChooseCommittee
@@ -30,7 +31,7 @@ from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.hub.meeting.agenda.test_guidance import Guided
 from tests.hub.meeting.electing import CHIEF
 from tests.hub.meeting.sentences import CHAIR, CLERK
-from tests.hub.meeting.voting import PRESENT_80
+from tests.hub.meeting.voting import PRESENT_80, PROCEDURE
 
 
 def passed(world: Guided, question: PrepareVote) -> Guided:
@@ -41,7 +42,7 @@ def passed(world: Guided, question: PrepareVote) -> Guided:
 
 def test_an_item_left_without_its_vote_is_not_done_and_is_taken_up_without_a_reason() -> None:
     world = Guided(ItemKind.VOTE)
-    passed(world, PrepareVote(title="Kéo dài phiên họp đến 12 giờ", item="1"))
+    passed(world, PrepareVote(title="Kéo dài phiên họp đến 12 giờ", item="1", about=PROCEDURE))
     assert world.step() is StepKind.VOTE
     part = agenda_part(world.given((CHAIR, StartItem(item="2"))).meeting, HALL)
     assert (part.items["1"].unvoted, part.next) == (True, "1")
@@ -58,7 +59,9 @@ def test_an_item_is_rejected_only_while_that_result_on_its_draft_stands() -> Non
         world.pressed(PRESENT_80[:10]).closed().declared()
         return agenda_part(world.meeting, HALL).items["1"].rejected
 
-    assert not is_rejected_after(PrepareVote(title="Kéo dài phiên họp đến 12 giờ", item="1"))
+    assert not is_rejected_after(
+        PrepareVote(title="Kéo dài phiên họp đến 12 giờ", item="1", about=PROCEDURE)
+    )
     assert is_rejected_after(PrepareVote(title=world.meeting.items["1"].title, item="1"))
     assert not agenda_part(world.annulled().meeting, HALL).items["1"].rejected
 
@@ -183,7 +186,7 @@ def test_an_annulment_is_on_the_wall_and_a_later_vote_counts_as_the_second() -> 
     first = world.vote_id
     world.given((CHAIR, AnnulVote(vote=first, reason="Nhầm")))
     assert scene_part(world.meeting, HALL).annulled
-    passed(world, PrepareVote(title="Kéo dài phiên họp", item="1"))
+    passed(world, PrepareVote(title="Kéo dài phiên họp", item="1", about=PROCEDURE))
     assert not scene_part(world.meeting, HALL).annulled
     assert world.done().vote.repeats == first
 
@@ -191,5 +194,10 @@ def test_an_annulment_is_on_the_wall_and_a_later_vote_counts_as_the_second() -> 
 def test_a_ballot_on_a_person_does_not_adopt_the_resolution_under_way() -> None:
     world = Guided(ItemKind.VOTE)
     world.given((CLERK, ChangeItem(item="1", title="Nghị quyết về học phí", reason="Sửa")))
-    passed(world, PrepareVote(title="Miễn nhiệm ông An", item="1"))
+    passed(
+        world,
+        PrepareVote(
+            title="Miễn nhiệm ông An", item="1", about=Subject(kind=SubjectKind.RELIEF, part="An")
+        ),
+    )
     assert world.step() is StepKind.VOTE

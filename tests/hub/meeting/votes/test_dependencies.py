@@ -11,7 +11,7 @@ from hub.meeting.kinds import SubjectKind
 from hub.meeting.personnel.election_ballots import PrepareElection
 from hub.meeting.personnel.elections import CloseCandidates, Nominate, PlanElection
 from hub.meeting.state.election_state import Post
-from hub.meeting.state.vote_state import Subject
+from hub.meeting.state.vote_state import A_MOTION, Subject
 from hub.meeting.votes.amendments import ProposeAmendment
 from hub.meeting.votes.committee import ChooseCommittee
 from hub.meeting.votes.procedure_views import proceedings_part
@@ -20,6 +20,7 @@ from hub.meeting.votes.vote_start import OpenVote, PrepareVote, RepeatVote
 from hub.meeting.votes.vote_subjects import of_candidates
 from tests.hub.meeting.sentences import CHAIR, DELEGATES
 from tests.hub.meeting.votes.test_effective_results import FEES, ON_FEES, WHY, Council
+from tests.hub.meeting.voting import PROCEDURE
 
 
 def annul(vote):
@@ -66,8 +67,11 @@ def test_an_amendment_is_kept_by_every_result_on_the_whole():
 
 
 def test_an_article_is_kept_by_the_whole_and_another_question_is_not():
-    hall, article = Council(), PrepareVote(title="Thông qua Điều 1", item="fees")
-    vote, other = hall.decide(article), hall.decide(PrepareVote(title="Giải lao", item="fees"))
+    hall, article = Council(), PrepareVote(title="Thông qua Điều 1", item="fees", about=A_MOTION)
+    vote, other = (
+        hall.decide(article),
+        hall.decide(PrepareVote(title="Giải lao", item="fees", about=PROCEDURE)),
+    )
     hall.decide(ON_FEES)
     blocked_by(hall, FEES, annul(vote), article)
     hall.do(annul(other))

@@ -21,9 +21,9 @@ from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
 from hub.meeting.state.election_state import Post
 from hub.meeting.state.meeting import Item
-from hub.meeting.state.vote_state import Subject
+from hub.meeting.state.vote_state import THE_DRAFT, Subject
 from hub.meeting.votes.amendments import ProposeAmendment
-from hub.meeting.votes.effective_results import Results, results_of
+from hub.meeting.votes.effective_results import Results, replaced_by_title, results_of
 from hub.meeting.votes.overturned_results import overturned_items
 from hub.meeting.votes.series import Part, PrepareSeries, TakeOut
 from hub.meeting.votes.vote_progress import halt_shape
@@ -31,7 +31,7 @@ from hub.meeting.votes.vote_results import AnnulVote, VoteAnnulled
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote, RepeatVote
 from hub.meeting.votes.vote_subjects import outcome
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, Sitting85, people, plan
-from tests.hub.meeting.voting import AGAINST, FOR, Voting
+from tests.hub.meeting.voting import AGAINST, FOR, Voting, without_subjects
 
 WHY = "Có đại biểu bấm nhầm"
 FEES = "Nghị quyết quy định mức thu học phí"
@@ -85,7 +85,7 @@ class Council(Voting):
         return [step.kind for step in next_steps(self.meeting, HALL)]
 
 
-ON_FEES = PrepareVote(title=FEES, item="fees")
+ON_FEES = PrepareVote(title=FEES, item="fees", about=THE_DRAFT)
 
 
 @pytest.mark.parametrize(
@@ -97,7 +97,6 @@ ON_FEES = PrepareVote(title=FEES, item="fees")
         ("fees", "Thông qua Điều 1", "Thông qua Điều 2", False),
         ("fees", "Điều 2 của Nghị quyết", FEES, False),
         ("fees", FEES, "Mời Giám đốc Sở báo cáo thêm", False),
-        ("fees", "Nghỉ giải lao", "Nghỉ giải lao", False),
         ("several", "Nghị quyết về đất", "Nghị quyết về rừng", False),
         ("several", "Nghị quyết về đất", "Thông qua dự thảo nghị quyết về đất (lần 2)", True),
         ("persons", "Miễn nhiệm ông Hùng", "Miễn nhiệm ông Hưng", False),
@@ -107,9 +106,11 @@ ON_FEES = PrepareVote(title=FEES, item="fees")
         (None, "Nghị quyết về đất", "Nghị quyết về đất", True),
     ],
 )
-def test_which_votes_are_on_the_same_matter(item, first, second, same) -> None:
+def test_old_votes_are_on_the_same_matter_by_their_titles(item, first, second, same) -> None:
     hall = Council()
-    votes = [hall.decide(PrepareVote(title=title, item=item)) for title in (first, second)]
+    with without_subjects():
+        votes = [hall.decide(PrepareVote(title=title, item=item)) for title in (first, second)]
+    assert replaced_by_title(hall.meeting) == ([tuple(votes)] if same else [])
     assert [hall.results.status[one] for one in votes] == [
         "replaced" if same else "stands",
         "stands",
@@ -123,7 +124,7 @@ def test_which_votes_are_on_the_same_matter(item, first, second, same) -> None:
 def test_another_outcome_without_a_reason_is_a_conflict(passed, reason, conflict) -> None:
     hall = Council()
     first = hall.decide(ON_FEES)
-    second = hall.decide(PrepareVote(title=FEES, item="roads"), passed=passed, reason=reason)
+    second = hall.decide(ON_FEES, passed=passed, reason=reason)
     assert [one[1:] for one in hall.results.replacements] == [
         (first, second, reason or "", conflict)
     ]

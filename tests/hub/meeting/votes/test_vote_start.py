@@ -6,7 +6,7 @@ from msgspec.structs import replace
 from hub.meeting.base import SECOND
 from hub.meeting.kinds import AttendanceKind, Base, Form, Visibility, VoteStage
 from hub.meeting.rules.thresholds import MAJORITY_OF_TOTAL
-from hub.meeting.state.vote_state import Frozen
+from hub.meeting.state.vote_state import THE_DRAFT, Frozen
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import (
     OpenVote,
@@ -43,6 +43,7 @@ class TestPreparing:
                 rule=MAJORITY_OF_TOTAL,
                 seconds=45,
                 visibility=Visibility.AFTER_CLOSE,
+                about=THE_DRAFT,
             )
         )
         vote = voting.meeting.votes[str(voting.meeting.number)]

@@ -6,7 +6,7 @@ import msgspec
 import pytest
 
 from hub.meeting.base import HUB_ACTOR
-from hub.meeting.kinds import Base, Form, Visibility, VoteKind, VoteStage
+from hub.meeting.kinds import Base, Form, SubjectKind, Visibility, VoteKind, VoteStage
 from hub.meeting.viewers import ViewerKind
 from hub.meeting.votes.corrections import ConfirmCorrection, EnterCorrection
 from hub.meeting.votes.secret_ballots import ReportBoxLost
@@ -18,6 +18,7 @@ from hub.meeting.votes.vote_shapes import (
     PastVoteShape,
     ResultShape,
     RuleShape,
+    SubjectShape,
     TallyShape,
     VotePart,
 )
@@ -180,6 +181,7 @@ class TestPastVotes:
             form=Form.NAMED,
             stage=VoteStage.DECLARED,
             at=declared_at,
+            about=SubjectShape(kind=SubjectKind.MOTION),
             kind=VoteKind.RESOLUTION,
             tally=TallyShape(in_favour=50, against=0, abstain=0, not_voted=30),
             result=votes.votes[first].result,

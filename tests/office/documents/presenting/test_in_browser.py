@@ -10,6 +10,7 @@ from playwright.async_api import Browser, Locator, Page, expect
 
 from db.engine import write
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
+from hub.meeting.state.vote_state import A_MOTION
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
@@ -195,7 +196,11 @@ async def test_a_vote_covers_it_the_clause_returns_and_a_withdrawal_clears_every
     await press_gold(tablet, "Đọc cùng thư ký, trang 2")
     await shows(wall, ".w-words", CLAUSE)
     async with hall.hub.screen(CHAIR, "desk") as chair:
-        vote = str((await chair.ask(PrepareVote(title="Khoản 2 Điều 2", item="2")))["number"])
+        vote = str(
+            (await chair.ask(PrepareVote(title="Khoản 2 Điều 2", item="2", about=A_MOTION)))[
+                "number"
+            ]
+        )
         await chair.ask(OpenVote(vote=vote))
         await shows(wall, '.layer:only-child [data-scene="vote"]')
         await expect(desk.locator("dialog.pr")).to_have_count(0, timeout=PATIENCE_MS)

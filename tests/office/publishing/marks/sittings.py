@@ -100,6 +100,7 @@ from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from tests.hub.meeting.sentences import CHAIR, CLERK, SECRETARY, people
+from tests.hub.meeting.voting import with_subject
 from tests.office.publishing.marked import Scene
 from tests.office.publishing.marks.planting import mark, with_marks
 
@@ -246,7 +247,9 @@ class Script:
 
     def _voted(self, **more: object) -> str:
         """Adopt something by a show of hands."""
-        vote = self.ask(CLERK, PrepareVote(title="Biểu quyết", form=Form.HANDS, **more))
+        vote = self.ask(
+            CLERK, with_subject(PrepareVote(title="Biểu quyết", form=Form.HANDS, **more))
+        )
         self.ask(CHAIR, OpenVote(vote=vote, repeat_reason=WHY))
         hands = EnterHands(vote=vote, in_favour=len(VOTERS), against=0, abstain=0)
         self.ask(SECRETARY, ConfirmCount(vote=vote, entry=self.ask(CLERK, hands)))

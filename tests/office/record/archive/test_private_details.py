@@ -7,6 +7,7 @@ import pytest
 from msgspec.structs import replace
 
 from hub.app.operations import enrol
+from hub.meeting.state.vote_state import THE_DRAFT
 from hub.meeting.votes.vote_results import AnnulVote
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
 from office.documents.dossiers.paths import public_copy_path
@@ -39,7 +40,7 @@ class Troubled(Held):
 
     def decided(self, item: str, title: str) -> None:
         super().decided(item, title)
-        again = self.ask(CLERK, PrepareVote(title=title, item=item))
+        again = self.ask(CLERK, PrepareVote(title=title, item=item, about=THE_DRAFT))
         self.ask(CHAIR, OpenVote(vote=again, repeat_reason=WHY))
         self.pressed(again)
         self.over(again)

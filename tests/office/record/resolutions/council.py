@@ -26,6 +26,7 @@ from nghitruong.demo.screen import Refusal
 from office.documents.rules import Kind
 from office.outgoing.tables import outgoing
 from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, people, plan
+from tests.hub.meeting.voting import with_subject
 from tests.office.secretariat import ONE
 from tests.office.signing.signed import signed_and_issued
 from tests.pace import PATIENCE
@@ -85,7 +86,10 @@ def voted(title, item=None, about=lambda meeting: None, passed=True):
 
     choice = Choice.FOR if passed else Choice.AGAINST
     return [
-        (CHAIR, lambda meeting: PrepareVote(title=title, item=item, about=about(meeting))),
+        (
+            CHAIR,
+            lambda meeting: with_subject(PrepareVote(title=title, item=item, about=about(meeting))),
+        ),
         (CHAIR, lambda meeting: OpenVote(vote=current(meeting))),
         *((who, lambda m: CastBallot(vote=current(m), choice=choice)) for who in HERE[:4]),
         (CHAIR, lambda meeting: CloseVote(vote=current(meeting))),
