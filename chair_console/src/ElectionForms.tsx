@@ -74,10 +74,11 @@ const HOW: readonly Nomination[] = ["proposer", "delegate", "self"];
 interface Named { post: string; name: string; posts: string; born: string; how: Nomination; by: string }
 
 function nomination(election: ElectionShape, at: Named, people: PeoplePart | undefined): Command {
-  const known = personsIn(at.name, people)[0]?.person;
+  const [first] = personsIn(at.name, people);
+  const known = first?.person;
   const by = personsIn(at.by, people)[0]?.person ?? at.by;
   return {
-    do: "Nominate", election: election.id, post: at.post, name: at.name, posts: at.posts, born: at.born, how: at.how,
+    do: "Nominate", election: election.id, post: at.post, name: first?.person === undefined ? at.name : first.name, posts: at.posts, born: at.born, how: at.how,
     by: at.how === "self" ? known ?? at.name : by, ...(known === undefined ? {} : { person: known }),
   };
 }

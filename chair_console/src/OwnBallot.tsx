@@ -1,4 +1,4 @@
-/** The chair's own ballot in a named vote. A key is filled only once the journal has the choice. */
+/** The chair's own ballot in a named vote, or where to cast a secret one. A key is filled only once the journal has the choice. */
 
 import type { JSX } from "preact";
 import { moment } from "../../hub/client/format.ts";
@@ -11,7 +11,13 @@ import { say } from "./words.ts";
 
 export function OwnBallot({ desk, vote }: { desk: Desk; vote: VotePart }): JSX.Element | null {
   const { own, may, session } = desk.facts.value;
-  if (desk.phase.value !== "open" || !own?.entitled) return null;
+  if (!own?.entitled) return null;
+  const open = desk.phase.value === "open";
+  if (vote.form === "secret" && !session?.host && (open || vote.stage === "prepared")) {
+    const words = own.ballot?.vote === vote.id ? "desk.own_secret_cast" : open ? "desk.own_secret" : "desk.own_secret_ahead";
+    return <div class="own-ballot"><div aria-live="polite"><b>{say("desk.own_ballot", { name: own.name })}:</b> {say(words)}</div></div>;
+  }
+  if (!open) return null;
   if (session?.host && vote.form === "secret") {
     return (
       <div class="own-ballot">

@@ -73,6 +73,8 @@ export interface Desk {
 
 /** Long enough to be read twice. */
 const ANSWER_MS = 15_000;
+/** The hub answers before it sends the change, so a key may still offer what was just done. */
+const ECHO_MS = 2000;
 
 function factsOf(live: Live, passedOver: ReadonlySignal<ReadonlySet<string>>, remindedAt: ReadonlySignal<number>, notebook: Notebook): ReadonlySignal<Facts> {
   const typed = computed(() => (notebook.draft.value.text.trim() === "" ? undefined : notebook.draft.value.kind));
@@ -98,10 +100,11 @@ function factsOf(live: Live, passedOver: ReadonlySignal<ReadonlySet<string>>, re
 }
 
 /** Asks, and keeps for a while what became of it unless it was simply done. */
-function createAsking(live: Live): Pick<Desk, "ask" | "askInTurn" | "answer" | "answerWhy" | "undone" | "refuse"> & { lacksOnlyReason(command: Command): Promise<boolean> } {
+export function createAsking(live: Live): Pick<Desk, "ask" | "askInTurn" | "answer" | "answerWhy" | "undone" | "refuse"> & { lacksOnlyReason(command: Command): Promise<boolean> } {
   const last = signal<Outcome | undefined>(undefined);
   const undone = signal(false);
   const doing = new Set<string>();
+  let done = { name: "", at: 0 };
   let forget: ReturnType<typeof setTimeout> | undefined;
   const tell = (outcome: Outcome | undefined, command?: Command): void => {
     clearTimeout(forget);
@@ -113,17 +116,19 @@ function createAsking(live: Live): Pick<Desk, "ask" | "askInTurn" | "answer" | "
     const room = live.welcome.peek()?.room ?? "hall";
     return room === "hall" ? command : { ...command, room };
   };
-  /** A second press of the same key while the first is on its way does nothing. */
+  /** A second press of the same key does nothing while the first is on its way, and is no failure just after it. */
   const send = async (command: Command): Promise<number | undefined> => {
     const full = inRoom(command);
     const name = JSON.stringify(full);
     if (doing.has(name)) return undefined;
+    const echo = done.name === name && performance.now() < done.at + ECHO_MS;
     doing.add(name);
     tell(undefined);
     const outcome = await live.ask(full);
     // What was taken back stays so, also for a press that comes between the answer and the patch.
     if (command.do !== "Undo" || outcome.is !== "recorded") doing.delete(name);
-    tell(outcome, command);
+    if (outcome.is === "recorded") done = { name, at: performance.now() };
+    if (!(echo && outcome.is === "refused")) tell(outcome, command);
     return outcome.is === "recorded" ? outcome.number : undefined;
   };
   const askInTurn = async (commands: readonly FollowUp[]): Promise<boolean> => {

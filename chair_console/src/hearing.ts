@@ -4,7 +4,7 @@ import { hour, moment } from "../../hub/client/format.ts";
 import type { IconName } from "../../hub/client/parts/Icon.tsx";
 import type { VoiceShape } from "../../hub/client/protocol.ts";
 import { roundOf } from "../../hub/client/questioning.ts";
-import { type Facts, SECOND, isExcluded, nameOf, nextToSpeak, personOf } from "./facts.ts";
+import { type Facts, SECOND, isExcluded, nameOf, nextToSpeak, personOf, sittingOf } from "./facts.ts";
 import type { Phrase } from "./words.ts";
 
 export interface Speaker extends VoiceShape {
@@ -76,8 +76,23 @@ export function isWallExcluded(f: Facts): boolean {
   return isExcluded(f, "room/hall");
 }
 
-/** What is wrong with the wall while anybody attends from afar, and its cure. */
-export function wallTrouble(f: Facts): readonly [what: Phrase, cure: Phrase] | undefined {
+type Trouble = readonly [what: Phrase, cure: Phrase] | undefined;
+
+/** What is wrong with the wall or the hall's sound while anybody attends from afar, and its cure. */
+export function wallTrouble(f: Facts): Trouble {
+  return reportedTrouble(f) ?? missingFeed(f);
+}
+
+/** Say that the hall sends no sound at all, while somebody afar is let in and should hear it. */
+function missingFeed(f: Facts): Trouble {
+  const { link } = f;
+  if (link === undefined || link.away || !f.audibility?.needed || sittingOf(f)?.stage !== "open") return undefined;
+  const sends = link.connected.includes("room/hall") && link.recording !== "soundless";
+  const listens = (party: string): boolean => party !== "room/hall" && !link.waiting?.includes(party) && !isExcluded(f, party);
+  return !sends && [...link.connected, ...link.listening ?? []].some(listens) ? [["desk.hall_silent"], ["desk.hall_unsent_cure"]] : undefined;
+}
+
+function reportedTrouble(f: Facts): Trouble {
   const { audibility } = f;
   // Without the media process the display is silent too, and the desk names that cause elsewhere.
   if (!audibility?.needed || f.link?.away) return undefined;
@@ -87,7 +102,7 @@ export function wallTrouble(f: Facts): readonly [what: Phrase, cure: Phrase] | u
     return remoteAllowed ? [["desk.wall_excluded"], ["desk.wall_excluded_cure"]] : undefined;
   }
   const { loudspeaker, frozen = [], mute = [] } = audibility;
-  const picture: ReturnType<typeof wallTrouble> = frozen.length > 0 ? [["words.wall_frozen"], ["words.wall_cure_unconnected"]] : undefined;
+  const picture: Trouble = frozen.length > 0 ? [["words.wall_frozen"], ["words.wall_cure_unconnected"]] : undefined;
   // A display may be silent on purpose all day, and must not hide another fault.
   if (mute[0] && loudspeaker === "unknown") {
     return picture ?? [["desk.display_mute", { names: mute.map(({ name }) => name).join(", ") }], [`words.wall_cure_${mute[0].state}`]];
@@ -99,14 +114,14 @@ export function wallTrouble(f: Facts): readonly [what: Phrase, cure: Phrase] | u
 }
 
 /** Return the wall's trouble if this desk should be told unasked: a technician's always, another when a remote speaker has the floor or is next, or those afar hear nothing. */
-export function wallWarning(f: Facts): ReturnType<typeof wallTrouble> {
+export function wallWarning(f: Facts): Trouble {
   // The stage names this fault itself, with its cure.
   if (speakerAfar(f)?.state === "loudspeaker") return undefined;
   const isRemote = (person: string | undefined): boolean => person !== undefined && f.session?.rooms[roomOf(f, person)]?.kind === "remote";
   const toAsk = roundOf(f.questioning).find(({ stage }) => stage === "registered");
   const speakers = [f.floor?.speech?.person, nextToSpeak(f)?.person, toAsk?.person, f.questioning?.respondent];
   const matters = f.own?.roles.includes("technician") || f.audibility?.hall_silent || speakers.some(isRemote);
-  return matters ? wallTrouble(f) : undefined;
+  return matters ? wallTrouble(f) : missingFeed(f);
 }
 
 /** The operator of somebody's room has said that its microphone is ready. */

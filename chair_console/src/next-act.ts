@@ -1,7 +1,8 @@
 /** The one sensible next act, as the gold key says it: what, on whom, whether it is time, and what stands beside it. */
 
 import { awaitsCheckIn, checkInDay } from "../../hub/client/check-in.ts";
-import { date, hour, oclock } from "../../hub/client/format.ts";
+import { speechLeft } from "../../hub/client/figures.ts";
+import { date, hour, oclock, span } from "../../hub/client/format.ts";
 import type { SittingShape } from "../../hub/client/protocol.ts";
 import { type NextAct, DUE, NOT_DUE, STEP, onwards } from "./act.ts";
 import { type Doing, addSitting, closeSession, mayDo } from "./asking.ts";
@@ -178,7 +179,19 @@ function inviting(f: Facts, reason: Phrase, bold: Phrase): NextAct | undefined {
 
 function speaking(f: Facts): NextAct | undefined {
   const usual = thanking(f);
-  return usual && hearingAct(f, usual);
+  const act = usual && hearingAct(f, usual);
+  return act === usual ? goingOn(f) ?? usual : act;
+}
+
+/** Offer a speaker the rest of their time, if a break or the desk has stopped the clock. */
+function goingOn(f: Facts): NextAct | undefined {
+  const speech = f.floor?.speech;
+  if (speech === undefined || speech.ends_at !== undefined || speech.auto_paused || f.vote?.stage === "prepared") return undefined;
+  const left = speechLeft(speech, f.now);
+  return left <= 0 ? undefined : {
+    mode: "now", act: `go_on:${speech.id}`, icon: "play", reason: ["desk.speak_on"], label: nameOf(f, speech.person),
+    small: DUE, bold: ["desk.speak_on_left", { time: span(left) }], does: { command: { do: "ResumeClock", speech: speech.id } },
+  };
 }
 
 /** What follows a speech that the hall has heard. */

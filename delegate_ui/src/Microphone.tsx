@@ -4,14 +4,13 @@ import type { JSX } from "preact";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
 import { SpeechClock } from "./Floor.tsx";
 import { mayJoin } from "./joining.ts";
-import { microphoneOf } from "./standing.ts";
+import { myMicrophone } from "./own-microphone.ts";
 import type { Tablet } from "./tablet.ts";
 import { say } from "./words.ts";
 
 function isOpen(tablet: Tablet): boolean {
-  const { own, floor } = tablet.live.parts;
   if (mayJoin(tablet.live) && tablet.joining.microphone.value !== "open") return false;
-  return own.value !== undefined && microphoneOf({ own: own.value, floor: floor.value }) === "open";
+  return myMicrophone(tablet.live) === "open";
 }
 
 /** The region is there from the start: what appears in it is said. */

@@ -1,7 +1,7 @@
 /** The persons on a ballot, one line each, with equal marks: nothing is marked before the delegate marks it. */
 
 import type { JSX } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { SheetMark, markColour } from "../../hub/client/parts/SheetMark.tsx";
 import type { SheetMark as Mark, SheetShape } from "../../hub/client/protocol.ts";
 import { markWord, postWord, sayBallot } from "../../hub/client/sheet-words.ts";
@@ -18,19 +18,25 @@ export function goTo(row: number): void {
 export function SheetLines({ tablet, sheet }: SheetProps): JSX.Element {
   const list = useRef<HTMLDivElement>(null);
   const { marking } = tablet;
-  const press = (row: number, letter: string): void => marking.set(mark(sheet, marking.marks.peek(), row, letter));
+  const [refused, refuse] = useState<number | undefined>(undefined);
+  const press = (row: number, letter: string): void => {
+    const next = mark(sheet, marking.marks.peek(), row, letter);
+    refuse(next === marking.marks.peek() ? row : undefined);
+    marking.set(next);
+  };
   useKeys(list, sheet, press);
   return (
     <div class="lines" ref={list} role="group" aria-label={sayBallot("ballots.lines")} aria-describedby="sheet-keys">
       <p class="vh" id="sheet-keys">{sayBallot("ballots.keys_hint")}</p>
       {sectionsOf(sheet).map((section, place) => (
-        <Part key={place} sheet={sheet} marks={marking.marks.value} section={section} onPress={press} />
+        <Part key={place} sheet={sheet} marks={marking.marks.value} section={section} refused={refused} onPress={press} />
       ))}
     </div>
   );
 }
 
-interface LinesProps { sheet: SheetShape; marks: string; onPress: (row: number, letter: string) => void }
+/** `refused` is the line whose last press would have chosen one too many. */
+interface LinesProps { sheet: SheetShape; marks: string; refused: number | undefined; onPress: (row: number, letter: string) => void }
 
 function Part(props: LinesProps & { section: Section }): JSX.Element {
   const { sheet, marks, section } = props;
@@ -48,7 +54,7 @@ function Part(props: LinesProps & { section: Section }): JSX.Element {
   );
 }
 
-function SheetRow({ sheet, marks, row, onPress }: LinesProps & { row: number }): JSX.Element | null {
+function SheetRow({ sheet, marks, refused, row, onPress }: LinesProps & { row: number }): JSX.Element | null {
   const line = sheet.lines[row];
   if (line === undefined) return null;
   const strikes = sheet.kind === "election" && sheet.style === "strike";
@@ -70,6 +76,7 @@ function SheetRow({ sheet, marks, row, onPress }: LinesProps & { row: number }):
             return <MarkKey key={one} mark={one} word={markWord(one)} on={letter === own} pair={sheet.marks.length === 2} off={full} onPress={() => onPress(row, own)} />;
           })}
       </div>
+      {refused === row && <p class="full" role="alert">{sayBallot("ballots.post_full")}</p>}
     </div>
   );
 }
@@ -78,7 +85,7 @@ interface MarkKeyProps { mark: Mark; word: string; on: boolean; pair?: boolean; 
 
 function MarkKey({ mark: kind, word, on, pair, off, onPress }: MarkKeyProps): JSX.Element {
   return (
-    <button type="button" class={`mkey ${markColour(kind, pair === true)}${on ? " on" : ""}`} aria-pressed={on} aria-disabled={off ? true : undefined} onClick={() => !off && onPress()}>
+    <button type="button" class={`mkey ${markColour(kind, pair === true)}${on ? " on" : ""}`} aria-pressed={on} aria-disabled={off ? true : undefined} onClick={onPress}>
       <SheetMark mark={kind} filled={on} pair={pair === true} />
       <span>{word}</span>
     </button>

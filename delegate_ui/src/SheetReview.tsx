@@ -10,7 +10,7 @@ import { DangerKey, Key } from "../../hub/client/parts/Key.tsx";
 import { SheetMark } from "../../hub/client/parts/SheetMark.tsx";
 import type { SheetShape } from "../../hub/client/protocol.ts";
 import { markWord, sayBallot } from "../../hub/client/sheet-words.ts";
-import { type Validity, countsAs, sectionsOf, validityOf, wrongWith } from "./marking.ts";
+import { type Validity, countsAs, sectionOf, sectionsOf, validityOf, wrongWith } from "./marking.ts";
 import type { SheetProps } from "./SheetCover.tsx";
 
 export function SheetReview({ tablet, sheet }: SheetProps): JSX.Element {
@@ -35,7 +35,10 @@ export function SheetReview({ tablet, sheet }: SheetProps): JSX.Element {
 function Chosen({ sheet, marks, row }: { sheet: SheetShape; marks: string; row: number }): JSX.Element {
   const place = sheet.letters.indexOf(countsAs(sheet, marks, row));
   const mark = sheet.marks[place];
-  if (mark === undefined) return <span class="mw none">{sayBallot("ballots.wrong.blank")}</span>;
+  if (mark === undefined) {
+    const wrong = wrongWith(sheet, marks, sectionOf(sheet, row)) !== undefined;
+    return wrong ? <span class="mw none">{sayBallot("ballots.wrong.blank")}</span> : <span class="mw">{sayBallot("ballots.passed_over")}</span>;
+  }
   return <span class="mw"><SheetMark mark={mark} filled pair={sheet.marks.length === 2} />{markWord(mark)}</span>;
 }
 

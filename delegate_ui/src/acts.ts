@@ -8,7 +8,8 @@ import { documentActs } from "./documents/acts.ts";
 import { isAsker } from "./my-questions.ts";
 import { callOf, messagesOf } from "./notices.ts";
 import { MEETINGS, ownPageActs } from "./own-pages.ts";
-import { attends, microphoneOf } from "./standing.ts";
+import { myMicrophone } from "./own-microphone.ts";
+import { attends } from "./standing.ts";
 import type { Tablet } from "./tablet.ts";
 import { say } from "./words.ts";
 
@@ -38,7 +39,7 @@ function microphone(tablet: Tablet): readonly MenuAct[] {
   const floor = tablet.live.parts.floor.value;
   const host = tablet.live.parts.session.value?.host;
   if (host && (host.online || own?.room === "hall")) return [];
-  const state = own && microphoneOf({ own, floor });
+  const state = myMicrophone(tablet.live);
   if (floor === undefined || (state !== "closed" && state !== "cut")) return [];
   const opens = floor.microphones.mode === "open" && state === "closed";
   return [{

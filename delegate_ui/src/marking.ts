@@ -36,22 +36,24 @@ export function chosenIn(sheet: SheetShape, marks: string, section: Section): nu
 }
 
 /** The section of a line. */
-function sectionOf(sheet: SheetShape, row: number): Section {
+export function sectionOf(sheet: SheetShape, row: number): Section {
   return sectionsOf(sheet).find((section) => section.rows.includes(row)) ?? { rows: [row] };
 }
 
-/** Nobody more can be chosen for this line's post. */
+/** Nobody more can be chosen for this line's post. A single seat is never full: the choice moves. */
 export function isFull(sheet: SheetShape, marks: string, row: number): boolean {
   const section = sectionOf(sheet, row);
-  return section.part !== undefined && chosenIn(sheet, marks, section) >= section.part.seats;
+  return section.part !== undefined && section.part.seats > 1 && chosenIn(sheet, marks, section) >= section.part.seats;
 }
 
 /** The same mark once more takes it back. What would be one too many changes nothing. */
 export function mark(sheet: SheetShape, marks: string, row: number, letter: string): string {
   const before = marks[row] ?? BLANK;
   const next = before === letter ? BLANK : letter;
-  const more = letter === CHOSEN && next === CHOSEN && isFull(sheet, marks, row);
-  return more ? marks : `${marks.slice(0, row)}${next}${marks.slice(row + 1)}`;
+  if (next === CHOSEN && isFull(sheet, marks, row)) return marks;
+  const { part, rows } = sectionOf(sheet, row);
+  const rivals = next === CHOSEN && part?.seats === 1 ? rows : [];
+  return [...marks].map((one, at) => (at === row ? next : one === CHOSEN && rivals.includes(at) ? BLANK : one)).join("");
 }
 
 export type Wrong = "blank" | "too_many" | "none";

@@ -5,6 +5,7 @@ import { patience } from "../../hub/client/patience.ts";
 import type { Live } from "../../hub/client/live.ts";
 import { PATIENCE_MS } from "../../hub/client/media/wire.ts";
 import { passing } from "../../hub/client/storage.ts";
+import { type Microphone, microphoneOf } from "./standing.ts";
 
 type Position = "closed" | "open" | "muted";
 
@@ -14,6 +15,11 @@ const [NONE, ASKING, ASIDE] = ["", "(asking)", "(aside)"];
 
 export function operates(live: Live): boolean {
   return live.parts.own.value?.roles.includes("room_operator") === true;
+}
+
+/** Whether the room's rules let me be heard just now. */
+export function myMicrophone({ parts: { own, floor, session } }: Live): Microphone | undefined {
+  return own.value && microphoneOf({ own: own.value, floor: floor.value, sitting: session.value?.sittings[session.value.sitting ?? ""] });
 }
 
 function turnOf(live: Live): string {

@@ -92,8 +92,10 @@ function attendanceNews({ own, now }: Seen, told: Standing): readonly Phrase[] {
 /** What concerns me most: my turn, what is due, my request, or nothing. */
 function matter(seen: Seen): Standing {
   const { own, floor } = seen;
+  const interrupted = floor?.interrupted?.person === own.person;
+  if ((own.speaking || interrupted) && seen.sitting?.stage === "suspended") return { small: [], bold: ["tablet.my_turn_rests"], keys: NOTHING };
   if (own.speaking) return { small: [], bold: ["tablet.my_turn"], keys: NOTHING };
-  if (floor?.interrupted?.person === own.person) return { small: [], bold: ["tablet.my_turn_stands"], keys: NOTHING };
+  if (interrupted) return { small: [], bold: ["tablet.my_turn_stands"], keys: NOTHING };
   if (mayCheckIn(seen) && awaitsCheckIn(own.attendance)) return notRecorded(seen);
   if (mayCheckIn(seen) && own.may_vote && seen.vote?.halt) return { small: [], bold: ["tablet.why_quorum_lost"], gold: "check_in", keys: NOTHING };
   return ready(seen) ?? asking(seen) ?? idle(seen);
@@ -218,10 +220,11 @@ function mayAsk(seen: Seen): { gold?: KeyName; keys: readonly KeyName[] } {
 
 // The microphone.
 
-export type Microphone = "open" | "asked" | "closed" | "cut";
+export type Microphone = "open" | "asked" | "closed" | "cut" | "resting";
 
-/** Mine, in the room; `cut`: I have the floor and am not heard. */
-export function microphoneOf({ own, floor }: Pick<Seen, "own" | "floor">): Microphone {
+/** Mine, in the room; `cut`: I have the floor and am not heard; `resting`: nobody is heard in a break. */
+export function microphoneOf({ own, floor, sitting }: Pick<Seen, "own" | "floor" | "sitting">): Microphone {
+  if (sitting?.stage === "suspended") return "resting";
   const microphones = floor?.microphones;
   if (microphones?.open.includes(own.person)) return "open";
   if (microphones?.asking.includes(own.person)) return "asked";
@@ -232,7 +235,7 @@ function microphoneLine(seen: Seen): readonly Phrase[] {
   const state = microphoneOf(seen);
   // Afar, the chair's leave alone opens no microphone.
   if (state === "open" && seen.own.admitted !== undefined) return [];
-  return state === "closed" ? [] : [[`tablet.microphone_${state}`]];
+  return state === "closed" || state === "resting" ? [] : [[`tablet.microphone_${state}`]];
 }
 
 function microphoneKey(seen: Seen): KeyName | undefined {

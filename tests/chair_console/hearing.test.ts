@@ -123,3 +123,13 @@ test("a mute display beside one that plays is named, and hides no frozen picture
   assert.deepEqual(nextAct(f)?.does, NEXT);
   assert.deepEqual(wallTrouble(afar("starting", 0, { ...differing, frozen: [PARTY] }))?.[0], ["words.wall_frozen"]);
 });
+
+test("the desk says that those afar hear nothing while the hall sends no sound", () => {
+  const audibility = { say: "audibility", loudspeaker: "plays", needed: true, voices: {} } as const;
+  const warning = (link: object) => wallWarning(moment({ audibility, link } as Partial<Facts>));
+  const unsent = [["desk.hall_silent"], ["desk.hall_unsent_cure"]];
+  assert.deepEqual(warning({ connected: [PARTY] }), unsent);
+  assert.deepEqual(warning({ connected: [], listening: [PARTY] }), unsent);
+  assert.deepEqual(warning({ connected: [PARTY, "room/hall"], recording: "soundless" }), unsent);
+  for (const link of [{ connected: [PARTY, "room/hall"] }, { connected: [PARTY], waiting: [PARTY] }, { connected: [] }]) assert.equal(warning(link), undefined);
+});

@@ -29,3 +29,15 @@ test("a name that is said to be somebody else's is settled, and the next one is 
   assert.deepEqual(meant(name, people, [name]), []);
   assert.equal(meant(`${name}\nNguyễn Văn Hưng`, people, [name])[0]?.typed, "Nguyễn Văn Hưng");
 });
+
+test("a name in small letters needs no marks, and one with other marks is asked about", () => {
+  const listed = { people: { C: { id: "C", name: "Trần Quang Bách" } } } as unknown as typeof people;
+  for (const typed of ["tran quang bach", "TRẦN  QUANG BÁCH", "Trần Quang Bách".normalize("NFD")]) {
+    assert.deepEqual([personsIn(typed, listed), meant(typed, listed)], [[{ name: "Trần Quang Bách", posts: "", person: "C" }], []]);
+  }
+  for (const typed of ["Tran Quang Bach", "Trần Quang Bạch"]) {
+    assert.equal(personsIn(typed, listed)[0]?.person, undefined);
+    assert.deepEqual(meant(typed, listed), [{ typed, name: "Trần Quang Bách", text: "Trần Quang Bách" }]);
+  }
+  assert.equal(meant("nguyen van hung", people).length, 2);
+});

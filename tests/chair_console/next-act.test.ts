@@ -192,3 +192,11 @@ test("an item that has hardly begun waits when another is taken out of order", (
   assert.deepEqual(starts(after(SECOND), "2"), { command: { do: "StartItem", item: "2" } });
   assert.deepEqual(starts(after(8 * MINUTE), "3"), { command: { do: "StartItem", item: "3" } });
 });
+
+test("after a break the speaker whose clock stands goes on, unless the time is up", () => {
+  const { ends_at: _, ...stopped } = speech();
+  const after = (left: number): Facts => moment({ floor: floor([request("r1", "A4")], { speech: { ...stopped, left } }) });
+  assert.deepEqual(command(after(410 * SECOND)), { do: "ResumeClock", speech: "s1" });
+  assert.equal(nextAct(after(410 * SECOND))?.label, "Phạm Hữu Phong");
+  assert.deepEqual(command(after(0)), { do: "GiveFloor", request: "r1" });
+});

@@ -32,6 +32,13 @@ test("nobody more is chosen than there are seats, and against is always free", (
   assert.equal(mark(ELECTION, "-yy-", 1, "y"), "--y-");
 });
 
+test("the choice for a single seat moves to the candidate who is pressed last", () => {
+  const sheet = { ...ELECTION, lines: [person("a"), person("a"), person("a"), person("b")] };
+  assert.equal(isFull(sheet, "yx-y", 2), false);
+  assert.equal(mark(sheet, "yx-y", 2, "y"), "-xyy");
+  assert.equal(mark(sheet, "yx-y", 2, "x"), "yxxy");
+});
+
 // The cases of the rules' own table (tests/hub/meeting/personnel/test_sheets.py), as far as a tablet can make them.
 const CASES: readonly (readonly [SheetShape, string, ReturnType<typeof validityOf>])[] = [
   [RATING, "hcl", "valid"], [RATING, "h-l", "invalid"], [{ ...RATING, by_line: true }, "h-l", "partly"], [{ ...RATING, by_line: true }, "---", "invalid"],

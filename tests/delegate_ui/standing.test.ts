@@ -130,6 +130,13 @@ test("my turn comes before everything, and says when the chair has cut me off", 
   assert.ok(told.small.some(([key]) => key === "tablet.microphone_cut"));
 });
 
+test("in a break a speaker is told that the turn is kept, and nothing of an open microphone", () => {
+  const resting = seen({ sitting: { ...SITTING, stage: "suspended" } }, { speaking: true }, { microphones: { ...FLOOR.microphones, open: ["D07"] } });
+  assert.equal(first(standing(resting)), "tablet.my_turn_rests");
+  assert.deepEqual(standing(resting).small.filter(([key]) => key.includes("microphone")), []);
+  assert.equal(microphoneOf(resting), "resting");
+});
+
 test("a microphone is mine to close, to stop asking for, or to open where everybody may", () => {
   const microphones = { mode: "open", limit: 2, open: [], asking: [] } as const;
   const keys = (change: Partial<FloorPart["microphones"]>, own: Partial<OwnPart> = {}): readonly string[] =>

@@ -17,7 +17,7 @@ export function takingOf(f: Facts, vote: Pick<VotePart, "form" | "verifiable">):
 
 export function nextRoundTaking(f: Facts, election: ElectionShape): Taking {
   const last = election.ballots.flatMap((id) => f.votes?.votes[id] ?? []).pop();
-  return last?.verifiable ? takingOf(f, last) : "paper";
+  return last ? takingOf(f, last) : "paper";
 }
 
 export function formOf(taking: Taking): { form: Form; verifiable?: true } {

@@ -22,8 +22,9 @@ function SizeKey({ way, children }: { way: 1 | -1; children: ComponentChildren }
 }
 
 export function SpeechView({ tablet, header, children }: { tablet: Tablet; header: DrawHeader; children: ComponentChildren }): JSX.Element {
-  const text = tablet.notes.speech.text.value;
-  const [editing, edit] = useState(text.trim() === "");
+  const unsaved = tablet.notes.speech.unsaved.value;
+  const text = unsaved ?? tablet.notes.speech.text.value;
+  const [editing, edit] = useState(text.trim() === "" || unsaved !== undefined);
   const speaking = tablet.live.parts.own.value?.speaking === true;
   useLayoutEffect(() => { if (speaking && text.trim() !== "") edit(false); }, [speaking]);
   return (
@@ -35,7 +36,7 @@ export function SpeechView({ tablet, header, children }: { tablet: Tablet; heade
         {tablet.reader.busy.value && <Key look="plain" icon="page" onPress={() => toReader(tablet)}>{say("reader.page", { page: tablet.reader.page.value })}</Key>}
         <SizeKey way={-1}>{say("reader.text_smaller")}</SizeKey>
         <SizeKey way={1}>{say("reader.text_larger")}</SizeKey>
-        <Key look="plain" onPress={() => edit(!editing)}>{say(editing ? "reader.speech_done" : "reader.speech_edit")}</Key>
+        <Key look="plain" off={editing && unsaved !== undefined ? "" : undefined} onPress={() => edit(!editing)}>{say(editing ? "reader.speech_done" : "reader.speech_edit")}</Key>
       </div>
       {editing && <SavingNotice notes={tablet.notes} />}
       {editing ? <Editor tablet={tablet} /> : <Script text={text} />}
@@ -47,7 +48,10 @@ function Editor({ tablet: { notes: { speech } } }: { tablet: Tablet }): JSX.Elem
   return (
     <main class="form">
       <h1><label for="speech">{say("reader.speech_hint")}</label></h1>
-      <NoteField id="speech" limit={MOST.speech} saved={speech.text.value} save={(text) => speech.write(text)} />
+      <NoteField
+        id="speech" limit={MOST.speech} saved={speech.text.value} save={(text) => speech.write(text)}
+        unsaved={speech.unsaved.value} setUnsaved={(text) => { speech.unsaved.value = text; }}
+      />
     </main>
   );
 }

@@ -13,6 +13,7 @@ import { ballotAlarm, ballotSentence } from "../../../hub/client/parts/MyBallotL
 import type { VotePart } from "../../../hub/client/protocol.ts";
 import { linkShown } from "../../../hub/client/told.ts";
 import { verdictLine } from "../../../hub/client/verdict.ts";
+import { myMicrophone } from "../own-microphone.ts";
 import { back } from "../Panel.tsx";
 import type { KeyName, Standing } from "../standing.ts";
 import type { Tablet } from "../tablet.ts";
@@ -45,7 +46,7 @@ const begun = signal<string | undefined>(undefined);
 export function withDocuments(tablet: Tablet, told: Standing, taken: boolean, ended?: VotePart): WithDocuments {
   const hidden = hidesSitting(tablet);
   const speaking = tablet.live.parts.own.value?.speaking === true;
-  if (speaking) return taken ? { told } : myTurn(tablet, told);
+  if (speaking) return taken || myMicrophone(tablet.live) !== "open" ? { told } : myTurn(tablet, told);
   const free = !taken && !DUE.has(told.gold) && (isReading(tablet) || !(hidden || tablet.reader.busy.value));
   const offered = free ? tablet.reader.plugins.value.map((plugin) => plugin.edge?.()).find(Boolean) : undefined;
   if (!hidden) return { ...offered, told: offered?.gold ? calm(told) : told };

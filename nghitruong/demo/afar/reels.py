@@ -48,8 +48,8 @@ def reels_of(scene: Scene) -> Reels:
         frame = av.VideoFrame.from_bytes(image.convert("RGBA").tobytes(), *image.size)
         return frame.reformat(format="yuv420p")
 
-    silence = array("h", [0]) * (LOOP * SAMPLES)
-    return Reels(_reel(silence, picture), _reel(voice.greeting(PITCHES[scene]), picture))
+    quiet = voice.room_noise(LOOP * SAMPLES)
+    return Reels(_reel(quiet, picture), _reel(voice.greeting(PITCHES[scene]), picture))
 
 
 def _reel(sound: array[int], picture: Callable[[Pose], av.VideoFrame]) -> Reel:

@@ -2,10 +2,12 @@
 
 import math
 from array import array
+from random import Random
 
 RATE = 16_000
 SYLLABLE = RATE * 28 // 100
 PEAK = 9_000
+NOISE = 12  # about 73 decibels below the loudest: too faint to hear, or to count as speech
 # Each syllable is its vowels and its tone; a dot is a breath. Thirty of them fill the loop.
 GREETING = (
     "i1 ue0 u3 oa4 i2 o4 . ue0 ui1 i4 ai4 iu3 . . oi0 i0 a1 iu3 o4 o1 i1 ie1 . e2 u4 ao3 i4 ie1 . ."
@@ -14,6 +16,11 @@ FORMANTS = {"a": (800, 1300), "e": (500, 1800), "i": (310, 2250), "o": (520, 900
 THIRD_FORMANT, SHARPNESS = 2700, 0.975
 # The pitch at the start, the middle and the end: level, rising, falling, dipping, heavy.
 TONES = ((1.05, 1.05, 1.02), (1, 1.1, 1.35), (0.95, 0.87, 0.8), (0.95, 0.8, 1), (0.92, 0.82, 0.7))
+
+
+def room_noise(samples: int) -> array[int]:
+    """Return the noise of a quiet room. The hub takes digital silence for a broken mixer."""
+    return array("h", Random(0).choices(range(-NOISE, NOISE + 1), k=samples))
 
 
 def greeting(pitch: float) -> array[int]:

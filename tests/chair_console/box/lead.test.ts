@@ -173,5 +173,7 @@ test("the kind is offered, and kept for the next round, while the council allows
   const on = { ...off, desk: { ...DESK, preparing: { ...DESK.preparing, secret: true, verifiable: true } } };
   const election = { id: "e", title: "", style: "tick", posts: [], candidates: {}, order: [], ballots: ["v1"] } as const;
   assert.deepEqual([on, off].map((f) => nextRoundTaking(f, election)), ["verifiable", "paper"]);
+  const secret = { order: ["v1"], votes: { v1: { ...vote("declared", { form: "secret" }), at: NINE } } };
+  assert.deepEqual([on, off].map((f) => nextRoundTaking({ ...f, votes: secret }, election)), ["secret", "paper"]);
   assert.deepEqual([on, off].map((f) => offered(f, ["verifiable"])), [["verifiable"], []]);
 });

@@ -18,8 +18,9 @@ const placeName = ({ page, clause }: { page: number; clause?: string }): string 
 export function NotesPanel(props: PadProps): JSX.Element {
   const { notes, pad, version } = props;
   const shown = notes.shown.value;
-  const typing = pad.typing.value;
-  if (typing?.document === version.document.id) return <Editor key={keyOf(typing)} {...props} own={typing} />;
+  const open = [pad.typing.value, ...[...pad.unsaved.value.values()].map(({ own }) => own)];
+  const typing = open.find((own) => own?.document === version.document.id);
+  if (typing) return <Editor key={keyOf(typing)} {...props} own={typing} />;
   const gone = shown.filter(({ at }) => at === "gone");
   const rows = (some: readonly Shown[]): JSX.Element[] => some.map((one) => <Row key={keyOf(one.own)} {...props} {...one} />);
   return (
@@ -80,17 +81,21 @@ function Editor({ notes, pad, own }: PadProps & { own: Address & { note: Note } 
   useLayoutEffect(() => { if (!notes.reader.covered.peek()) field.current?.focus(); }, []);
   const { note } = pad.find(own) ?? own;
   const at = notes.shown.value.find((one) => keyOf(one.own) === keyOf(own))?.at;
+  const unsaved = pad.unsaved.value.get(keyOf(own))?.text;
   const done = (): void => {
     pad.typing.value = undefined;
     document.querySelector<HTMLElement>(".rd-pages")?.focus();
   };
   return (
     <>
-      <div class="ph"><h2><label for="note">{placeName(typeof at === "object" ? at : note)}</label></h2><Key onPress={done}>{say("notebook.done")}</Key></div>
+      <div class="ph"><h2><label for="note">{placeName(typeof at === "object" ? at : note)}</label></h2><Key off={unsaved === undefined ? undefined : ""} onPress={done} onWhy={() => field.current?.focus()}>{say("notebook.done")}</Key></div>
       <SavingNotice notes={notes} />
       <div class="nt-editor">
         {note.quote && <q>{note.quote}</q>}
-        <NoteField key={pad.typing.value?.id} fieldRef={field} id="note" limit={MOST.text} saved={note.text ?? ""} save={(text) => pad.type(text)} />
+        <NoteField
+          fieldRef={field} id="note" limit={MOST.text} saved={note.text ?? ""} save={(text) => pad.type(text, own)}
+          unsaved={unsaved} setUnsaved={(text) => pad.setUnsaved(own, text)}
+        />
       </div>
     </>
   );

@@ -64,7 +64,6 @@ function keepInSync(reader: Reader, book: ReadonlySignal<Notebook | undefined>):
   reader.panel.subscribe((panel) => panel === PANEL && soon());
   reader.onHand((did) => did === "open" && soon());
   reader.shelf.subscribe((shelf) => shelf?.documents.length && performance.now() - last > POLL_MS && soon());
-  addEventListener("beforeunload", (event) => book.peek()?.outbox.unkept.peek() && event.preventDefault());
 }
 
 export function createNotes(reader: Reader, storage: NoteStorage): Notes {
@@ -74,11 +73,14 @@ export function createNotes(reader: Reader, storage: NoteStorage): Notes {
     const allowed = new Set([...(reader.shelf.value?.documents ?? []), reader.version.value?.document].map((document) => document?.id));
     return [...(book.value?.all.value.values() ?? [])].filter((own) => isMark(own) && allowed.has(own.document));
   });
+  const pad = computed(() => { const own = book.value; return own && untracked(() => new Pad(own)); });
+  const speech = createSpeech(book, () => reader.shelf.value?.session);
+  addEventListener("beforeunload", (event) => {
+    if (book.peek()?.outbox.unkept.peek() || pad.peek()?.unsaved.peek().size || speech.unsaved.peek()) event.preventDefault();
+  });
   return {
-    reader, book, marks,
-    pad: computed(() => { const own = book.value; return own && untracked(() => new Pad(own)); }),
+    reader, book, marks, pad, speech,
     shown: showNotes(reader.source, reader.version, marks, reader.shelf),
-    speech: createSpeech(book, () => reader.shelf.value?.session),
     exporting: signal(undefined),
   };
 }

@@ -26,6 +26,8 @@ export class Pad {
   readonly current = signal<string | undefined>(undefined);
   /** The note whose text is being typed; a new one is saved with its first letter. */
   readonly typing = signal<(Address & { readonly note: Note }) | undefined>(undefined);
+  /** Texts that are too long to save, by their note's key. Each reopens its editor until it is shortened or discarded. */
+  readonly unsaved = signal<ReadonlyMap<string, { readonly own: Address & { readonly note: Note }; readonly text: string }>>(new Map());
   readonly full: ReadonlySignal<boolean>;
   private readonly steps = signal<readonly Step[]>([]);
   private begins = true;
@@ -80,8 +82,14 @@ export class Pad {
     this.current.value = keyOf(own);
   }
 
-  type(text: string): void {
-    const at = this.typing.peek();
+  setUnsaved(own: Address & { note: Note }, text: string | undefined): void {
+    const unsaved = new Map(this.unsaved.peek());
+    if (text === undefined) unsaved.delete(keyOf(own));
+    else unsaved.set(keyOf(own), { own, text });
+    this.unsaved.value = unsaved;
+  }
+
+  type(text: string, at = this.typing.peek()): void {
     if (at === undefined) return;
     const note = { ...(this.find(at) ?? at).note, text };
     batch(() => {

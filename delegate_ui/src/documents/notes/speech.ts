@@ -1,11 +1,13 @@
 /** My speech of this session is a note: as private, and on each of my devices. */
 
-import { type ReadonlySignal, computed } from "@preact/signals";
+import { type ReadonlySignal, type Signal, computed, signal } from "@preact/signals";
 import { MOST, type Own } from "./note.ts";
 import type { Notebook } from "./notebook.ts";
 
 export interface Speech {
   readonly text: ReadonlySignal<string>;
+  /** The text while it is too long to save. */
+  readonly unsaved: Signal<string | undefined>;
   write(text: string): void;
 }
 
@@ -19,7 +21,10 @@ export function createSpeech(book: ReadonlySignal<Notebook | undefined>, session
     const all = [...(book.value?.all.value.values() ?? [])].filter((own) => own.id.split("~")[0] === id.value).sort((a, b) => a.id.length - b.id.length);
     return joined(all).length > MOST.speech ? all.slice(0, 1) : all;
   });
+  const unsaved = signal<string | undefined>(undefined);
+  book.subscribe(() => { unsaved.value = undefined; });
   return {
+    unsaved,
     text: computed(() => joined(parts.value)),
     write(text) {
       const copies = parts.peek().filter((own) => own.id !== id.peek());
