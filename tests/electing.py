@@ -98,24 +98,24 @@ def last_vote(meeting: Meeting) -> str:
     return next(reversed(meeting.votes))
 
 
-LISTED: tuple[tuple[str, Told], ...] = (
-    (
-        CLERK,
-        PlanElection(
-            title=TITLE,
-            item=ITEM,
-            posts=(
-                Post(id="p1", name=CHIEF, approved_by="Thủ tướng Chính phủ"),
-                Post(id="p2", name=DEPUTY, seats=2, approved_by="Thủ tướng Chính phủ"),
-            ),
-        ),
-    ),
-    *(named("p1" if post == CHIEF else "p2", name) for post, name in STANDING),
-    *by_hands("Thông qua danh sách ứng cử"),
-    (CLERK, lambda m: CloseCandidates(election=election_of(m), vote=last_vote(m))),
-    *by_hands("Thành lập Ban kiểm phiếu"),
-    (CLERK, lambda m: ChooseCommittee(members=("D41", "D42", "D43"), vote=last_vote(m))),
-)
+def listed(standing: Sequence[tuple[str, str]]) -> tuple[tuple[str, Told], ...]:
+    """Return an election of these candidates, with its list closed and its board chosen."""
+    posts = {
+        CHIEF: Post(id="p1", name=CHIEF, approved_by="Thủ tướng Chính phủ"),
+        DEPUTY: Post(id="p2", name=DEPUTY, seats=2, approved_by="Thủ tướng Chính phủ"),
+    }
+    wanted = tuple(posts[post] for post in dict(standing))
+    return (
+        (CLERK, PlanElection(title=TITLE, item=ITEM, posts=wanted)),
+        *(named(posts[post].id, name) for post, name in standing),
+        *by_hands("Thông qua danh sách ứng cử"),
+        (CLERK, lambda m: CloseCandidates(election=election_of(m), vote=last_vote(m))),
+        *by_hands("Thành lập Ban kiểm phiếu"),
+        (CLERK, lambda m: ChooseCommittee(members=("D41", "D42", "D43"), vote=last_vote(m))),
+    )
+
+
+LISTED = listed(STANDING)
 
 
 class Electing(Round):

@@ -10,7 +10,7 @@ from contextlib import AsyncExitStack
 import pytest
 import pytest_asyncio
 from docx import Document
-from playwright.async_api import Browser, Page
+from playwright.async_api import Browser, Page, expect
 
 from hub.meeting.personnel.sheet_ballots import DropSheet
 from tests.browsing import faults_on, pictured
@@ -29,6 +29,7 @@ from tests.electing import (
     ballot_prepared,
     board_chosen,
     list_closed,
+    listed,
     looked_at,
     on_the_wall,
     planned,
@@ -56,12 +57,16 @@ async def marked(tablet: Tablet, *agreed_to: bool) -> None:
         line = tablet.page.locator(f"#line-{row}")
         word = "Đồng ý" if agrees else "Không đồng ý"
         await line.get_by_role("button", name=word, exact=True).click()
-    for words in ("Xem lại phiếu", "Gửi phiếu"):
-        key = tablet.page.locator(".cover .edge .gold")
-        await key.get_by_text(words).wait_for()
-        await tablet.page.evaluate(RESTED)
-        await key.click()
+    await pressed(tablet, "Xem lại phiếu")
+    await pressed(tablet, "Gửi phiếu")
     await tablet.mine("Đã bỏ phiếu")
+
+
+async def pressed(tablet: Tablet, words: str) -> None:
+    key = tablet.page.locator(".cover .edge .gold")
+    await key.get_by_text(words).wait_for()
+    await tablet.page.evaluate(RESTED)
+    await key.click()
 
 
 async def dropped(hall: Electing, tablet: Tablet, sheets: Sequence[str], *mine: bool) -> None:
@@ -105,6 +110,28 @@ async def test_a_council_elects_on_tablets_in_two_rounds_and_the_approval_follow
     await dropped(hall, tablet, SECOND, True, False)
     await on_the_wall(hall, "hall-second", STANDING[2][1], "Trúng cử")
     await approved(hall)
+
+
+@pytest.mark.long
+async def test_two_stand_for_one_seat_before_a_low_desk(hall: Electing) -> None:
+    await hall.begin(*listed([(CHIEF, name) for _, name in STANDING[:2]]), electronic=True)
+    tablet, desk = await hall.tablet(HA), hall.desk_page
+    await desk.set_viewport_size({"width": 1280, "height": 720})
+    await ballot_prepared(hall, "Bỏ phiếu kín điện tử", "desk-two")
+    await hall.press("Mở biểu quyết")
+    await desk.get_by_text("Xin bỏ phiếu kín trên máy tính bảng").wait_for()
+    await looked_at(desk, "desk-two-open")
+    await all_ask(hall.others, [DropSheet(vote=await hall.vote(), marks="xy")] * len(hall.others))
+    await desk.get_by_text("đã bỏ vào hòm phiếu").wait_for()
+    await tablet.page.locator("#line-0").get_by_role("button", name="Đồng ý", exact=True).click()
+    await tablet.page.locator("#line-1").get_by_role("button", name="Đồng ý", exact=True).click()
+    await pressed(tablet, "Xem lại phiếu")
+    await expect(tablet.page.locator(".backs .mw")).to_have_text(["Không chọn", "Đồng ý"])
+    await pressed(tablet, "Gửi phiếu")
+    await hall.press("Đóng biểu quyết")
+    await hall.press("Công bố kết quả")
+    await expect(desk.locator(".sheet-table .told")).to_be_in_viewport(ratio=1)
+    await looked_at(desk, "desk-two-declared")
 
 
 async def approved(hall: Electing) -> None:

@@ -89,6 +89,24 @@ async def test_a_vote_in_the_middle_of_a_stroke_and_of_a_sentence_loses_neither(
         await row(tablet, TITLE).get_by_text("Đang đọc dở trang 2 · 2 ghi chú của tôi").wait_for()
 
 
+@pytest.mark.long
+async def test_a_note_that_is_too_long_stays_until_it_is_shortened(hall: Hall) -> None:
+    async with paperless(hall):
+        tablet = await noting(hall)
+        field = tablet.page.locator("#note")
+        await tablet.key("Ghi chú chữ").click()
+        await field.fill(SPEECH)
+        await tablet.key("Xong").click(force=True)
+        await takes(tablet, "Viết tay")
+        await touch(tablet, [(400, 400)], [(200, 400)])
+        await counts(tablet, ".nt-ink path", 1)
+        await expect(field).to_have_value(SPEECH)
+        await looked_over(tablet, "notes-too-long")
+        await field.fill(QUESTION)
+        await tablet.key("Xong").click()
+        await listed(tablet, QUESTION).wait_for()
+
+
 async def pen_with_palm(tablet: Tablet) -> None:
     device = await tablet.page.context.new_cdp_session(tablet.page)
     pen = {"y": 400, "button": "left", "buttons": 1, "pointerType": "pen"}
