@@ -20,14 +20,9 @@ export function itemOf(vote: { readonly item?: string; readonly about?: SubjectS
   return kind === "consent" || aside ? undefined : vote?.item;
 }
 
-/** Whether a vote is a confirmation, a relief from office or a motion: taken under an item, but not on its text. */
-export function isBesideDraft(about: SubjectShape | undefined): boolean {
-  return about?.kind === "confirmation" || about?.kind === "relief" || about?.kind === "motion";
-}
-
 /** Whether a vote is on something other than procedure, the agenda, an amendment or a series. */
 export function isStandalone(about: SubjectShape | undefined): boolean {
-  return about === undefined || about.kind === "draft" || isBesideDraft(about);
+  return about === undefined || ["draft", "confirmation", "relief", "motion"].includes(about.kind);
 }
 
 export function partsOf(series: SeriesShape): readonly DraftShape[] {

@@ -37,7 +37,12 @@ def script():
     yield from council.voted("Sửa đổi", None, council.newest(SubjectKind.AMENDMENT, "amendments"))
     yield from council.voted(FEES, "fees")
     yield CLERK, PlanElection(title="Bầu cử", posts=(CHIEF,), item="fees")
-    yield CLERK, lambda m: Nominate(election=election_in(m), post=CHIEF.id, name="Lê Văn An")
+    yield (
+        CLERK,
+        lambda m: Nominate(
+            election=election_in(m), post=CHIEF.id, name="Lê Văn An", by="Chủ tịch HĐND"
+        ),
+    )
     yield from council.voted("Danh sách", "fees", lambda m: of_candidates(election_in(m)))
 
 

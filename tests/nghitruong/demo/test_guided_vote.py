@@ -16,6 +16,7 @@ from hub.meeting.sitting.demonstration import SwitchSimulation
 from hub.meeting.sitting.hall import scene_of
 from hub.meeting.sitting.sittings import CloseSitting, SuspendSitting
 from hub.meeting.speaking.floor import EndSpeech
+from hub.meeting.state.vote_state import A_MOTION
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote, MarkInterrupted
 from hub.meeting.votes.vote_results import DeclareResult
@@ -116,7 +117,7 @@ def test_a_missed_vote_is_annulled_and_repeated(hall):
     [
         (lambda sitting: SuspendSitting(sitting=sitting), "i41"),
         (lambda _: SwitchSimulation(on=False), "i41"),
-        (lambda _: PrepareVote(title="Another question", item="i41"), "i41"),
+        (lambda _: PrepareVote(title="Another question", item="i41", about=A_MOTION), "i41"),
         (lambda _: FinishItem(item="i41"), None),
         (lambda _: StartItem(item="i42"), None),  # an amendment has to come first
     ],

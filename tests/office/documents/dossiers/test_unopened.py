@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from db.engine import write
 from hub.meeting.kinds import ItemKind
 from hub.meeting.personnel.elections import PlanElection
+from hub.meeting.state.vote_state import THE_DRAFT
 from hub.meeting.votes.vote_start import PrepareVote
 from office.documents.dossiers.audience import before_votes
 from office.documents.dossiers.folders import Folder, papers_where
@@ -116,7 +117,11 @@ def test_an_election_does_not_decide_the_draft_that_confirms_it(papers: Papers) 
     hall.named("ct", "An").listed()
     hall.asked(replace(hall.ballot("ct"), item="3")).let_open().result(y=60)
     assert timeline_of(hall.meeting, folder)[-1][:2] == ("vote", False)
-    hall.asked(PrepareVote(title="Nghị quyết xác nhận kết quả bầu Chủ tịch UBND", item="3"))
+    hall.asked(
+        PrepareVote(
+            title="Nghị quyết xác nhận kết quả bầu Chủ tịch UBND", item="3", about=THE_DRAFT
+        )
+    )
     hall.let_open().pressed(PRESENT_80).closed().declared()
     assert timeline_of(hall.meeting, folder)[-1][:2] == ("vote", True)
 
