@@ -73,7 +73,7 @@ def test_an_article_is_kept_by_the_whole_and_another_question_is_not():
         hall.decide(PrepareVote(title="Giải lao", item="fees", about=PROCEDURE)),
     )
     hall.decide(ON_FEES)
-    blocked_by(hall, FEES, annul(vote), article)
+    blocked_by(hall, FEES, annul(vote), RepeatVote(vote=vote))
     hall.do(annul(other))
 
 

@@ -95,7 +95,8 @@ def test_a_confirmation_decides_the_item_that_the_programme_has_for_it() -> None
     hall.meeting = replace(hall.meeting, items={**hall.meeting.items, "roads": item})
     vote = hall.decide(elect(hall, "roads"))
     assert hall.results.drafts == {"roads": vote}
-    assert hall.results.replaces(hall.do(replace(ON_FEES, item="roads"))) == (vote,)
+    again = hall.do(replace(ON_FEES, item="roads"))
+    assert hall.results.replaces(again) == (vote,)
 
 
 @pytest.mark.parametrize(
