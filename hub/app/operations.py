@@ -100,6 +100,7 @@ def enrol(
             name=person.name,
             login=_free_login(person.id, taken),
             standing=tuple(role for role in person.roles if role in PERMANENT_ROLES),
+            is_delegate=person.mandate and meeting.host is None,
         )
         for person in meeting.people.values()
         if person.id not in unchanged

@@ -3,6 +3,7 @@
 import re
 import secrets
 from collections.abc import Iterable
+from itertools import count
 
 from msgspec import Struct, structs
 from sqlalchemy import Connection, RowMapping, bindparam, insert, select, update
@@ -33,6 +34,8 @@ _WITH_DUTIES = select(account.c.person, account.c.standing).where(
 # Built once: building a statement takes longer than running it, and a session has hundreds.
 _WITH_LOGIN = select(account.c.person).where(account.c.login == bindparam("login"))
 _WITH_NUMBER = select(account.c.person).where(account.c.number == bindparam("number"))
+_NUMBERS = select(*account.c["person", "number", "pin", "card"]).order_by(account.c.login)
+FIRST_SPARE_NUMBER = 9001  # above those in any council's ids
 CARD_DIGITS = 26  # digits only: a Vietnamese input method alters letters from a scanner
 
 
@@ -43,6 +46,7 @@ class NewAccount(Struct, frozen=True, kw_only=True):
     name: str
     login: str = ""
     standing: tuple[Role, ...] = ()
+    is_delegate: bool = False  # who must have a number, to type on a tablet's keypad
 
 
 class Account(Struct, frozen=True, kw_only=True):
@@ -74,8 +78,11 @@ def enrol(
     auth: AuthService, people: Iterable[NewAccount], acting_user: ActingUser, now: int
 ) -> int:
     """Create missing accounts and update the others' names. Return the number created."""
+    people = list(people)
     with write(auth.engine) as connection:
-        return sum(enrol_in(connection, person, acting_user, now) for person in people)
+        created = sum(enrol_in(connection, person, acting_user, now) for person in people)
+        _number_delegates(connection, {new.person for new in people if new.is_delegate})
+    return created
 
 
 def add(auth: AuthService, new: NewAccount, acting_user: ActingUser, now: int) -> None:
@@ -327,12 +334,37 @@ def enrol_in(connection: Connection, new: NewAccount, acting_user: ActingUser, n
 
 def _free_number(connection: Connection, person: str) -> int | None:
     """Return the number at the end of the person's id unless somebody else has it already."""
-    digits = re.search(r"[0-9]{1,9}$", person)
-    if digits is None:
+    number = _own_number(person)
+    if number is None:
         return None
-    number = int(digits.group())
-    taken = connection.execute(_WITH_NUMBER, {"number": number}).first()
-    return None if taken else number
+    return None if connection.execute(_WITH_NUMBER, {"number": number}).first() else number
+
+
+def _own_number(person: str) -> int | None:
+    digits = re.search(r"[0-9]{1,9}$", person)
+    return int(digits.group()) if digits else None
+
+
+def _number_delegates(connection: Connection, delegates: set[str]) -> None:
+    """Give each delegate without a number the one in their id, or else a spare one.
+
+    Somebody else who has that number gets the spare one instead, unless it may be printed already.
+    """
+    if not delegates:
+        return
+    rows = connection.execute(_NUMBERS).all()
+    holders = {row.number: row for row in rows if row.number is not None}
+    spare = (number for number in count(FIRST_SPARE_NUMBER) if number not in holders)
+    for row in rows:
+        if row.number is not None or row.person not in delegates:
+            continue
+        holder = holders.get(_own_number(row.person))
+        if holder and holder.person not in delegates and not (holder.pin or holder.card):
+            update_row(connection, holder.person, number=next(spare))
+            update_row(connection, row.person, number=holder.number)
+            holders[holder.number] = row
+        else:
+            update_row(connection, row.person, number=next(spare))
 
 
 def update_row(connection: Connection, person: str, **values: object) -> None:

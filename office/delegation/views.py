@@ -149,5 +149,7 @@ def _save(
         known = (*names, *tx.connection.scalars(select(post.c.person)))
         taken = {key.upper() for key in known}
         person = next(key for number in count(1) if (key := f"QH{number:02}") not in taken)
-        new_accounts.append(accounts.NewAccount(person=person, name=form.name.data))
+        new_accounts.append(
+            accounts.NewAccount(person=person, name=form.name.data, is_delegate=True)
+        )
     return appoint(tx, POST, values | {"unit": delegation_unit(tx.connection), "person": person})

@@ -46,7 +46,10 @@ def change_roster[Result](
 
     result = run_idempotent(request, checked)
     if names:
-        people = [accounts.NewAccount(person=person, name=name) for person, name in names.items()]
+        people = [
+            accounts.NewAccount(person=person, name=name, is_delegate=True)
+            for person, name in names.items()
+        ]
         accounts.enrol(request.site.auth, people, request.acting_user, request.now)
     return result
 

@@ -20,6 +20,20 @@ from tests.hub.auth.hall import (
 )
 
 
+def test_a_delegate_always_has_a_number_and_no_printed_one_changes(hall: Hall) -> None:
+    def enrol(*people: str, is_delegate: bool = False) -> None:
+        new = [accounts.NewAccount(person=id, name=id, is_delegate=is_delegate) for id in people]
+        accounts.enrol(hall.doors, new, THE_HUB, hall.now)
+
+    enrol("vp701", "km702", "DB701")  # as an earlier release has left them
+    accounts.new_pin(hall.doors, "km702", THE_HUB, hall.now)
+    for _ in range(2):
+        enrol("DB701", "DB702", "X701", is_delegate=True)
+    numbers = {it.person: it.number for it in accounts.list_accounts(hall.doors)}
+    expected = {"DB701": 701, "km702": 702, "vp701": 9001, "DB702": 9002, "X701": 9003}
+    assert numbers.items() >= expected.items()
+
+
 def test_number_names_the_delegate(hall: Hall) -> None:
     hall.pin_of(HA)
     for typed in ("1", "001", "NA001", " na 001 "):
