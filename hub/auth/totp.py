@@ -8,6 +8,7 @@ from msgspec import Struct
 from hub.meeting.base import SECOND
 
 ISSUER = "Nghị Trường"
+LONGEST_NAME = 60  # of a council, so that the QR code stays coarse
 STEP_SECONDS = 30
 DIGITS = 6
 DRIFT = 1  # steps a phone's clock may be early or late
@@ -25,9 +26,14 @@ def new_secret() -> str:
     return pyotp.random_base32(32)
 
 
-def provisioning_uri(secret: str, login: str) -> str:
-    """Return the URI for the enrolment QR code."""
-    return pyotp.TOTP(secret).provisioning_uri(name=login, issuer_name=ISSUER)
+def provisioning_uri(secret: str, login: str, council: str, mark: str) -> str:
+    """Return the URI for the enrolment QR code.
+
+    Some apps replace an entry that has the same label. So it has the installation's `mark` too,
+    for councils of one name and for one that has no name yet.
+    """
+    name = " ".join(council.replace(":", " ").split())[-LONGEST_NAME:].strip()
+    return pyotp.TOTP(secret).provisioning_uri(name=f"{login} ({mark})", issuer_name=name or ISSUER)
 
 
 def matching_step(secret: str, code: str, now: int, last: int = 0) -> int:

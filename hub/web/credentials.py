@@ -85,7 +85,9 @@ def _render(
         expired=accounts.has_expired_password(request.site.auth, account.person, request.now),
         **password_context(request.site.auth.settings),
         **(
-            enrolment_context(request.site.auth.key, secret, account.login, request.now)
+            enrolment_context(
+                request.site.auth.key, secret, account.login, request.now, request.site.council()
+            )
             if secret
             else {}
         ),

@@ -132,7 +132,9 @@ def _render_set_up(
         link=token,
         code_needed=settings.totp_required,
         **password_context(settings),
-        **enrolment_context(request.site.auth.key, secret, link.login, request.now),
+        **enrolment_context(
+            request.site.auth.key, secret, link.login, request.now, request.site.council()
+        ),
     )
 
 
@@ -141,12 +143,14 @@ def password_context(settings: Settings) -> dict[str, int]:
     return {"length": password_length(settings), "kinds": policy_of(settings).password_kinds}
 
 
-def enrolment_context(key: Key, secret: str, login: str, now: int) -> dict[str, Any]:
+def enrolment_context(
+    key: Key, secret: str, login: str, now: int, council: str = ""
+) -> dict[str, Any]:
     """Return a new TOTP secret for a form: sealed, spelled out and as a QR code."""
     return {
         "secret": forms.encrypt_field(key, SECRET, secret, now),
         "spelled": " ".join(secret[start : start + 4] for start in range(0, len(secret), 4)),
-        "picture": qr_data_uri(totp.provisioning_uri(secret, login)),
+        "picture": qr_data_uri(totp.provisioning_uri(secret, login, council, key.fingerprint[:4])),
     }
 
 
