@@ -142,6 +142,7 @@ _WARNINGS = (
     "office.import.no_chair",
     "office.import.two_chairs",
     "office.import.year_unread",
+    "office.import.birthday_unread",
     "office.import.contact_unread",
     "office.import.unknown_place",
     "office.import.unknown_repeat",

@@ -236,13 +236,23 @@ def _certain_matches(
 def _by_birth(rows: list[Person], people: list[Person]) -> dict[str, str]:
     """Pair rows and people of one name whose equal date of birth fits nobody else."""
     pairs = [
-        (row.id, person.id)
+        (row, person)
         for row in rows
         for person in people
         if compare_births(row.born, person.born) is Evidence.SAME
     ]
-    of_rows, of_people = Counter(row for row, _ in pairs), Counter(id for _, id in pairs)
-    return {row: id for row, id in pairs if of_rows[row] == of_people[id] == 1}
+    of_rows, of_people = Counter(row.id for row, _ in pairs), Counter(it.id for _, it in pairs)
+    return {
+        row.id: person.id
+        for row, person in pairs
+        if of_rows[row.id] == of_people[person.id] == 1 and not _share_only_a_year(row, person)
+    }
+
+
+def _share_only_a_year(row: Person, person: Person) -> bool:
+    """Return whether one of two has a bare year of birth, and both group and title differ."""
+    has_bare_year = any((each.born or "").isdecimal() for each in (row, person))
+    return has_bare_year and row.group != person.group and fold(row.title) != fold(person.title)
 
 
 def _by_place(rows: list[Person], people: list[Person]) -> dict[str, str]:
@@ -328,7 +338,9 @@ def _likely(
     listed = [known for known in named if known.listed]
     if len(listed) != 1 or offered[listed[0]] > 1:
         return None
-    return listed[0].person.id if listed[0] in (*dated, *placed) else None
+    [known] = listed
+    has_evidence = known in (*dated, *placed) and not _share_only_a_year(row, known.person)
+    return known.person.id if has_evidence else None
 
 
 def _resembles(name: str, other: str) -> bool:

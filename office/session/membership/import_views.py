@@ -4,6 +4,7 @@ The roster is the council's dated register of delegates. `work` is the state of 
 progress, and its doubts are the rows that may or may not be a known person.
 """
 
+from collections.abc import Iterable
 from datetime import date
 from typing import NamedTuple
 
@@ -220,13 +221,19 @@ def _compare(
         years={person.id: str(row.birth_year) for person, row in rows if row.birth_year},
         redrawn=not before and len(queries.list_terms(connection)) > 1,
     )
-    # Nobody is called new or gone while it is open who a row means.
-    unsure = {known.person.id for doubt in match.open for known in doubt.among} | match.unsure
-    differences = compare(
-        (delegate for delegate in before.values() if delegate.person not in unsure),
-        (delegate for delegate in delegates if delegate.person not in unsure),
-    )
+    differences = _sure_differences(before.values(), delegates, match)
     return Preview(work, term, match, delegates, differences, refusal)
+
+
+def _sure_differences(
+    before: Iterable[Delegate], after: Iterable[Delegate], match: MatchResult
+) -> Differences:
+    """Compare two lists. Nobody is called new or gone while it is open who a row means."""
+    unsure = {known.person.id for doubt in match.open for known in doubt.among} | match.unsure
+    return compare(
+        (delegate for delegate in before if delegate.person not in unsure),
+        (delegate for delegate in after if delegate.person not in unsure),
+    )
 
 
 def _save(request: PageRequest, prepared: Preview) -> Response:
@@ -294,7 +301,7 @@ def _against_last_term(request: PageRequest, prepared: Preview) -> Differences:
     """Return the differences to show. A term's first list is compared with the last term."""
     day = prepared.work.day
     with request.site.office.connect() as connection:
-        if prepared.match.open or queries.roster_on(connection, day):
+        if queries.roster_on(connection, day):
             return prepared.differences
         last = queries.delegates_on(connection, prepared.term.first_day - operations.ONE_DAY)
-    return compare(last.values(), prepared.delegates)
+    return _sure_differences(last.values(), prepared.delegates, prepared.match)

@@ -24,6 +24,7 @@ from office.kit.tables.words import COMMON, canonical_words, parse_numeral, sear
 from office.session.reading.headings import choose
 
 _PARTS = ("family", "middle", "given")
+_WITH_DAY = re.compile(r"\d+ ?[/.-] ?\d+ ?[/.-] ?\d+|\d+ tháng \d+", re.IGNORECASE)
 _NUMBERED = (
     r"^(tổ|t|đơn vị|đvbc)? ?(đại biểu |đb |bầu cử |thảo luận )?(hđnd \w+ )?(số )?(\d+|[ivx]+)"
 )
@@ -169,6 +170,10 @@ def complete_details(rows: list[Row]) -> None:
                 row.fill("birth_year", _year(row, field))
                 row.fill("born", _full_date(row, field))
         row.fill("born", _full_date(row, "birth_year"))
+        for field in ("male", "female", "birth_year"):
+            written = row.written(field)
+            if _WITH_DAY.search(written) and _year(row, field) and not _full_date(row, field):
+                row.report("office.import.birthday_unread", field, value=written)
         if as_year(row.value("birth_year"))[1]:
             year = _year(row, "birth_year")
             if year is None:

@@ -58,6 +58,7 @@ def test_an_equal_name_alone_is_not_saved_until_it_is_answered(backoffice):
     two_terms(clerk, listed("1970", "1963"))
     path = preview(clerk, listed("1970", ""), "2026-01-01")
     assert chosen(clerk) == []
+    assert "0 mới, 0 thay đổi, 0 không còn" in clerk.page  # the chair is re-elected, and not new
     assert clerk.fill_in(path).status_code == 400
     assert not serving(backoffice.office, "2026-01-01")
     clerk.follow(clerk.fill_in(path, **{"who-DB002": "DB002"}))

@@ -85,6 +85,24 @@ def test_in_a_new_term_only_the_date_of_birth_is_evidence(group, stored, born, y
     assert (match.plan.people[0].id == "DB001") == (not proposed)
 
 
+@pytest.mark.parametrize(
+    ("stored", "born", "group", "title", "proposed"),
+    [
+        ("1980", "1980-12-12", "3", "Thợ mộc", [None]),
+        ("1980-12-12", "1980", "3", "Thợ mộc", [None]),
+        ("1980", "1980-12-12", "1", "Thợ mộc", []),
+        ("1980", "1980-12-12", "3", "TRƯỞNG BAN", []),
+        ("1980-12-12", "1980-12-12", "3", "Thợ mộc", []),
+    ],
+)
+def test_a_year_of_birth_needs_the_same_group_or_title(stored, born, group, title, proposed):
+    before, now = rows("Lê Văn Cường/1")[0], rows(f"Lê Văn Cường/{group}")[0]
+    before, now = replace(before, title="Trưởng ban"), replace(now, title=title)
+    match = next_term((replace(before, born=stored),), (replace(now, born=born),))
+    assert [doubt.likely for doubt in match.open] == proposed
+    assert (match.plan.people[0].id == "DB001") == (not proposed)
+
+
 def test_an_unchanged_row_of_the_same_term_does_not_outweigh_another_date_of_birth() -> None:
     [before] = rows("Trần Thị Bình/1")
     match = again((replace(before, born="1963-02-01"),), (replace(before, born="1994-02-01"),))

@@ -181,6 +181,17 @@ def test_a_year_under_its_sex_says_both() -> None:
     assert "year_unread@2" in said(people("TT|Họ tên|Năm sinh\n1|Lê Thị Diệu|chưa rõ"))
 
 
+@pytest.mark.parametrize("heading", ["Ngày sinh", "Nữ"])
+def test_an_impossible_birthday_is_reported(heading) -> None:
+    reading = people(f"TT|Họ tên|{heading}\n1|Lê Thị Diệu|31/02/1990\n2|Ngô Thị Thiện|28/02/1990")
+    assert [(it.birth_year, it.born) for it in reading.plan.delegates] == [
+        (1990, ""),
+        (1990, "1990-02-28"),
+    ]
+    assert "birthday_unread@2" in said(reading)
+    assert "birthday_unread@3" not in said(reading)
+
+
 @pytest.mark.parametrize(
     "typed",
     [
