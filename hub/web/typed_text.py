@@ -1,5 +1,6 @@
 """Count typed text, refuse it when it is too long, and give it back after a refusal."""
 
+import re
 import unicodedata
 from collections.abc import Iterable
 from html import unescape
@@ -12,6 +13,7 @@ from hub.errors import UserError
 
 UNSENT_PLACE = "<!--unsent-->"  # every base template has it
 _UNSENT = Markup('<section class="unsent-text"><p><b>{}</b></p>{}</section>')
+_CODE = re.compile(r"[\d ]{1,12}")  # from a display or a phone, and not worth copying
 
 
 def normalized(typed: str) -> str:
@@ -37,7 +39,8 @@ def with_unsent(response: Response, language: str, typed: Iterable[str]) -> Resp
         return response
     page = bytes(response.body).decode()
     shown = one_line(unescape(page))
-    if lost := [value for value in typed if one_line(value) not in shown]:
+    texts = (value for value in typed if not _CODE.fullmatch(value))
+    if lost := [value for value in texts if one_line(value) not in shown]:
         quotes = Markup().join(map(Markup("<blockquote>{}</blockquote>").format, lost))
         section = _UNSENT.format(text(language, "doors.unsent_text"), quotes)
         response.body = page.replace(UNSENT_PLACE, section, 1).encode(errors="replace")

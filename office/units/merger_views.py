@@ -67,8 +67,12 @@ def _form(connection: Connection, request: PageRequest, old: Unit) -> MergerForm
     if not request.form:
         form.day.data = request.today
     elif form.accepted():
+        earliest = unit_mergers.earliest_day(connection, old.id, int(form.heir.data), request.today)
         if form.day.data > request.today:
             form.day.errors = [text(form.language, "units.merger_to_come")]
         elif old.first_day and form.day.data <= old.first_day:
             form.day.errors = [text(form.language, "units.merger_too_early")]
+        elif form.day.data < earliest:
+            day = f"{earliest:%d/%m/%Y}"
+            form.day.errors = [text(form.language, "units.merger_before_posts", day=day)]
     return form

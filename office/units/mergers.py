@@ -57,6 +57,19 @@ def heirs_for(connection: Connection, id: int, kind: str, today: date) -> dict[s
     return {str(row.id): row.name for row in connection.execute(query.order_by(unit.c.name_order))}
 
 
+def earliest_day(connection: Connection, id: int, heir: int, today: date) -> date:
+    """Return the first day on which a unit can have been merged into an heir.
+
+    The heir must exist by then, and the unit still did when it gave a post or took another over.
+    """
+    queries = (
+        select(unit.c.first_day).filter_by(id=heir),
+        select(func.max(post.c.first_day)).where(post.c.unit == id, post.c.first_day <= today),
+        select(func.max(mergers.c.day)).where(mergers.c.heir == id),
+    )
+    return max(connection.scalar(query) or date.min for query in queries)
+
+
 def merge(tx: Change, id: int, into: int, day: date, *, with_people: bool) -> None:
     """Merge unit `id` into unit `into`, ending it on the day before `day`.
 

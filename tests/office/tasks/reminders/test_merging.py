@@ -62,6 +62,16 @@ def merge(shop: Workshop, admin, **fields: str):
     return admin.fill_in(path, **{"heir": str(shop.roads.unit)} | fields)
 
 
+def test_a_merger_is_not_dated_before_the_units_last_post(shop: Workshop) -> None:
+    admin, began = shop.house.signed_in(ADMIN, Door.DESK), shop.today - 30 * DAY
+    with shop.change() as tx:
+        held = {"person": SON, "rank": "member", "title": "", "first_day": began}
+        tx.insert(post, unit=shop.health.unit, **held)
+    assert merge(shop, admin, day=f"{began - DAY:%d/%m/%Y}").status_code == 400
+    assert f"phải từ {began:%d/%m/%Y} trở đi" in admin.page
+    assert merge(shop, admin, day=f"{began:%d/%m/%Y}").status_code == 303
+
+
 @pytest.mark.slow
 def test_what_is_owed_goes_to_the_heir_and_undo_brings_all_back(shop: Workshop) -> None:
     owe(shop)
