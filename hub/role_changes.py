@@ -1,9 +1,11 @@
 """Find whose roles a command has changed, for the audit log."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
+from hub.meeting.base import Cause, Causes
 from hub.meeting.people import Role
+from hub.meeting.sitting.lapses import SIGNERS
 from hub.meeting.state.meeting import Meeting
 
 # A new meeting lists hundreds of these, and its journal keeps that list.
@@ -28,6 +30,22 @@ def role_changes(before: Meeting, after: Meeting) -> Iterator[RoleChange]:
         old, new = _roles(before, person), _roles(after, person)
         if old != new and (before.people or new - _ATTENDING):
             yield RoleChange(person, old, new)
+
+
+def cause_of(change: RoleChange, together: Iterable[RoleChange], causes: Causes) -> Cause | None:
+    """Return the latest cause of a change, among those that one command has made `together`.
+
+    A chair or a secretary may only be taking the place of somebody who has left.
+    """
+    changed = change.before ^ change.after
+    keys = {(change.person, role) for role in changed}
+    if changed <= SIGNERS:
+        passed = changed & {Role.PRESIDING, Role.SECRETARY}
+        for other in together:
+            if passed & (other.before ^ other.after):
+                keys |= {(other.person, role) for role in other.before ^ other.after}
+    found = (causes[key] for key in sorted(keys) if key in causes)
+    return max(found, key=lambda cause: cause.at, default=None)
 
 
 def _leaders(meeting: Meeting) -> set[tuple[str, Role, str]]:

@@ -27,6 +27,7 @@ from hub.batch import (
 )
 from hub.meeting.base import Command, Event
 from hub.meeting.state.meeting import Meeting
+from hub.role_changes import cause_of
 
 if TYPE_CHECKING:
     from hub.journal_repair import JournalRepairer
@@ -43,7 +44,11 @@ def append_batch(connection: Connection, number: int, batch: Batch) -> None:
     for context, change in batch.role_changes:
         person, before, after = change
         user = ActingUser(context.requested_by or context.actor, context.address)
-        record_roles(connection, user, person, context.now, before, after, meeting=number)
+        detail = {"meeting": number}
+        together = (other for sent, other in batch.role_changes if sent is context)
+        if context.causes and (cause := cause_of(change, together, context.causes)):
+            user, detail["asked_at"] = ActingUser(cause.actor, cause.address), cause.at
+        record_roles(connection, user, person, context.now, before, after, **detail)
         if batch.meeting.host is None:  # a body's staff are those of the council
             note_given(connection, number, change, context.now)
 

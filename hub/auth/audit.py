@@ -45,6 +45,7 @@ class AuditAction(StrEnum):
     PHONE_CHANGED = "phone_changed"
     SSO_LINKED = "sso_linked"
     SSO_UNLINKED = "sso_unlinked"
+    CREDENTIALS_WITHDRAWN = "credentials_withdrawn"
     PIN_ISSUED = "pin_issued"
     CARD_ISSUED = "card_issued"
     LINK_ISSUED = "link_issued"

@@ -15,7 +15,7 @@ def withdraw_credentials(auth: AuthService, person: str, acting_user: ActingUser
         if connection.scalar(select(account.c.person).filter_by(person=person)) is None:
             return
         accounts.update_row(connection, person, card=None, pin=None, password=None, totp=None)
-        record_audit(connection, AuditAction.REVOKED, acting_user, person, now, count=0)
+        record_audit(connection, AuditAction.CREDENTIALS_WITHDRAWN, acting_user, person, now)
     identities.unlink(auth, person, acting_user, now)
     links.revoke_links(auth, person, acting_user, now)
     for tablet in devices.tablets_of(auth, person):

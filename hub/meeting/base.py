@@ -1,6 +1,6 @@
 """The base types of the rules: Command and Event."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, ClassVar, Self
 
 from msgspec import Struct
@@ -15,6 +15,17 @@ HALL = "hall"
 HUB_ACTOR = "hub"
 ANONYMOUS_ACTOR = "-"  # the actor of an anonymous command
 SECOND = 1_000_000  # all times in the journal are integer microseconds
+
+
+class Cause(Struct, frozen=True, gc=False):
+    """When, by whom and from where something was changed outside a meeting, such as a post."""
+
+    at: int
+    actor: str
+    address: str
+
+
+type Causes = Mapping[tuple[str, Role], Cause]  # by the person and the role that rests on each
 
 
 class CommandContext(Struct, frozen=True, gc=False):
@@ -36,6 +47,7 @@ class CommandContext(Struct, frozen=True, gc=False):
     lost: frozenset[str] | None = frozenset()
     address: str = ""  # for the audit log; no rule reads it
     requested_by: str = ""  # likewise: the person for whom the hub sends a command as its own
+    causes: Causes | None = None  # likewise: who changed what the hub now copies into a list
     lapsed: frozenset[Role] = frozenset()
     outage_at: int = 0
 

@@ -12,7 +12,7 @@ from msgspec.structs import asdict, replace
 from hub.auth import accounts
 from hub.catalogue import text
 from hub.errors import NotFound, UserError
-from hub.meeting.base import HALL, CommandContext
+from hub.meeting.base import HALL, HUB_ACTOR, CommandContext
 from hub.meeting.kinds import ItemStage
 from hub.meeting.people import Person, Role, Sex
 from hub.meeting.sitting.session import Plan, PlanSession, ReplanMeeting
@@ -33,6 +33,7 @@ from office.meetings.rules import (
     without_leavers,
     without_substitutes,
 )
+from office.roster.causes import list_causes
 from office.roster.queries import delegates_on, term_on
 from office.session.settings.store import body_settings
 
@@ -69,7 +70,8 @@ def update_meeting(
     if changed.starts != draft.starts:
         changed = replace(changed, guests=without_substitutes(changed.guests))
     plan = keep_arrangements(plan_meeting(site, organizer, changed), meeting)
-    context = CommandContext(actor, site.now(), standing=frozenset({Role.HUB}))
+    causes = list_causes(site, meeting) if actor == HUB_ACTOR else None
+    context = CommandContext(actor, site.now(), standing=frozenset({Role.HUB}), causes=causes)
     command = ReplanMeeting(plan=plan, after=after or meeting.number)
     site.sessions.ask(number, context, [(secrets.token_hex(16), command)])
 

@@ -6,6 +6,8 @@ Their lists of people are no longer replaced from the roster, the dated register
 import secrets
 from collections.abc import Mapping
 
+from msgspec.structs import replace
+
 from hub.clock import localtime
 from hub.errors import UserError
 from hub.meeting.base import HUB_ACTOR, CommandContext
@@ -13,6 +15,7 @@ from hub.meeting.sitting.suspensions import RecordSuspensions
 from hub.meeting.state.meeting import Meeting
 from hub.web.users import Site
 from office.kit.rights.actors import suspended_on
+from office.roster.causes import suspension_causes
 from office.roster.in_office import has_mandate
 
 
@@ -43,6 +46,9 @@ def _record(site: Site, number: int, meeting: Meeting, command: RecordSuspension
     context = CommandContext(HUB_ACTOR, site.now())
     try:
         command.decide(meeting, context)  # without a change, it needs no turn at the journal's lock
+        with site.office.connect() as connection:
+            causes = suspension_causes(connection, localtime(context.now).date())
+        context = replace(context, causes=causes)
         site.sessions.ask(number, context, [(secrets.token_hex(16), command)])
     except UserError as error:
         if error.reason != "nothing_changed":

@@ -10,15 +10,19 @@ change is one logged, undoable transaction.
 from collections.abc import Collection
 from contextlib import suppress
 
-from sqlalchemy import Connection, func, select
+from sqlalchemy import ColumnElement, Connection, func, select
 
 from db.engine import write
+from db.journal import event
 from hub.auth.audit import ActingUser
 from hub.meeting.base import HUB_ACTOR
 from hub.meeting.kinds import Mark
 from hub.meeting.personnel.offices import Office
+from hub.meeting.personnel.sheet_results import SheetDeclared
 from hub.meeting.sitting.lapses import JOBS
 from hub.meeting.state.meeting import Meeting
+from hub.meeting.votes.effective_results import results_of
+from hub.meeting.votes.vote_results import ResultDeclared
 from hub.web.users import Site, roles_held
 from office.kit.changes import Stale, change_within, revisions
 from office.kit.database.tables import changed_rows
@@ -29,7 +33,7 @@ from office.personnel.rules import Action, Decision, read_decisions
 
 SOURCES = ("unit", "post", "roster_mandate", "personnel_answer")
 HELD_BY_ONE = (Office.CHAIR, Office.COMMITTEE_HEAD, Office.EXECUTIVE_CHAIR)
-THE_HUB = ActingUser(HUB_ACTOR, "")
+DECLARATIONS = (ResultDeclared.__name__, SheetDeclared.__name__)
 
 
 class ResultFollower:
@@ -51,10 +55,10 @@ class ResultFollower:
             state = (read_decisions(meeting)[0], latest)
             if self._seen.get(number) == state:
                 continue
-            take_back_fallen(self._site, THE_HUB, number, meeting)
+            take_back_fallen(self._site, None, number, meeting)
             # The roster may have moved on since an older session, so its results wait for a clerk.
             if number == schedule.last_held():
-                enter_standing(self._site, THE_HUB, number, meeting)
+                enter_standing(self._site, None, number, meeting)
             self._seen[number] = state
 
 
@@ -76,24 +80,57 @@ def lacking(site: Site, business: PersonnelBusiness, *, by_administrator: bool) 
 
 
 def enter_standing(
-    site: Site, user: ActingUser, number: int, meeting: Meeting, *, by_administrator: bool = False
+    site: Site,
+    user: ActingUser | None,
+    number: int,
+    meeting: Meeting,
+    *,
+    by_administrator: bool = False,
 ) -> None:
-    """Enter the results of a session that the roster lacks."""
+    """Enter the results of a session that the roster lacks.
+
+    Without a `user`, each is entered in the name of whoever declared it.
+    """
     with write(site.office) as connection:
         business = PersonnelBusiness(connection, number, meeting)
         for decision in lacking(site, business, by_administrator=by_administrator):
-            roster.enter(connection, user, site.now(), number, decision)
+            by = user or _declarer(site, number, meeting, decision.vote)
+            roster.enter(connection, by, site.now(), number, decision)
 
 
-def take_back_fallen(site: Site, user: ActingUser, number: int, meeting: Meeting) -> None:
-    """Undo what fallen results have entered, unless somebody has changed those posts since."""
+def take_back_fallen(site: Site, user: ActingUser | None, number: int, meeting: Meeting) -> None:
+    """Undo what fallen results have entered, unless somebody has changed those posts since.
+
+    Without a `user`, that is done in the name of whoever annulled or replaced the result.
+    """
     with site.office.connect() as connection:
         fallen = PersonnelBusiness(connection, number, meeting).wrongly_entered
     for decision in reversed(fallen):
+        by = user or _annuller(site, number, meeting, decision.vote)
         with suppress(Stale), write(site.office) as connection:
             business = PersonnelBusiness(connection, number, meeting)
             if decision in business.wrongly_entered:
-                _take_back(connection, user, site.now(), business, decision)
+                _take_back(connection, by, site.now(), business, decision)
+
+
+def _declarer(site: Site, number: int, meeting: Meeting, vote: str) -> ActingUser:
+    """Return who declared a vote's result."""
+    declared = event.c.name.in_(DECLARATIONS) & (event.c.at == meeting.votes[vote].declared_at)
+    return _author(site, number, declared)
+
+
+def _annuller(site: Site, number: int, meeting: Meeting, vote: str) -> ActingUser:
+    """Return who annulled a vote, or declared the one that replaced it."""
+    if later := results_of(meeting).replaced_by(vote):
+        return _declarer(site, number, meeting, later[-1])
+    return _author(site, number, event.c.number == meeting.votes[vote].annulled_event)
+
+
+def _author(site: Site, number: int, which: ColumnElement[bool]) -> ActingUser:
+    """Return the actor of an event in a session's journal."""
+    query = select(event.c.actor).where(event.c.meeting == number, which)
+    with site.auth.engine.connect() as connection:
+        return ActingUser(connection.scalar(query.limit(1)) or HUB_ACTOR, "")
 
 
 def _take_back(

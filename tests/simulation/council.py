@@ -8,6 +8,7 @@ from sqlalchemy import text
 
 from hub.auth.service import Door
 from tests.form_walk import Page, kind_of
+from tests.office.admin.audit.rights import RightsWatch
 from tests.simulation import offers, shared_browser
 from tests.simulation.marks import Secrets
 from tests.simulation.people import CITIZEN, DEPARTMENT, LEAVER, UNLISTED, People, Person
@@ -37,6 +38,7 @@ class Council:
         self.server = Server(data, self.clock)
         self.people = People(self.server)
         self.secrets = Secrets()
+        self.rights = RightsWatch()
         self.faults: dict[str, Fault] = {}  # the first of each title
         self.accepted: Counter[str] = Counter()  # by route
         self.delivered: deque[tuple[Person, Page]] = deque(maxlen=50)  # what messages have led to
@@ -55,6 +57,11 @@ class Council:
             summary = re.sub(r"\d+|'[^']*'", "…", error.summary)[:120]
             where = " in {} {}".format(*place[-1]) if place else ""
             self.report(f"failed: {summary}{where}", error.details, person, **seen)
+
+    def report_unlogged(self, operation: str, by: str = "") -> None:
+        """Report the rights that have changed without an entry that names who changed them."""
+        if unlogged := self.rights.unlogged(self.server.site, by):
+            self.report(f"not in the audit log: {operation}", f"{by} changes {unlogged[:10]}")
 
     def route(self, person: Person, path: str) -> str:
         return route_of(path, is_portal=person.role == CITIZEN)

@@ -91,6 +91,7 @@ class Year:
 
     def take(self, step: Step) -> None:
         """Do one step that a script has made."""
+        self.council.rights.begin(self.council.server.site)  # it may have done more in between
         self._take(step, self._perform)
 
     def _take(self, step: Step, perform: Callable[[Step], None]) -> None:
@@ -100,6 +101,7 @@ class Year:
         council.clock.now = max(step.now, council.clock.now)
         before = council.last_ids()
         try:
+            council.rights.begin(council.server.site, afresh=False)
             perform(step)
             self._finish(step, before)
         except Exception as error:  # from the portal, the hub's own tasks, or the simulation
@@ -126,6 +128,10 @@ class Year:
         council.people.refresh()
         self._messages.check()
         self._appointments.check(step)
+        if step.kind in ("form", "meeting", "term"):
+            council.report_unlogged(f"a {step.kind}", step.person)
+        else:  # nobody has done anything
+            council.rights.begin(council.server.site)
         after = council.last_ids()
         council.secrets.note_rows(step.number, before, after)
         grown = (table for table in after if after[table] != before.get(table))

@@ -94,7 +94,7 @@ class Twin:
     def play(self, phase: str, cases: list[Case] | None = None) -> None:
         for case in list(self.cases) if cases is None else cases:
             try:
-                case.play(phase)
+                self._play(case, phase)
                 assert phase != "do" or case.sent, "nothing was done"
             except Exception as error:
                 frames = traceback.extract_tb(error.__traceback__)
@@ -102,6 +102,15 @@ class Twin:
                 self.record.faults.append(f"{type(case).__name__}.{phase}: {line}\n{error}")
                 self.cases.remove(case)
             self.council.report_errors()
+
+    def _play(self, case: Case, phase: str) -> None:
+        """Play a phase. A right that the case gives or takes back must be in the audit log."""
+        council, day = self.council, self.council.clock.today
+        if is_watched := phase in ("do", "take_back"):
+            council.rights.begin(council.server.site)
+        case.play(phase)
+        if is_watched and council.clock.today == day:  # posts also end by themselves
+            council.report_unlogged(f"{type(case).__name__}.{phase}")
 
     def take_back(self, case: Case) -> None:
         for phase in ("do", "take_back")[not case.at_once :]:

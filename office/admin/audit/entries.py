@@ -22,13 +22,13 @@ Value = str | int | bool | None
 AUDIT_ROW = -1  # the `position` of an entry that comes from the audit table
 AUDIT_ROWS = select(audit)
 CHANGED_ROWS = select(changed_rows, changes.c.at, changes.c.actor, changes.c.address)
-# Of a table with `only_if`, keep just the rows in which that column is or was true.
+# Of a table with `only_if`, keep just the rows in which that column has or had that value.
 CHANGED_ROWS = CHANGED_ROWS.join_from(changed_rows, changes).where(
     *(
         or_(
             changed_rows.c.table_name != name,
             *(
-                side.contains(f'"{table.only_if}":true')
+                side.contains(f'"{table.only_if}":{json.dumps(table.only_value)}')
                 for side in changed_rows.c["before", "after"]
             ),
         )
@@ -166,6 +166,8 @@ def from_audit_row(row: AuditRow) -> LogEntry:
         details = {
             name: _without_prefix(value) for name, value in details.items() if name != "what"
         }
+    if action == AuditAction.REVOKED and details == {"count": 0}:  # as earlier releases put it
+        action, details = AuditAction.CREDENTIALS_WITHDRAWN, {}
     changed = []
     if "after" in details:
         field = _CHANGED_FIELDS.get(action, "value")

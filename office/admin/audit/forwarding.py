@@ -19,13 +19,12 @@ from office.admin.audit import syslog
 from office.admin.audit.entries import (
     AUDIT_ROWS,
     CHANGED_ROWS,
-    AttributedRow,
     AuditRow,
     LogEntry,
     from_audit_row,
-    from_changed_row,
 )
 from office.admin.audit.names import AccountNames
+from office.admin.audit.queries import changed_entries
 from office.admin.audit.tables import syslog_cursor
 from office.admin.audit.tracked import TRACKED
 from office.kit.connections import ServiceConnection, ServiceError, recording
@@ -128,13 +127,11 @@ def _next_batch(
         cursor = structs.replace(cursor, audit_number=last.number, audit_at=last.at)
     with office.connect() as connection:
         newest = connection.scalar(select(func.max(changes.c.id))) or 0
-        end = min(newest, cursor.change + BATCH_SIZE)
-        tracked = CHANGED_ROWS.where(
-            changes.c.id.between(cursor.change + 1, end), changed_rows.c.table_name.in_(TRACKED)
-        )
-        entries += filter(
-            None, map(from_changed_row, fetch_all(connection, AttributedRow, tracked))
-        )
+    end = min(newest, cursor.change + BATCH_SIZE)
+    tracked = CHANGED_ROWS.where(
+        changes.c.id.between(cursor.change + 1, end), changed_rows.c.table_name.in_(TRACKED)
+    )
+    entries += changed_entries(office, tracked)
     return sorted(entries, key=lambda entry: entry.place), structs.replace(cursor, change=end)
 
 

@@ -6,9 +6,11 @@ database, with the office's changes to certain tracked tables.
 
 from collections.abc import Collection, Iterator
 from heapq import merge
+from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import Engine, literal, select, tuple_
+from msgspec.structs import replace
+from sqlalchemy import Engine, Select, literal, select, tuple_
 
 from db.audit import audit
 from hub.auth.audit import AuditAction
@@ -23,11 +25,13 @@ from office.admin.audit.entries import (
     from_audit_row,
     from_changed_row,
 )
-from office.admin.audit.tracked import TRACKED
+from office.admin.audit.names import ColumnHistory
+from office.admin.audit.tracked import ROSTER_DETAILS, TRACKED
 from office.kit.database.records import fetch_all
 from office.kit.database.tables import changed_rows, changes
 from office.kit.formats import parse_id
 from office.kit.periods import Period
+from office.kit.rights.tables import mandates
 
 BATCH_SIZE = 1000
 
@@ -62,6 +66,22 @@ def find_position(live: Engine, office: Engine | None, entry_id: str) -> Positio
     return None if at is None else Position(at, number, position)
 
 
+def changed_entries(office: Engine, query: Select[Any]) -> list[LogEntry]:
+    """Return the entries for the rows that a query on `CHANGED_ROWS` selects."""
+    with office.connect() as connection:
+        rows = fetch_all(connection, AttributedRow, query)
+    entries = list(filter(None, map(from_changed_row, rows)))
+    if not any(entry.action == ROSTER_DETAILS for entry in entries):
+        return entries
+    holders = ColumnHistory(office, mandates, "person")
+    return [
+        replace(entry, subject=holders.at(int(entry.subject), entry.place))
+        if entry.action == ROSTER_DETAILS
+        else entry
+        for entry in entries
+    ]
+
+
 def _audit_entries(live: Engine, wanted: LogFilter) -> Iterator[LogEntry]:
     """Yield the matching entries of the audit table, newest first, reading them in batches."""
     query = AUDIT_ROWS.where(*wanted.period.conditions(audit.c.at))
@@ -73,8 +93,9 @@ def _audit_entries(live: Engine, wanted: LogFilter) -> Iterator[LogEntry]:
             | (audit.c.act.in_((AuditAction.DEVICE_BOUND, AuditAction.DEVICE_ENROLLED)) & named)
         )
     if wanted.actions is not None:
-        # The settings' form stores its changes as this action.
-        query = query.where(audit.c.act.in_([*wanted.actions, AuditAction.ADMINISTERED]))
+        # `from_audit_row` reads some rows of these two as other actions.
+        stored = [*wanted.actions, AuditAction.ADMINISTERED, AuditAction.REVOKED]
+        query = query.where(audit.c.act.in_(stored))
     query = query.order_by(audit.c.at.desc(), audit.c.number.desc()).limit(BATCH_SIZE)
     before = wanted.before
     while True:
@@ -104,9 +125,7 @@ def _office_entries(office: Engine, wanted: LogFilter) -> Iterator[LogEntry]:
     ).order_by(*(column.desc() for column in place))
     if wanted.before:
         query = query.where(tuple_(*place) < tuple(wanted.before))
-    with office.connect() as connection:
-        rows = fetch_all(connection, AttributedRow, query)
-    for entry in filter(None, map(from_changed_row, rows)):
+    for entry in changed_entries(office, query):
         values = (value for change in entry.changes for value in (change.before, change.after))
         if not wanted.person or wanted.person in (entry.actor, entry.subject, *values):
             yield entry

@@ -34,7 +34,8 @@ class TrackedTable(Struct, frozen=True):
     subject: str  # the column that says whom or what a row is about, or ""
     columns: tuple[str, ...]
     context: tuple[str, ...] = ()  # shown even when they have not changed
-    only_if: str = ""  # a Boolean column; other rows are left out
+    only_if: str = ""  # a column; rows in which it is not `only_value` are left out
+    only_value: str | bool = True
 
     def values(self, row: Mapping[str, Any]) -> dict[str, Any]:
         """Return what the audit log may show of a row."""
@@ -53,6 +54,7 @@ def _setting(subject: str, *columns: str, context: tuple[str, ...] = ()) -> Trac
 
 
 RULES = "content"  # the column that holds a whole `RuleSet`
+ROSTER_DETAILS = "roster_detail"  # its rows name a mandate, and not its holder
 _DAYS = ("first_day", "last_day")
 _LINK = ("body", "address", "revoked_at")
 TRACKED = {
@@ -61,6 +63,10 @@ TRACKED = {
     "unit": _right("name", "name", "kind", *_DAYS),
     "unit_merger": _right("", "unit", "heir", "day"),
     "roster_mandate": _right("person", "person", "term", *_DAYS),
+    "suspension": _right("person", "person", *_DAYS),
+    ROSTER_DETAILS: TrackedTable(
+        Category.ACCOUNT, "mandate", ("value", "first_day"), only_if="field", only_value="secretary"
+    ),
     "supervision_member": _right("person", "supervision", "rank", context=("supervision",)),
     "letter_permit": _right("id", "granted_by"),
     "api_key": _right("name", "name", "purpose", "an_hour", "owner", "revoked_on"),

@@ -126,6 +126,8 @@ class Wording:
             return "–"
         if isinstance(value, bool) or value in ("true", "false"):
             return self._texts["audit.yes" if value in (True, "true") else "audit.no"]
+        if (field, value) == ("value", "yes"):
+            return self._texts["audit.yes"]
         if isinstance(value, int):
             return self._number(place, field, value)
         if field == "roles":

@@ -32,6 +32,7 @@ from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.question_state import GroupStage, OfficeHolder
 from hub.record.sketch import respondents_in, sketch_in
 from hub.web.users import OPEN_SECONDS, Site
+from office.roster.causes import list_causes
 from office.roster.queries import is_complete, roster_on, term_on
 from office.roster.rules import Delegate, Roster, is_same_term
 from office.session.membership.plans import plan_of_meeting, session_day, with_roster
@@ -106,7 +107,7 @@ def follow_roster(site: Site, number: int) -> None:
         ReplanMeeting(plan=plan, after=meeting.number),
         *(UnlistOfficeHolder(person=person) for person in sorted(unlisted)),
     ]
-    context = CommandContext(HUB_ACTOR, site.now())
+    context = CommandContext(HUB_ACTOR, site.now(), causes=list_causes(site, meeting))
     site.sessions.ask(number, context, [(secrets.token_hex(16), command) for command in commands])
 
 

@@ -59,5 +59,7 @@ def _remove(request: PageRequest, context: SessionContext, id: str) -> None:
     plan = plan_of_meeting(meeting)
     plan = replace(plan, rooms=tuple(room for room in plan.rooms if room.id != id))
     command = ReplanMeeting(plan=plan, after=meeting.number)
-    hub = CommandContext(HUB_ACTOR, request.now)
+    hub = CommandContext(
+        HUB_ACTOR, request.now, address=request.user.address, requested_by=request.session.person
+    )
     request.site.sessions.ask(context.number, hub, [(command_id(request), command)])

@@ -5,6 +5,8 @@ from datetime import date
 import pytest
 from msgspec.structs import replace
 
+from db.engine import write
+from db.journal import event
 from hub.meeting.kinds import Mark
 from hub.meeting.state.election_state import Post
 from office.kit.changes import change
@@ -15,6 +17,7 @@ from office.personnel.queries import PersonnelBusiness
 from office.personnel.tables import entries
 from office.record.account_builder import elected_posts
 from tests.hub.auth.hall import THE_HUB
+from tests.office.admin.audit.rights import RightsWatch
 from tests.office.personnel.council import COUNCIL_CHAIR, PAGE, Hall, chairs, roster_of, serve
 from tests.office.personnel.test_pages import press
 
@@ -37,6 +40,23 @@ def three_elections():
     for elected, person in ((COUNCIL_CHAIR, "A7"), (VICE, "A8"), (EXECUTIVE, "A9")):
         votes[person] = hall.elects(elected, person).vote_id
     return hall, votes
+
+
+def test_the_log_names_who_declared_or_annulled_a_result(backoffice):
+    def follow_with(actor, **row):
+        blank = {"command_id": "", "body": b"", "salt": b"", "digest": b""}
+        with write(backoffice.doors.engine) as connection:
+            connection.execute(event.insert().values(meeting=1, actor=actor, **row, **blank))
+        watch.begin(backoffice.site)
+        follow(backoffice, hall)
+        assert watch.unlogged(backoffice.site, actor) == []
+        assert "A7" in {right.person for right in watch.changed}
+
+    hall, watch = serve(backoffice, Hall().elects(COUNCIL_CHAIR, "A7")), RightsWatch()
+    vote = hall.vote_id
+    follow_with("A1", number=1, at=hall.meeting.votes[vote].declared_at, name="ResultDeclared")
+    number = hall.annuls(vote).meeting.votes[vote].annulled_event
+    follow_with("A2", number=number, at=0, name="VoteAnnulled")
 
 
 def test_an_annulment_undoes_only_its_own_result(backoffice):
