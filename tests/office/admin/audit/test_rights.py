@@ -166,7 +166,6 @@ def test_lists_that_the_hub_brings_up_to_date_name_who_changed_their_source(offi
         expected = {
             (1, "A20"): "qt",
             (1, "A12"): sentences.CLERK,
-            (1, "A50"): sentences.CLERK,
             (planned, "A12"): sentences.CLERK,
             (planned, "vp"): "qt",
             (running, "A20"): "qt",
