@@ -1,5 +1,6 @@
 """Shows the proposed session, and stores it ready to open."""
 
+from collections.abc import Sequence
 from datetime import date, timedelta
 
 from msgspec.structs import replace
@@ -18,10 +19,12 @@ from office.convening.rules import signer_fields
 from office.kit.changes import change
 from office.kit.council.profile import current_profile
 from office.kit.doubles import check_new_name
+from office.kit.fingerprints import fingerprint_of
 from office.kit.rendering import format_iso_date, render
 from office.kit.tables.isolation import read_in_child
 from office.kit.tables.messages import format_problem
 from office.kit.tables.problems import Unreadable
+from office.kit.tables.review import Question
 from office.next_session.first_programme import first_programme
 from office.next_session.forms import DayForm, NextSessionForm
 from office.next_session.programme import read_programme
@@ -31,6 +34,7 @@ from office.session.convener import set_convener
 from office.session.importing.by_hand import MOST_DAYS
 from office.session.importing.operations import after_storing, mark_plan, store
 from office.session.importing.placement import with_opening_hour
+from office.session.reading import Reading
 from office.session.reading.commands import plan_of
 
 PATH = "/office/next-session"
@@ -55,7 +59,10 @@ def create(request: PageRequest) -> Response:
     if (chair := form.chairs[form.chair.data]).id == proposal.unused_id:
         check_new_name(chair.name, (person.name for person in proposal.plan.people))
     try:
-        plan = _plan(request, form)
+        reading = _read_programme(request, form) if form.programme.data else None
+        if reading and reading.review.unanswered:
+            return _page(request, form, questions=reading.review.questions)
+        plan = _plan(request, form, reading)
         number = store(request, mark_plan(request, plan), None, "")
     except UserError as error:
         return _page(request, form, error)
@@ -79,17 +86,35 @@ def _form(request: PageRequest, sent: dict[str, str] | None, proposal: Proposal)
     return NextSessionForm(request.user.language, sent, proposal, programme)
 
 
-def _page(request: PageRequest, form: NextSessionForm, error: UserError | None = None) -> Response:
-    return render(request, "next_session/form.html", form=form, refusal=error)
+def _page(
+    request: PageRequest,
+    form: NextSessionForm,
+    error: UserError | None = None,
+    questions: Sequence[Question] = (),
+) -> Response:
+    """Show the form, with the questions on its programme."""
+    return render(
+        request,
+        "next_session/form.html",
+        form=form,
+        refusal=error,
+        questions=questions,
+        answer_prefix=_answer_prefix(form),
+    )
 
 
-def _plan(request: PageRequest, form: NextSessionForm) -> Plan:
+def _answer_prefix(form: NextSessionForm) -> str:
+    """Return how the answers' field names begin. They lapse when the programme is changed."""
+    return f"answer:{fingerprint_of(form.programme.data or '')}:"
+
+
+def _plan(request: PageRequest, form: NextSessionForm, reading: Reading | None) -> Plan:
     """Return the whole plan of the session that a valid form describes."""
     language = request.site.auth.settings.language
     starts = form.starts.data
     plan = with_signers(form.proposal.plan, form.chairs[form.chair.data], form.secretary.data)
-    if form.programme.data:
-        pasted = _read_programme(form)
+    if reading:
+        pasted = _checked_programme(form, reading)
         plan = replace(plan, sittings=pasted.sittings, items=pasted.items)
     ends = form.ends.data or max([starts, *map(_day_of, plan.sittings)])
     session = Session(
@@ -106,16 +131,23 @@ def _plan(request: PageRequest, form: NextSessionForm) -> Plan:
     return with_opening_hour(plan, f"{starts}T{form.hour.data}")
 
 
-def _read_programme(form: NextSessionForm) -> Plan:
-    """Return the pasted programme's sittings and items.
-
-    Refuse them if they miss the form's days.
-    """
-    starts = form.starts.data
+def _read_programme(request: PageRequest, form: NextSessionForm) -> Reading:
+    """Read the pasted programme with the clerk's answers."""
+    prefix, first_day = _answer_prefix(form), str(form.starts.data)
+    answers = {
+        name.removeprefix(prefix): answer
+        for name, answer in request.form.items()
+        if name.startswith(prefix)
+    }
     try:
-        reading = read_in_child(read_programme, form.programme.data, str(starts))
+        return read_in_child(read_programme, form.programme.data, first_day, answers)
     except Unreadable as error:
         raise UserError(error.problem.key, **error.problem.values) from error
+
+
+def _checked_programme(form: NextSessionForm, reading: Reading) -> Plan:
+    """Return the pasted programme's sittings and items, or refuse if they miss the form's days."""
+    starts = form.starts.data
     plan = plan_of(reading.plan)
     days = sorted(sitting.date for sitting in reading.plan.sittings if sitting.date)
     last = form.ends.data or starts + timedelta(days=MOST_DAYS - 1)

@@ -23,8 +23,9 @@ from office.official.inline_styles import display_block
 from office.official.marks import format_mark, plain_text
 from office.paperwork.facts import RecordLine, Rule, facts_in
 from office.paperwork.pairing import between, likeness, similar_pairs
-from office.paperwork.rewording import Severity, gives_work, judge, kinds_named, states_a_count
+from office.paperwork.rewording import Severity, gives_work, judge, kinds_named
 from office.paperwork.tokens import NEGATIONS, NUMBERING, find_run, keys_of, people_in, tokenize
+from office.paperwork.vote_claims import states_a_count
 
 LEAST_ALIKE = 0.3  # for one line to count as another's new wording
 BARELY_ALIKE = 0.12  # for that, where no better line is near
@@ -257,12 +258,19 @@ class Comparison:
             severity = Severity.UNCLEAR if self._is_binding(recorded) else Severity.WORDING
         else:
             severity = judge(lines, written, self._quoted)
+        if self._has_counts and states_a_count(written) and not states_a_count(recorded):
+            severity = max(severity, Severity.UNCLEAR)
         if severity > Severity.WORK:
             return severity
         is_work = gives_work(written, recommends=self.recommends)
         if is_work and (severity is Severity.WORK or not gives_work(recorded)):
             return Severity.WORK
         return min(severity, Severity.UNCLEAR)
+
+    @cached_property
+    def _has_counts(self) -> bool:
+        """Whether the record gives the paper a count or a verdict."""
+        return any(line.rule is Rule.COUNT for line in (*self.unchanged, *self.record))
 
     def _is_only_dropped(self, recorded: str, written: str) -> bool:
         """Return whether a proposed line was replaced by unrelated words, not by other facts.

@@ -104,13 +104,6 @@ def _counts(line: str) -> list[str]:
     ]
 
 
-def states_a_count(line: str) -> bool:
-    """Return whether a line seems to state the count or the outcome of a vote."""
-    return bool(
-        re.search(r"(?i)\d.*tán thành|\d+ phiếu|(?:không|được|đã) thông qua|trúng cử", line)
-    )
-
-
 def judge(lines: Sequence[RecordLine], written: str, quoted: Iterable[str]) -> Severity:
     """Return how serious it is that `written` stands for these lines. It is empty if removed."""
     recorded, rule = "\n".join(line.text for line in lines), max(line.rule for line in lines)

@@ -25,7 +25,7 @@ from office.kit.changes import Change
 from office.kit.fingerprints import fingerprint_of
 from office.kit.formats import parse_list
 from office.kit.rendering import render
-from office.official.addressees import expand_recipients, recipient_lines
+from office.official.addressees import expand_recipients, recipient_lines, split_recipients
 from office.official.document import Block, Official, Paragraph, ReturnedBody
 from office.official.files import read_returned
 from office.official.marks import letters_mark, plain_text
@@ -225,7 +225,7 @@ def _detail_changes(
     if returned.title and returned.title != " ".join(title.split()):
         source = _source(returned, "title", [title], [returned.title])
         yield FileChange(0, Paragraph(title), Paragraph(returned.title), source, "title")
-    old = parse_list(official.recipients)
+    old = parse_list(split_recipients("\n".join(official.recipients)))
     new = parse_list(expand_recipients(replace(returned, blocks=body), official))
     if new and set(new) != set(old):
         source = _source(returned, "recipients", recipient_lines(official), returned.recipients)

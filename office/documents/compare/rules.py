@@ -135,7 +135,7 @@ def diff_words(old: str, new: str) -> tuple[list[Piece], list[Piece]]:
     """Return both texts in pieces, each marked if the other text lacks it."""
     if old == new:
         return [(old, False)], [(new, False)]
-    steps = _steps(old, new)
+    steps = matched_stretches(old, new)
     before = [(was, differs) for was, _, differs in steps]
     return _tidied(before), _tidied([(now, differs) for _, now, differs in steps])
 
@@ -143,7 +143,7 @@ def diff_words(old: str, new: str) -> tuple[list[Piece], list[Piece]]:
 def merged_words(old: str, new: str) -> list[tuple[str, str]]:
     """Merge both texts into one list of stretches, each "removed", "added" or in both ("")."""
     results: list[tuple[str, str]] = []
-    for was, now, differs in _steps(old, new):
+    for was, now, differs in matched_stretches(old, new):
         apart = f" {now.lstrip()}" if was and now else now
         sides = [(was, Fate.REMOVED), (apart, Fate.ADDED)] if differs else [(now, "")]
         for words, fate in sides:
@@ -153,7 +153,7 @@ def merged_words(old: str, new: str) -> list[tuple[str, str]]:
     return results
 
 
-def _steps(old: str, new: str) -> list[tuple[str, str, bool]]:
+def matched_stretches(old: str, new: str) -> list[tuple[str, str, bool]]:
     """Return the texts as matching stretches: the old one, the new one, and whether they differ."""
     tokens = _TOKEN.findall(old), _TOKEN.findall(new)
     was, now = ([token.strip() for token in side] for side in tokens)

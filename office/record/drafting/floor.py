@@ -10,10 +10,12 @@ from collections.abc import Iterator, Mapping
 from msgspec.structs import replace
 
 from hub.meeting.base import HALL
+from hub.meeting.kinds import RequestKind
 from hub.meeting.state.question_state import OfficeHolder, QuestionStage
 from hub.record.question_shapes import QuestionRecord
 from hub.record.shapes import SpeechRecord
 from office.kit.formats import format_days_off, format_duration
+from office.kit.text import capfirst
 from office.record.account import Account
 from office.record.drafting.lines import (
     DraftLine,
@@ -68,6 +70,21 @@ def describe_speaker(account: Account, wording: Wording, person: str) -> str:
     return f"{name} ({', '.join(known_by)})" if known_by else name
 
 
+def speaker_of(account: Account, wording: Wording, speech: SpeechRecord) -> str:
+    """Return who gave a speech. One who answers or explains speaks in their office."""
+    if speech.kind not in (RequestKind.ANSWER, RequestKind.EXPLANATION):
+        return describe_speaker(account, wording, speech.person)
+    name = capfirst(account.polite_name(speech.person, wording.language))
+    asked = [question for question in account.export.questions if question.to == speech.person]
+    answered = [question for question in asked if speech.request in question.answered]
+    if questions := answered or asked:
+        return respondent(name, questions[0])
+    title = account.people[speech.person].title
+    if title and title != account.apart.get(speech.person):
+        return f"{name} ({title})"
+    return describe_speaker(account, wording, speech.person)
+
+
 def respondent(name: str, question: QuestionRecord) -> str:
     """Return the name of who is questioned, with their office and body.
 
@@ -84,7 +101,7 @@ def _speech(account: Account, wording: Wording, speech: SpeechRecord) -> DraftLi
     room = next(entry.name for entry in account.export.rooms if entry.id == speech.room)
     text = wording.block(
         "speech" if spoken is not None else "speaking",
-        who=describe_speaker(account, wording, speech.person),
+        who=speaker_of(account, wording, speech),
         kind=wording.word(f"record.speaks_{speech.kind}"),
         where="" if speech.room == HALL else wording.word("record.in_room", room=room),
         hour=wording.hour(speech.started_at),

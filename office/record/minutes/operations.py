@@ -15,13 +15,12 @@ from office.documents.tables import paper_items
 from office.kit.changes import Change
 from office.official.document import Paragraph
 from office.record.drafting import DraftLine
+from office.record.minutes.checks import JournalCheck
 from office.record.minutes.queries import Minutes
 from office.record.minutes.rules import (
     Entry,
-    changes_counts,
     fingerprint_line,
     normalize_paragraph,
-    overturns_result,
     tidy,
 )
 from office.record.minutes.tables import edits
@@ -45,6 +44,7 @@ def save_edits(tx: Change, minutes: Minutes, line_edits: Iterable[LineEdit], rea
         raise UserError("minutes.reason_needed")
     known = {element.line.key: element for element in minutes.entries}
     places = {key: element.line for key, element in known.items()}
+    check = JournalCheck(minutes.account, minutes.entries)
     for edit in line_edits:
         entry, place = known.get(edit.key), places.get(edit.key) or places.get(edit.after)
         if place is None:
@@ -53,10 +53,8 @@ def save_edits(tx: Change, minutes: Minutes, line_edits: Iterable[LineEdit], rea
             raise UserError("minutes.on_paper")
         if entry and entry.seen not in (edit.seen, fingerprint_line(edit.paragraph)):
             raise UserError("minutes.colleague")
-        if entry and changes_counts(entry, edit.paragraph.text):
-            raise UserError("minutes.counts_fixed")
-        if overturns_result(place if entry is None else None, edit.paragraph.text):
-            raise UserError("minutes.counts_fixed")
+        if finding := check.refusal(entry, place, normalize_paragraph(edit.paragraph)):
+            raise UserError(finding.key)
         _store(tx, minutes, edit, entry, _position_columns(edit, entry, place) | {"reason": reason})
         places[edit.key] = place
 

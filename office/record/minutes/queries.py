@@ -19,6 +19,7 @@ from office.outgoing.tables import OutgoingPaper, outgoing
 from office.paperwork.secrecy import IS_WITHHELD
 from office.record.account import Account, Part
 from office.record.drafting import Wording, draft
+from office.record.minutes.checks import JournalCheck
 from office.record.minutes.rules import Entry, ManualEdit, apply_edits, of_closed_sittings, screened
 from office.record.minutes.tables import blocks, customs, editions, edits
 from office.record.transcripts.queries import speech_texts
@@ -137,6 +138,7 @@ def minutes_of(connection: Connection, account: Account, language: str) -> Minut
         entries = submitted_entries(connection, course.under_way.id)
     else:
         entries = apply_edits(base, _load_edits(connection, account, layer))
+        entries = JournalCheck(account, entries).marked(entries)
     base, entries = (screened(some, account.personal_reasons) for some in (base, entries))
     return Minutes(account, language, course, layer, base, entries)
 

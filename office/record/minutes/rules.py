@@ -9,6 +9,7 @@ import re
 import unicodedata
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from enum import StrEnum, auto
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -22,9 +23,22 @@ from office.record.account import Account
 from office.record.drafting import DraftLine
 from office.record.personal_reasons import Reasons, without_reasons
 
-VERDICT = re.compile(r"(không |chưa |)(?:được )?(thông qua|trúng cử)|(kết quả[^.;]* hủy)")
 UNWRITABLE = re.compile("[\x00-\x08\x0e-\x1b\ud800-\udfff\ufffe\uffff]")  # in a DOCX
 SPACES = re.compile(r"[^\S\u00a0]+")
+
+
+class Finding(StrEnum):
+    """What holding an edit against the journal has found. All but the last refuse the edit."""
+
+    COUNTS_FIXED = auto()
+    TITLE_FIXED = auto()
+    COUNT_ADDED = auto()
+    UNCOMPARED = auto()  # its words may state a count or a verdict
+
+    @property
+    def key(self) -> str:
+        """The catalogue key of the sentence that explains a refusal."""
+        return f"minutes.{self}"
 
 
 class ManualEdit(Struct, frozen=True, kw_only=True):
@@ -55,7 +69,8 @@ class Entry(Struct, frozen=True):
     source: str
     hand: ManualEdit | None = None
     settled: bool = False  # the edit is part of a paper that is issued
-    counted: DraftLine | None = None  # the journal's own line, if it has figures and was edited
+    counted: DraftLine | None = None  # the journal's own figures or item heading, if edited
+    finding: Finding | None = None  # of a pending edit
 
     @property
     def differs(self) -> bool:
@@ -68,17 +83,24 @@ class Entry(Struct, frozen=True):
         return self.hand is not None and not self.settled
 
     @property
+    def is_uncompared(self) -> bool:
+        """Whether the secretary must confirm its edit before submitting."""
+        return self.pending and self.finding is Finding.UNCOMPARED
+
+    @property
     def warning(self) -> str:
         """Why somebody should look at its edit, as the end of a catalogue key; else empty.
 
         "moved": the drafted text has changed since the edit. "lost": the drafted line is gone.
-        "figures": the edit contradicts the journal's counts.
+        "figures": the edit contradicts the journal. "uncompared": it may do so.
         """
         if self.hand is None or self.settled:
             return ""
         if self.hand.original != self.source:
             return "moved" if self.source else "lost"
-        return "figures" if self.differs else ""
+        if self.is_uncompared:
+            return "uncompared"
+        return "figures" if self.differs or self.finding else ""
 
     @property
     def seen(self) -> str:
@@ -93,14 +115,6 @@ def changes_counts(entry: Entry, words: str) -> bool:
         return False
     has_verdict = all(verdict in words for verdict in counted.bold)
     return not (has_verdict and keeps_counts(counted.text, words))
-
-
-def overturns_result(above: DraftLine | None, words: str) -> bool:
-    """Return whether a new line gives another verdict for the result right above it."""
-    if not (above and above.figures and above.bold):
-        return False
-    written, declared = (set(VERDICT.findall(line.casefold())) for line in (words, above.text))
-    return bool(written - declared)
 
 
 def tidy(raw_value: str) -> str:
@@ -185,7 +199,9 @@ def _changed(entry: Entry, edit: ManualEdit | None) -> Entry:
     was = entry.line
     line = replace(was, text=edit.text, style=edit.style, bold=edit.bold)
     line = replace(line, runs=edit.runs, inset=edit.inset)
-    return Entry(line, was.text, edit, counted=entry.counted or (was if was.figures else None))
+    is_fixed = was.figures or was.key.startswith("item:")
+    drafted = replace(was, text=entry.source) if is_fixed else None
+    return Entry(line, was.text, edit, counted=entry.counted or drafted)
 
 
 def screened(entries: Iterable[Entry], reasons: Reasons) -> list[Entry]:

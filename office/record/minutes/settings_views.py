@@ -21,6 +21,7 @@ from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.kit.tables.words import normalize_text
 from office.official.placeholders import BRACKETS
+from office.paperwork.vote_claims import claims_in
 from office.record.drafting.lines import PLACEHOLDER
 from office.record.minutes.queries import load_settings, wording_of
 from office.record.minutes.rules import tidy
@@ -89,6 +90,9 @@ def stored_form(language: str, name: str, original: str, raw_value: str) -> str:
     missing = [value for value in slots if value in NEEDED and f"{{{value}}}" not in stored]
     if stored and missing:
         raise UserError("minutes.missing_slot", slot=_slot(language, missing[0]))
+    stated, usual = ({claim for claim, _ in claims_in(words)} for words in (stored, original))
+    if stated - usual:
+        raise UserError("minutes.count_added")
     return stored or original
 
 

@@ -10,8 +10,9 @@ from office.kit.slice import SigningNote
 from office.official.document import Paragraph
 from office.outgoing.operations import UNISSUED
 from office.paperwork.facts import RecordLine, Rule
-from office.paperwork.rewording import Severity, gives_work, judge, kinds_named, states_a_count
+from office.paperwork.rewording import Severity, gives_work, judge, kinds_named
 from office.paperwork.store import get_edition
+from office.paperwork.vote_claims import states_a_count
 from office.record.minutes.access import OPEN
 from office.record.minutes.queries import has_edition, load_history, submitted_entries
 from office.record.minutes.rules import Entry
@@ -35,7 +36,7 @@ def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
         edited = [entry for entry in submitted_entries(connection, paper) if entry.pending]
     language, path = request.user.language, OPEN.format(session=edition.session)
     label = text(language, "paperwork.compare")
-    weighty = [entry for entry in edited if _may_change_a_fact(entry)]
+    weighty = [entry for entry in edited if entry.is_uncompared or _may_change_a_fact(entry)]
     for entry in weighty:
         was, now = (
             shorten(words, QUOTED, placeholder="…") for words in (entry.source, entry.line.text)
@@ -43,6 +44,8 @@ def signing_notes(request: PageRequest, paper: int) -> Iterator[SigningNote]:
         key = "sign_changed" if was and now else "sign_added" if now else "sign_removed"
         reason = entry.hand.reason if entry.hand else ""
         note = text(language, f"minutes.{key}", was=was, now=now, reason=reason)
+        if entry.is_uncompared:
+            note += " " + text(language, "minutes.warning_uncompared")
         yield SigningNote(note, f"{path}?line={quote(entry.line.key, safe='')}", label)
     if count := len(edited) - len(weighty):
         yield SigningNote(text(language, "paperwork.sign_reworded", count=count), path, label)

@@ -86,6 +86,9 @@ def queue(request: PageRequest, context: MinutesContext) -> int | None:
     def work(tx: Change) -> int:
         minutes, seen = context.minutes(tx.connection), request.form.get("seen", "")
         _require_approved(minutes, seen)
+        is_confirmed = request.form.get("compared") == seen
+        if not is_confirmed and any(entry.is_uncompared for entry in minutes.entries):
+            raise UserError("minutes.compare_first")
         signers, recipients, title = _chosen(request, minutes)
         is_substitute = signing_order(minutes.account).is_substitute(signers["chair"])
         reason = read_reason(request, is_substitute=is_substitute)
@@ -125,8 +128,9 @@ def _require_approved(minutes: Minutes, seen: str) -> None:
     """Refuse unless the minutes can be submitted, and are still as the secretary saw them."""
     if obstacle := _obstacle(minutes):
         raise UserError(obstacle)
-    if any(entry.pending and entry.differs for entry in minutes.entries):
-        raise UserError("minutes.counts_fixed")
+    for entry in minutes.entries:
+        if entry.pending and entry.finding and not entry.is_uncompared:
+            raise UserError(entry.finding.key)
     if fingerprint_minutes(minutes.entries) != seen:
         raise UserError("minutes.changed_since")
 

@@ -25,17 +25,17 @@ from office.official.document import (
 )
 from office.official.marks import format_mark, text_mark
 from office.paperwork.file_changes import FileChange, Source
+from office.paperwork.vote_claims import cues_in
 from office.paperwork.word import ChosenChanges, WordTarget
 from office.record.account import Account
 from office.record.minutes import handouts, operations, paper
+from office.record.minutes.checks import JournalCheck
 from office.record.minutes.operations import LineEdit
 from office.record.minutes.queries import load_settings, minutes_of
 from office.record.minutes.rules import (
-    changes_counts,
     fingerprint_line,
     lines_of,
     normalize_paragraph,
-    overturns_result,
 )
 
 
@@ -54,6 +54,7 @@ class MinutesTarget(WordTarget):
         if minutes.course.under_way:
             raise UserError("minutes.locked")
         self.entries = [entry for entry in minutes.entries if entry.line.text]
+        self.check = JournalCheck(self.account, minutes.entries)
         recipients = load_settings(connection, self.language).recipients
         return paper.official_of(minutes, minutes.entries, recipients, 0)
 
@@ -95,9 +96,15 @@ class MinutesTarget(WordTarget):
         returns_line = change.old is None and change.source in (Source.HERE, Source.BOTH)
         if entry.line.item in secret or (secret and returns_line):
             return "minutes.on_paper"
-        if change.old is None:
-            return "minutes.counts_fixed" if overturns_result(entry.line, change.new_text) else ""
-        return "minutes.counts_fixed" if changes_counts(entry, change.new_text) else ""
+        new = change.new if isinstance(change.new, Paragraph) else Paragraph("")
+        finding = self.check.refusal(entry if change.old else None, entry.line, new)
+        return finding.key if finding else ""
+
+    def questioned(self, taken: ChosenChanges) -> Iterator[str]:
+        """Yield the written lines that add words about a vote or attendance."""
+        for change in taken.changes:
+            if not self.refusal(change) and cues_in(change.new_text) - cues_in(change.old_text):
+                yield change.new_text
 
     def store(self, tx: Change, taken: ChosenChanges) -> None:
         """Save the accepted changes as edits."""

@@ -10,7 +10,9 @@ from datetime import date, timedelta
 from hub.meeting.rules.time_limits import usual_days
 from office.kit.fingerprints import fingerprint_of
 from office.kit.word_text.gaps import gaps_in
+from office.official.addressees import split_recipients
 from office.official.document import Signer
+from office.paperwork.tokens import keys_of
 from office.record.resolutions.text.details import Details
 from office.record.resolutions.text.effective_dates import effective_dates, main_date
 from office.record.resolutions.text.final_text import Matter, Point
@@ -97,7 +99,9 @@ def detail_checks(drafted: Details, paper: Details) -> Iterator[Point]:
     """Yield a point if the paper has another title than the draft, or lacks its recipients."""
     if drafted.title and drafted.title.casefold() != paper.title.casefold():
         yield _point("title", drafted.title, paper.title)
-    if missing := [name for name in drafted.recipients if name not in paper.recipients]:
+    wanted, listed = (split_recipients("\n".join(side.recipients)) for side in (drafted, paper))
+    known = [keys_of(name) for name in listed]
+    if missing := [name for name in wanted if keys_of(name) not in known]:
         yield _point("recipients", "; ".join(missing), None)
 
 

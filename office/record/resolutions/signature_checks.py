@@ -15,7 +15,7 @@ from hub.catalogue import text
 from hub.errors import UserError
 from hub.settings import Settings
 from hub.web.requests import PageRequest
-from office.documents.compare.rules import diff_words
+from office.documents.compare.rules import matched_stretches
 from office.kit.database.live import read_live
 from office.kit.slice import SigningNote
 from office.official.document import Signer
@@ -31,6 +31,7 @@ from office.record.resolutions.text.final_text import Edit, net_changes
 from office.record.resolutions.voted_draft import is_supplied, voted_draft
 
 MOST_QUOTED = 10  # changes; the page of differences has all
+CONTEXT = 3  # words before a change
 
 
 def check_signing(office: Engine, settings: Settings, paper: int) -> None:
@@ -88,20 +89,27 @@ def _changes_by_office(row: ResolutionWithText, language: str) -> Iterator[str]:
         if count := sum(bool(changed_figures(was, now)) for was, now in changes):
             note += " " + text(language, "resolutions.sign_figures", count=count)
         yield note
-    for sides in changes[:MOST_QUOTED]:
-        old, new = (side.replace("./.", ".") for side in sides)
-        was, now = map(_changed_words, diff_words(old, new))
-        yield text(language, "resolutions.sign_change", was=was, now=now)
+    for was, now in changes[:MOST_QUOTED]:
+        if note := describe_change(language, was, now):
+            yield note
 
 
-def _changed_words(pieces: list[tuple[str, bool]]) -> str:
-    """Return the words that differ, each with the few before it."""
-    parts, before = [], ""
-    for words, differs in pieces:
-        if differs:
-            parts.append(" ".join((*before.split()[-3:], words)))
-        before = "" if differs else before + words
-    return shorten(" … ".join(parts), 200, placeholder="…") or "…"
+def describe_change(language: str, was: str, now: str) -> str:
+    """Return a sentence for each run of words that an edit replaced, inserted or removed."""
+    stretches = matched_stretches(was.replace("./.", "."), now.replace("./.", "."))
+    sentences, before = [], ""
+    for old, new, differs in stretches:
+        if differs and (old.strip() or new.strip()):
+            key, near = "change", " ".join(before.split()[-CONTEXT:])
+            if old.strip() and new.strip():
+                old, new = f"{near} {old}", f"{near} {new}"
+            else:
+                key = ("inserted" if new.strip() else "removed") + ("_after" if near else "")
+            old, new = (shorten(words, 200, placeholder="…") for words in (old, new))
+            sentences.append(text(language, f"resolutions.sign_{key}", was=old, now=new, near=near))
+        before = "" if differs else before + new
+    more = " …" if sentences[MOST_QUOTED:] else ""
+    return " ".join(sentences[:MOST_QUOTED]) + more
 
 
 def _last_decision(settings: Settings, session: int) -> str:

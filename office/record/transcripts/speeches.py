@@ -6,7 +6,7 @@ from msgspec import Struct
 
 from hub.record.shapes import SpeechRecord
 from office.record.account import Account, to_local_time
-from office.record.drafting.floor import describe_speaker
+from office.record.drafting.floor import speaker_of
 from office.record.drafting.lines import Wording
 
 
@@ -55,7 +55,7 @@ def _speech(account: Account, record: SpeechRecord) -> Speech:
         under=tuple(
             sorted({*_with_parents(account, record.item), *_with_parents(account, happening.item)})
         ),
-        speaker=describe_speaker(account, Wording(), record.person),
+        speaker=speaker_of(account, Wording(), record),
         kind=record.kind,
         room=record.room,
         began=to_local_time(record.started_at),

@@ -7,6 +7,8 @@ clerk on the preview; the first choice holds until they answer.
 """
 
 import re
+from collections.abc import Iterator
+from itertools import islice, takewhile
 
 from office.kit.tables.blocks import Block
 from office.kit.tables.findings import choices
@@ -16,6 +18,7 @@ from office.kit.tables.rows import Cell, Row
 from office.kit.tables.times import extract_times, split_hours
 from office.kit.tables.words import COMMON, search_words, split_marker
 from office.session.reading.headings import WORDINGS, guess_item_kind
+from office.session.reading.stray_lines import ask_around, is_wanted, may_be_item
 
 TIMES = ("date", "sitting", "time", "start", "end", "minutes")
 DAY_NUMBER = "^ngày (làm việc |họp )?thứ|^ngày(?= \\d$)"
@@ -32,21 +35,42 @@ _DEPTHS = (
 _ASIDE = re.compile(
     r"(\(|[.…]{3,} ?)(từ |khoảng |dự kiến )?\d{1,3} ?(phút|['’p]|[h:g]\d\d[\d h:g'’–-]*)\)?[.;]?$"
 )
+MOST_HEADED = 60  # rows below a heading that are searched for the business that it names
 NUMBERS = 2  # the depth of `1`, `2`, `3`
 
 
-def read_outline(block: Block) -> None:
+def read_outline(blocks: list[Block]) -> None:
     """Split a programme's rows into items, and leave out headings, breaks and continued lines."""
-    block.rows = [part for row in block.rows for part in _split(row)]
-    rows = [row for row in block.rows if not row.why]
-    for row in rows:
-        _unpack(row)
-    above = None
-    for row, below in zip(rows, [*rows[1:], None], strict=False):
+    firsts = {block.sheet.id: block for block in reversed(blocks)}
+    for block in blocks:
+        ask_around(block, is_first=firsts[block.sheet.id] is block)
+        block.rows = [part for row in block.rows for part in _split(row)]
+        for row in _candidates(block):
+            _unpack(row)
+    for at, block in enumerate(blocks, 1):
+        # The heading of a table is among the last rows of the table above it.
+        later = (other for other in blocks[at:] if other.sheet.id == block.sheet.id)
+        _read_block(block, [row for other in islice(later, 1) for row in _candidates(other)])
+
+
+def _candidates(block: Block) -> list[Row]:
+    """Return the rows that are not left out yet."""
+    return [row for row in block.rows if not row.why]
+
+
+def _read_block(block: Block, following: list[Row]) -> None:
+    """Leave out a table's rows that are no items. `following` are the next table's rows."""
+    rows, above = _candidates(block), None
+    ahead = [*rows, *following]
+    for at, row in enumerate(rows, 1):
+        below = ahead[at] if at < len(ahead) else None
         reason = _why_not_an_item(row, above, below, prose=block.sheet.rows[row.number].prose)
         if reason == "heading" and row is not rows[0] and _heads_nothing(row, below):
             row.doubt("heading", KEEP, SKIP)
             _take_title(row)
+        elif reason and may_be_item(row, reason, _headed(ahead, at)) and is_wanted(row):
+            if not _split_half_day(row):
+                _take_title(row)
         elif reason:
             row.leave_out(reason)
         if row.why == "continued" and above:
@@ -57,6 +81,12 @@ def read_outline(block: Block) -> None:
             _take_title(row)
         if not row.why and any(search_words(WORDINGS.withdrawn, text) for text in row.texts):
             row.doubt("withdrawn", SKIP, KEEP)
+
+
+def _headed(rows: list[Row], start: int) -> Iterator[Row]:
+    """Yield the rows from `start` on, up to the next that announces a day or half-day."""
+    below = (rows[at] for at in range(start, min(len(rows), start + MOST_HEADED)))
+    return takewhile(lambda row: not _announces(row, row.key or " ".join(row.texts)), below)
 
 
 def depth(row: Row) -> int | None:
@@ -202,6 +232,15 @@ def _fills_half_day(row: Row, below: Row | None) -> bool:
         tells_time(below.key or " ".join(below.texts)) and extract_times(when).part
     )
     if not (ends and guess_item_kind(title) and tells_time(when)):
+        return False
+    is_item = row.wanted or row.put_question("heading", "title", choices(KEEP, SKIP)) == KEEP
+    return is_item and _split_half_day(row)
+
+
+def _split_half_day(row: Row) -> bool:
+    """Make what follows `Buổi chiều:` a row's title. Return whether the row has that form."""
+    when, _, title = (row.key or " ".join(row.texts)).partition(": ")
+    if not (title and tells_time(when)):
         return False
     for field in (*TIMES, "order"):
         row.put(field, when if field == "time" else None)

@@ -33,8 +33,7 @@ def read_sheets(grids: Iterable[Grid], findings: Findings) -> Tables:
     blocks = read_tables(grids, findings)
     programme = [block for block in blocks if block.table == "agenda"]
     read_roster([block for block in blocks if block.table in LISTS])
-    for block in programme:
-        read_outline(block)
+    read_outline(programme)
     tables = Tables(findings, rows={block.table: [] for block in blocks}, parents={})
     for row in (row for block in blocks for row in block.rows):
         _take(row, tables)

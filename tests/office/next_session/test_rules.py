@@ -125,3 +125,35 @@ def test_a_later_session_takes_no_presidium_from_an_earlier_one():
         ("CT2", (Role.INVITEE,))
     ]
     assert presidium(for_later_session(plan(people=people), by_roster=True)) == {"A1"}
+
+
+@pytest.mark.parametrize(
+    "first", ["Kỳ họp nghe báo cáo của UBND tỉnh", "CHÀO CỜ", "Chương trình giám sát năm 2028"]
+)
+def test_a_first_line_that_resembles_a_title_is_an_item(first):
+    reading = read_programme(f"{first}\nThảo luận\nBế mạc", "2027-03-04")
+    assert [item.title for item in reading.plan.agenda] == [first, "Thảo luận", "Bế mạc"]
+    assert not reading.review.questions
+
+
+@pytest.mark.parametrize(
+    ("pasted", "title"),
+    [
+        ("Khai mạc\nThành phần đoàn giám sát\nBế mạc", "Thành phần đoàn giám sát"),
+        ("Khai mạc\nPhiên chất vấn buổi chiều\nBế mạc", "Phiên chất vấn buổi chiều"),
+        ("Khai mạc\nBế mạc\nGhi chú: mặc lễ phục", "Ghi chú: mặc lễ phục"),
+        ("1. Khai mạc\nBí thư nói chuyện\n2. Bế mạc", "Bí thư nói chuyện"),
+        ("1. Khai mạc\nbầu thư ký\n2. Bế mạc", "bầu thư ký"),
+        ("Sáng 4/3: Chất vấn\nKhai mạc\nBế mạc", "Chất vấn"),
+        ("Khai mạc\nBế mạc\nChiều 4/3: Thảo luận tổ", "Thảo luận tổ"),
+        ("Nghe báo cáo\nTT\tNội dung\n1\tKhai mạc\n2\tBế mạc", "Nghe báo cáo"),
+        ("TT\tNội dung\n1\tKhai mạc\n\tTHẢO LUẬN\n2\tBế mạc", "THẢO LUẬN"),
+    ],
+)
+def test_a_doubtful_line_is_asked_about_and_either_answer_holds(pasted, title):
+    (question,) = read_programme(pasted, "2027-03-04").review.unanswered
+    for answer, count in (("keep", 3), ("skip", 2)):
+        reading = read_programme(pasted, "2027-03-04", {question.id: answer})
+        titles = [item.title for item in reading.plan.agenda]
+        assert (len(titles), title in titles) == (count, answer == "keep")
+        assert not reading.review.unanswered

@@ -249,3 +249,12 @@ def test_a_council_that_starts_in_mid_term_is_told_to_check_the_number(backoffic
     assert backoffice.clerk.open(PATH).status_code == 200
     assert ("máy chưa lưu kỳ họp nào" in backoffice.clerk.text()) == warned
     assert ("Bầu Chủ tịch HĐND" in backoffice.clerk.page) != warned
+
+
+def test_a_doubtful_line_is_asked_about_before_the_session_is_created(office):
+    clerk = new_clerk(opened(office))
+    clerk.open(PATH)
+    pasted = "1. Khai mạc\nBí thư nói chuyện\n2. Bế mạc"
+    asked = clerk.fill_in(PATH, starts=day_ahead(40), programme=pasted)
+    assert "“Bí thư nói chuyện” có phải là một nội dung" in asked.text
+    assert clerk.fill_in(PATH).headers["location"].startswith(TWO)

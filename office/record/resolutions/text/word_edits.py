@@ -4,6 +4,7 @@ A piece is one paragraph, table or picture of the text, with a lasting key. Prin
 such as the sentence on adoption, which cannot be edited.
 """
 
+import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from difflib import SequenceMatcher
@@ -21,6 +22,7 @@ from office.record.resolutions.text.pieces import Piece, mark_in, tidy
 
 Pair = tuple[Piece | None, Piece | None]  # a printed piece, and what the file has in its place
 LEAST_ALIKE = 0.5
+_WORD = re.compile(r"\s*(?:\w+|\S)")  # or one sign, with the space before it
 
 
 def edits_from(
@@ -43,6 +45,7 @@ def edits_from(
             was = next(piece.text for piece in pieces if piece.key == key)
             text = "\n".join(was if line is None else line for line in lines)
             require_same_verdict(was, text)
+            text = _without_filling(text, key, pieces, as_printed)
             edits.append(
                 replace(first, number=first.number + len(edits), key=key, was=was, text=text)
             )
@@ -53,6 +56,40 @@ def edits_from(
         if old is not new and (differing := old or new):
             raise UserError("resolutions.line_fixed", line=_wording(differing)[:200])
     return edits
+
+
+def _without_filling(
+    written: str,
+    key: str,
+    pieces: list[Piece],
+    as_printed: Callable[[list[Piece]], list[Piece]],
+) -> str:
+    """Return a piece's new text with the draft's own words where printing had filled in others.
+
+    Those are nobody's edit. They stay only if the text would print otherwise without them.
+    """
+
+    def printed_with(words: str) -> list[str]:
+        edit = Edit(number=0, key=key, text=words, reason="", by="", at=0)
+        return [_wording(piece) for piece in as_printed(apply_edit(pieces, edit))]
+
+    drafted, printed = (
+        next(_typed(piece) for piece in side if piece.key == key)
+        for side in (pieces, as_printed(pieces))
+    )
+    if drafted == printed or not written:
+        return written
+    shown, own, typed = (_WORD.findall(words) for words in (printed, drafted, written))
+    kept = SequenceMatcher(None, shown, typed, autojunk=False).get_matching_blocks()
+    result = written
+    for how, a, b, c, d in reversed(SequenceMatcher(None, shown, own, False).get_opcodes()):
+        run = next((run for run in kept if run.a <= a and b <= run.a + run.size), None)
+        if how != "equal" and run:
+            start, end = (at - run.a + run.b for at in (a, b))
+            undone = [*typed[:start], *own[c:d], *typed[end:]]
+            if printed_with("".join(undone)) == printed_with(written):
+                typed, result = undone, "".join(undone)
+    return result
 
 
 def require_same_people(voted: str, written: str) -> None:

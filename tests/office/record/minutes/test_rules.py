@@ -25,7 +25,6 @@ from office.record.minutes.rules import (
     lines_of,
     normalize_paragraph,
     of_closed_sittings,
-    overturns_result,
     tidy,
 )
 from office.record.minutes.settings_views import PATH, spelled, stored_form
@@ -102,7 +101,8 @@ def test_whatever_is_done_in_word_comes_back_once(office_db, account, has_origin
     returned = returned_in(official_docx(out if has_origin else replace(out, origin="")))
     assert taken_back(office_db, account, returned) == 0
     blocks = returned.blocks
-    free = [at for at, line in enumerate(lines_of(before.entries)) if not line.figures]
+    lines = enumerate(lines_of(before.entries))
+    free = [at for at, line in lines if not (line.figures or line.key.startswith("item:"))]
     blocks[free[-3]], blocks[free[-4]] = Table(("A", "B"), (("1", "2"),)), Picture(b"", "")
     blocks[free[-5]] = replace(blocks[free[-5]], bold=(blocks[free[-5]].text[:3],))
     del blocks[free[-2]]
@@ -124,13 +124,6 @@ def test_a_count_from_the_journal_cannot_be_changed_or_left_out(office_db, accou
         wish = operations.LineEdit(entry.line.key, Paragraph(words), entry.seen)
         with change(office_db, THE_HUB, 1) as tx, pytest.raises(UserError, match="counts_fixed"):
             operations.save_edits(tx, now, [wish], "r")
-
-
-def test_a_new_line_cannot_take_back_the_result_above_it():
-    result = replace(COUNT, text="5 tán thành. Nội dung được thông qua.", bold=("thông qua",))
-    assert overturns_result(result, "Nội dung này không được thông qua.")
-    assert overturns_result(result, "Kết quả trên bị hủy.")
-    assert not overturns_result(result, "Hội trường vỗ tay khi nội dung được thông qua.")
 
 
 def test_a_new_line_stays_in_place_when_the_one_above_is_taken_back(office_db, account):
@@ -160,6 +153,13 @@ def test_a_wrong_block_is_refused(typed, reason):
     with pytest.raises(UserError) as refusal:
         stored_form("vi", "result", Wording().originals()["result"], typed)
     assert refusal.value.reason == f"minutes.{reason}_slot"
+
+
+def test_a_block_cannot_turn_a_verdict_round():
+    original = Wording().originals()["rejected"]
+    assert stored_form("vi", "rejected", original, "Nội dung chưa được thông qua.")
+    with pytest.raises(UserError, match="count_added"):
+        stored_form("vi", "rejected", original, "Nội dung được thông qua.")
 
 
 def test_the_office_words_its_own_minutes(backoffice, account):

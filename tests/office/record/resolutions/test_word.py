@@ -1,6 +1,8 @@
 """A resolution is finished in Word, and corrected by a letter once it is issued."""
 
 import re
+from datetime import date
+from types import SimpleNamespace
 
 import pytest
 from sqlalchemy import select
@@ -8,13 +10,18 @@ from sqlalchemy import select
 from hub.errors import UserError
 from office.documents.dossiers.paths import item_path
 from office.exchange.operations import why_not_sendable
-from office.official.document import Paragraph, Picture
+from office.official.document import Official, Paragraph, Picture, ReturnedBody
 from office.outgoing import operations
 from office.outgoing.in_accounts import may_send_automatically
 from office.outgoing.recipients import Delivery, with_delivery
 from office.outgoing.tables import outgoing
 from office.paperwork.drafts import paper_path
 from office.paperwork.store import last_editions
+from office.paperwork.word import _detail_changes
+from office.record.resolutions.checks import detail_checks
+from office.record.resolutions.signature_checks import describe_change
+from office.record.resolutions.text.details import Details
+from office.record.resolutions.text.enacting_clause import add_enacting_text
 from office.record.resolutions.text.extraction import extract_draft
 from office.record.resolutions.text.final_text import Edit, net_changes, revise_draft
 from office.record.resolutions.text.pieces import Piece, parse_blocks
@@ -236,3 +243,47 @@ def test_the_letter_of_an_annulled_resolution_is_no_longer_sent(office, papers, 
         operations.annul(tx, paper.id, "Ghi sai")
     assert offers() == [False] * 4
     assert "No longer sent: the document that it corrects was annulled" in clerk.text()
+
+
+@pytest.mark.parametrize("day", ["10", "…"])
+def test_a_day_that_printing_filled_in_is_nobodys_edit(day):
+    closing = "Nghị quyết này đã được Hội đồng nhân dân tỉnh thông qua ngày {} tháng 7 năm 2025"
+    draft = [
+        Piece("a", Paragraph("Điều 1. Giao UBND.")),
+        Piece("b", Paragraph(closing.format(day))),
+    ]
+    session = SimpleNamespace(council="HĐND tỉnh A", term="XIX", name="Kỳ họp", number="3")
+
+    def as_printed(pieces):
+        return add_enacting_text(pieces, session, date(2025, 7, 9), date(2025, 7, 19))
+
+    *above, last = as_printed(draft)
+    written = last.saying(last.text.replace("./.", " và được niêm yết./."))
+    first = Edit(number=1, reason="r", by="S1", at=0)
+    (edit,) = edits_from([one.block for one in (*above, written)], draft, as_printed, first)
+    assert edit.figures == []
+    assert as_printed(revise_draft(draft, [], [edit]).pieces)[-1].text == written.text
+
+
+@pytest.mark.parametrize(
+    ("now", "said"),
+    [
+        ("Các trường công lập và các lớp học.", "Thêm “công lập và các” sau “Các trường”."),
+        ("Các lớp học.", "Bỏ “trường” sau “Các”."),
+        ("Các trường lớp ghép.", "“Các trường lớp học.” được sửa thành “Các trường lớp ghép.”."),
+    ],
+)
+def test_the_signer_is_told_what_was_added_removed_or_replaced(now, said):
+    assert describe_change("vi", "Các trường lớp học.", now).replace(".”", "”") == said.replace(
+        ".”", "”"
+    )
+
+
+def test_two_recipients_on_one_line_are_the_same_as_on_two():
+    line = "UBND tỉnh; Ủy ban MTTQ Việt Nam tỉnh"
+    paper = Official(kind="", title="", council="", blocks=(), signers=(), recipients=(line,))
+    returned = ReturnedBody([], [f"- {line}."])
+    assert not list(_detail_changes(paper, returned, []))
+    assert not list(detail_checks(Details("", [line]), Details("", line.split("; "))))
+    (point,) = detail_checks(Details("", [line]), Details("", ["Ủy ban nhân dân tỉnh"]))
+    assert point.matter.text == "Ủy ban MTTQ Việt Nam tỉnh"
