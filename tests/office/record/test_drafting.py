@@ -4,6 +4,7 @@ from pathlib import Path
 
 import msgspec
 import pytest
+from msgspec.structs import replace
 
 from db.journal import Row
 from hub.meeting.agenda.agenda import FinishItem, StartItem
@@ -22,7 +23,7 @@ from hub.record.replay import replay
 from office.record.account import Account, Part
 from office.record.account_builder import AccountBuilder
 from office.record.drafting import SpeechText, Wording, draft
-from office.record.drafting.floor import respondent
+from office.record.drafting.floor import respondent, speaker_of
 from office.record.minutes.settings_views import spelled, stored_form
 from tests.hub.golden.journals import FOLDER, lines_of
 from tests.hub.meeting.sentences import CHAIR, CLERK
@@ -187,6 +188,18 @@ def test_an_answer_names_its_question() -> None:
     [place] = [place for place, line in enumerate(lines) if line.startswith("Trả lời cho")]
     assert "trả lời chất vấn lúc" in lines[place - 1]
     assert "A5 về “Nước sạch ven sông” (nêu lúc" in lines[place]
+
+
+def test_a_delegate_who_answers_is_named_by_office_and_not_by_group() -> None:
+    account = sat()[1]
+    answer = next(one for one in account.export.speeches if one.kind == "answer")
+    asker = next(one.person for one in account.export.questions)
+    question = replace(account.export.questions[0], to=asker, office="Giám đốc", body="Sở Y tế")
+    account = replace(account, export=replace(account.export, questions=(question,)))
+    named = speaker_of(account, Wording(), replace(answer, person=asker))
+    assert asker in account.delegates
+    assert named.endswith("(Giám đốc Sở Y tế)")
+    assert "Đại biểu" not in named
 
 
 def test_who_is_questioned_is_named_with_office_and_body() -> None:

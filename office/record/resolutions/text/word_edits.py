@@ -79,17 +79,24 @@ def _without_filling(
     )
     if drafted == printed or not written:
         return written
-    shown, own, typed = (_WORD.findall(words) for words in (printed, drafted, written))
+    shown, own = (_WORD.findall(words.rstrip(".")) for words in (printed, drafted))
+    typed = _WORD.findall(written)
     kept = SequenceMatcher(None, shown, typed, autojunk=False).get_matching_blocks()
-    result = written
-    for how, a, b, c, d in reversed(SequenceMatcher(None, shown, own, False).get_opcodes()):
-        run = next((run for run in kept if run.a <= a and b <= run.a + run.size), None)
-        if how != "equal" and run:
-            start, end = (at - run.a + run.b for at in (a, b))
-            undone = [*typed[:start], *own[c:d], *typed[end:]]
-            if printed_with("".join(undone)) == printed_with(written):
-                typed, result = undone, "".join(undone)
-    return result
+    fillings = [
+        (slice(a - run.a + run.b, b - run.a + run.b), own[c:d])
+        for how, a, b, c, d in SequenceMatcher(None, shown, own, autojunk=False).get_opcodes()
+        for run in [run for run in kept if run.a <= a and b <= run.a + run.size][:1]
+        if how != "equal"
+    ]
+    wanted = printed_with(written)
+    # All at once, or else as many as possible from the first on.
+    for count in range(len(fillings), 0, -1):
+        undone = list(typed)
+        for place, words in reversed(fillings[:count]):
+            undone[place] = words
+        if printed_with("".join(undone)) == wanted:
+            return "".join(undone)
+    return written
 
 
 def require_same_people(voted: str, written: str) -> None:
