@@ -28,13 +28,15 @@ _ALL = "tất cả|toàn thể|toàn bộ|đa số|phần lớn|quá nửa|khôn
 _VOTERS = "đại biểu|đb|phiếu|người|vị|thành viên|đồng chí|delegates?|members?|votes?|ballots?"
 _HOW_MANY = rf"(?:{_FIGURE}|{_SPELLED}|{_ALL}) (?:(?:tổng số|số|các|vị) )*(?:{_VOTERS})"
 _CHOICE = (
-    "tán thành|đồng ý|nhất trí|thuận|chống|phản đối|trắng|biểu quyết|bỏ phiếu|giơ tay|ủng hộ"
+    "tán thành|đồng ý|nhất trí|phản đối|biểu quyết|bỏ phiếu|giơ tay|ủng hộ"
+    r"|(?:thuận|chống|trắng)(?=$| \d| (?:và|lại|không|nội dung|nghị quyết)\b)"
     "|tín nhiệm|hợp lệ|in favour|against|abstained|voted"
 )
 _LINK = "(?: là| đạt| có| với| tỷ lệ| tỉ lệ)*"
 _PRESENT = "có mặt|vắng(?: mặt)?|present|absent"
 _GUESTS = r"(?! (?:mời|khách|quốc hội|cử tri|dân))"
 _NOT = "(?:không|chưa)(?: được| đủ điều kiện)?"
+_NOT_BY = "(?!(?: các| nhiều)? (?:kênh|hình thức|hoạt động|hệ thống))"  # it also means "through"
 _SUBJECT = "nội dung|nghị quyết|dự thảo|tờ trình|đề án|sửa đổi|hđnd|hội đồng|kỳ họp|kết quả"
 # In this order: each match is cut out, so that "không thông qua" is not found again as passed.
 _CLAIMS = (
@@ -47,12 +49,15 @@ _CLAIMS = (
     (Claim.ANNULLED, r"kết quả(?: \w+){0,6}? (?:bị hủy|bị huỷ|vô hiệu|không còn giá trị)"),
     (Claim.FAILED, rf"{_NOT} (?:thông qua|trúng cử|phê chuẩn)|bị bác|(?:đã|quyết định) bác bỏ"),
     (Claim.FAILED, r"(?:is|was) (?:not (?:adopted|passed|elected)|rejected)"),
-    (Claim.PASSED, r"(?:được|đã|nhất trí|thống nhất|biểu quyết) thông qua|trúng cử|đắc cử"),
-    (Claim.PASSED, rf"(?:{_SUBJECT}) thông qua|(?:is|was) (?:adopted|passed|elected)"),
+    (
+        Claim.PASSED,
+        rf"(?:được|đã|nhất trí|thống nhất|biểu quyết) thông qua{_NOT_BY}|trúng cử|đắc cử",
+    ),
+    (Claim.PASSED, rf"(?:{_SUBJECT}) thông qua{_NOT_BY}|(?:is|was) (?:adopted|passed|elected)"),
 )
 # What follows these in a sentence is somebody's opinion, or a condition.
 _REPORTED = (
-    r"(?<!theo )(?<!xét )(?:đề nghị|kiến nghị|đề xuất|ý kiến)(?! của| này)|cho rằng|cho biết|nêu"
+    r"(?<!theo )(?<!xét )(?<!nghe )(?<!thu )(?:đề nghị|kiến nghị|đề xuất|ý kiến)(?! của| này)|cho rằng|cho biết|nêu"
     "|phát biểu|phản ánh|hỏi|nếu|cử tri|tại tổ|trình hđnd|trình hội đồng|said|asked"
 )
 _OTHER_TIME = r"kỳ họp trước|nhiệm kỳ trước|quốc hội|(?:từ|vào|thông qua) (?:năm|tháng|ngày) \d+"

@@ -21,6 +21,7 @@ def items_for(engine, level):
     with engine.connect() as connection:
         programme = first_programme(connection, Profile(level=level), DAY)
     reading = read_programme(programme, str(DAY))
+    assert not reading.review.questions
     assert reading.acceptable
     items = plan_of(reading.plan).items
     assert [item.title for item in items] == programme.splitlines()

@@ -63,6 +63,7 @@ def finding(key, words, *, is_new=False, style=Style.BODY):
         "ket qua: 7 dai bieu tan thanh",
         "NGHỊ QUYẾT KHÔNG ĐƯỢC THÔNG QUA",
         "Dự thảo bị bác.",
+        "Sau khi nghe ý kiến: 7 thuận, 0 chống.",
         "Kết quả trên bị hủy.",
         "Theo đề nghị của Chủ tọa, 7 đại biểu biểu quyết tán thành.",
         "Có mặt 7/7 đại biểu.",
@@ -88,6 +89,7 @@ def test_a_count_or_another_verdict_cannot_be_added(words):
         ("presented:1", "6 đại biểu tán thành.", "uncompared"),
         ("venue", "Kỳ họp đã thông qua 2 nghị quyết.", "uncompared"),
         ("speech:4", "Đại biểu đề nghị tăng 15% kinh phí, lên 120.000 đồng.", None),
+        ("speech:4", "Năm 2026 chống hạn cho lúa; Điều 3 thuận lợi cho dân.", None),
         ("venue", "Phiên khai mạc ngày 09/07/2025 được truyền hình trực tiếp.", None),
     ],
 )
