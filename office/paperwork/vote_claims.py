@@ -57,8 +57,9 @@ _CLAIMS = (
 )
 # What follows these in a sentence is somebody's opinion, or a condition.
 _REPORTED = (
-    r"(?<!theo )(?<!xét )(?<!nghe )(?<!thu )(?:đề nghị|kiến nghị|đề xuất|ý kiến)(?! của| này)|cho rằng|cho biết|nêu"
-    "|phát biểu|phản ánh|hỏi|nếu|cử tri|tại tổ|trình hđnd|trình hội đồng|said|asked"
+    r"(?<!theo )(?<!xét )(?<!nghe )(?<!thu )(?:đề nghị|kiến nghị|đề xuất|ý kiến)(?! của| này)"
+    "|cho rằng|cho biết|nêu|phát biểu|phản ánh|hỏi|nếu|cử tri|tại tổ|trình hđnd|trình hội đồng"
+    "|said|asked"
 )
 _OTHER_TIME = r"kỳ họp trước|nhiệm kỳ trước|quốc hội|(?:từ|vào|thông qua) (?:năm|tháng|ngày) \d+"
 _CUES = (

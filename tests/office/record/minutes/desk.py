@@ -1,5 +1,6 @@
 """A small session with a speech and a vote, and a secretary who works on its minutes."""
 
+import re
 from html import unescape
 
 from sqlalchemy import select
@@ -101,6 +102,8 @@ def until_worked(papers):
 
 def submit(visitor, papers, **changes):
     page(visitor)
+    if asked := re.search(r'name="compared"\s+value="([^"]+)"', visitor.page):
+        changes["compared"] = asked[1]
     visitor.follow(visitor.fill_in(SUBMIT, **changes))
     until_worked(papers)
     return page(visitor)

@@ -134,7 +134,6 @@ def test_the_page_and_word_refuse_and_the_secretary_confirms(office, papers):
     assert 'name="take"' not in secretary.page
     secretary.follow(write(secretary, speech, "Cả hội trường chấp thuận.", "insert"))
     assert "1 chỗ cần xem lại" in secretary.text()
-    seen = secretary.page.partition('name="compared"')[2].split('"')[1]
     secretary.fill_in(SUBMIT)
     assert secretary.refusal() == text("vi", "minutes.compare_first")
-    assert text("vi", "minutes.locked") in desk.submit(secretary, papers, compared=seen)
+    assert text("vi", "minutes.locked") in desk.submit(secretary, papers)
