@@ -140,7 +140,9 @@ class Settings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True, di
     smtp_host: Host = ""  # empty: notices are not mailed
     smtp_port: Annotated[int, Meta(ge=0, le=65_535)] = 0  # 0: the default for the security
     smtp_security: Literal["starttls", "tls", "none"] = "starttls"
-    smtp_from: Annotated[str, Meta(pattern=r"(?a)^([\w.+'-]+@[\w.-]+)?\Z")] = ""
+    smtp_from: Annotated[
+        str, Meta(pattern=r"(?a)^([\w+'-]+(\.[\w+'-]+)*@[\w-]+(\.[\w-]+)*)?\Z")
+    ] = ""
     smtp_user: str = ""
     smtp_password: Annotated[str, Meta(pattern=r"^[ -~]*$")] = ""  # smtplib sends only ASCII
     smtp_per_day: PositiveInt = 500  # the provider's limit; subscribers get only a part of it

@@ -7,10 +7,11 @@ could take it.
 """
 
 from collections.abc import Iterator
-from datetime import timedelta
+from datetime import date, timedelta
+from functools import cache
 
 from msgspec.structs import replace
-from sqlalchemy import ColumnElement, Connection, Select, func, literal, select
+from sqlalchemy import Connection, Select, func, literal, select
 
 from hub.auth.audit import ActingUser
 from hub.catalogue import text
@@ -53,19 +54,14 @@ def _copies(links: Links) -> Select[int, str, int]:
     )
 
 
-def _unexpired(links: Links, now: int) -> ColumnElement[bool]:
-    """Return the condition that a link has a key which has not expired."""
-    keys = links.keys.table
-    return links.table.c.id.in_(select(keys.c.link).where(keys.c.expires_at > now))
-
-
 def _find_copied(connection: Connection, departure: Departure) -> Iterator[Held]:
-    """Yield the unexpired links that the leaver has copied or taken over."""
+    """Yield the open links that the leaver has copied or taken over."""
     able = departure.able(_SENDERS)
     for links in _links_by_kind().values():
         their_copies = _copies(links).where(events.c.actor == departure.person)
         copied = links.table.c.id.in_(their_copies.with_only_columns(events.c.link))
-        for link in links.list_active(connection, copied, _unexpired(links, departure.request.now)):
+        for row in links.open_now(connection, departure.request.now, copied):
+            link = BodyLink.from_row(row)
             lost = not departure.keeps(_SENDERS.all)
             yield replace(_describe(departure, links, link, lost=lost), receivers=able)
 
@@ -106,19 +102,20 @@ def _revoke(tx: Change, _: Departure, id: str) -> None:
 
 
 def _revoke_leavers_links(job: Job) -> None:
-    """Revoke the copied links of those whose post has run out without a hand-over."""
+    """Revoke the copied links of those whose post has run out without a hand-over.
+
+    An expired link is revoked too, because it would open again if its work were reopened.
+    """
     today = localtime(job.now).date()
     with change(job.office, ActingUser(HUB_ACTOR, ""), job.now) as tx:
+
+        @cache
+        def is_gone(person: str, since: date) -> bool:
+            return bool(tx.connection.scalar(select(has_left(literal(person), since, today))))
+
         for links in _links_by_kind().values():
-            live = select(links.table.c.id).where(_unexpired(links, job.now))
-            copies = tx.connection.execute(_copies(links).where(events.c.link.in_(live))).all()
-            left = {
-                link
-                for link, person, at in copies
-                if tx.connection.scalar(
-                    select(has_left(literal(person), localtime(at).date(), today))
-                )
-            }
+            copies = tx.connection.execute(_copies(links)).all()
+            left = {link for link, person, at in copies if is_gone(person, localtime(at).date())}
             for link in sorted(left):
                 links.revoke(tx, link)
 

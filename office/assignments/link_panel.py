@@ -67,16 +67,20 @@ class LinkPanel(Struct, frozen=True):
     # Takes the subject and the holder's name, and refuses a link that could not answer.
     check_holder: Callable[[Change, int, str], None] | None = None
 
-    def deliveries(self, connection: Connection, subject: int, body: str) -> dict[str, Any]:
-        """Return a body's active links and the last mail to each."""
-        links = self.links.list_active(connection, self.links.held_by(subject, body))
+    def deliveries(
+        self, connection: Connection, subject: int, body: str, now: int
+    ) -> dict[str, Any]:
+        """Return a body's active links, the ids of the `open` ones, and the last mail to each."""
+        theirs = self.links.held_by(subject, body)
+        links = self.links.list_active(connection, theirs)
+        opening = self.links.open_now(connection, now, theirs) if links else []
         mails = self.outbox.table
         query = select(mails).where(mails.c.link.in_([link.id for link in links]))
         latest = {
             mail.link: mail
             for mail in fetch_all(connection, QueuedMail, query.order_by(mails.c.id))
         }
-        return {"links": links, "mails": latest}
+        return {"links": links, "open": {link.id for link in opening}, "mails": latest}
 
     def context(self, request: PageRequest) -> dict[str, Any]:
         """Return the argument of the macros in `assignments/links.html`."""
@@ -87,7 +91,7 @@ class LinkPanel(Struct, frozen=True):
             log = log.where(events.c.id < before)
         with request.site.office.connect() as connection:
             target = self.target(connection, request)
-            context = self.deliveries(connection, target.subject, target.body)
+            context = self.deliveries(connection, target.subject, target.body, request.now)
             address = address_of(connection, target.addressee)
             context["earlier"] = earlier_address(connection, target.addressee)
             context["counts"] = {

@@ -1,10 +1,11 @@
 """Links on which a body without an account answers, and the log of their use.
 
 A link is a row that lets one body open one subject, such as a task, without signing in. The subject
-is given by its id. A key is the secret in the link's URL; a link may have several, and they expire.
+is given by its id. A key is the secret in the link's URL; a link may have several. A key
+lasts while the link's work is open, and at least `VALID_DAYS`.
 """
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 from enum import StrEnum, auto
 from functools import partial
@@ -25,6 +26,7 @@ from office.assignments.tables import events
 from office.kit.changes import Change
 from office.kit.database.records import Record
 from office.kit.link_keys import LinkKeys
+from office.kit.notices.failures import FAILED, clear_failures
 from office.kit.slice import Handler, Page
 from office.kit.zalo.views import link_consent
 from office.units.addresses import address_of
@@ -77,7 +79,13 @@ class Links(Struct, frozen=True, kw_only=True):
     kind: str  # stored in the log
     subject: Column[int]  # the column that says what a link opens
     keys: LinkKeys
+    # Takes the time. Matches the links whose work is open, and whose keys therefore do not age.
+    has_work: Callable[[int], ColumnElement[bool]]
     valid: ColumnElement[bool] = true()  # what else must hold for a link to open
+    # The same, but without it a link still takes a form that its holder was typing.
+    has_part: ColumnElement[bool] = true()
+    # Takes a link and the time. Returns whether its holder has lost the right to it.
+    has_left: Callable[[Connection, Any, int], bool] = lambda *_: False
     gets_news: ColumnElement[bool] = true()  # the links to which the body's news is mailed
     in_change_log: bool = False
 
@@ -90,7 +98,7 @@ class Links(Struct, frozen=True, kw_only=True):
         return (self.subject == subject) & (self.table.c.body == body)
 
     def active(self, connection: Connection, *conditions: ColumnElement[bool]) -> list[Row[Any]]:
-        """Return the links that are valid and not revoked, oldest first.
+        """Return the links that are valid and not revoked, oldest first. Not all are `open_now`.
 
         The rows are raw, because each kind has its own columns and converts them itself.
         """
@@ -103,10 +111,28 @@ class Links(Struct, frozen=True, kw_only=True):
         """Return the same links as `active`, with only the columns that all kinds have."""
         return [BodyLink.from_row(row) for row in self.active(connection, *conditions)]
 
+    def open_now(
+        self,
+        connection: Connection,
+        now: int,
+        *conditions: ColumnElement[bool],
+        key: str | None = None,
+    ) -> list[Row[Any]]:
+        """Return the links that a key opens now, or without `key` those that any of theirs does.
+
+        This decides both who is let in and what a page calls open. A key's link is returned even
+        without `has_part`, so that the kind's pages can take its holder's last words.
+        """
+        is_fresh, has_key = (self.keys.opens(self.table, key, at) for at in (now, 0))
+        has_part = self.has_part if key is None else true()
+        links = self.active(
+            connection, has_key, is_fresh | self.has_work(now), has_part, *conditions
+        )
+        return [link for link in links if not self.has_left(connection, link, now)]
+
     def authenticate(self, request: PageRequest, connection: Connection) -> Row[Any]:
         """Return the link of the URL's key. Wrong, expired and revoked keys look alike."""
-        has_key = self.keys.opens(self.table, request.path["key"], request.now)
-        if links := self.active(connection, has_key):
+        if links := self.open_now(connection, request.now, key=request.path["key"]):
             return links[0]
         raise UserError("assignments.link_closed")
 
@@ -120,6 +146,7 @@ class Links(Struct, frozen=True, kw_only=True):
             else:
                 link = self._insert(tx.connection, values)
         self.log(tx.connection, link, Action.GRANTED, tx.now, tx.by.actor)
+        self._clear_failures(tx.connection, subject, body)
         return link
 
     def for_mail(
@@ -146,6 +173,8 @@ class Links(Struct, frozen=True, kw_only=True):
             if self._existing(connection, subject, body, address) is None:
                 values = {self.subject.name: subject, "body": body, "address": address} | more
                 self.log(connection, self._insert(connection, values), Action.GRANTED, now)
+                if not more:  # the body has a new address
+                    self._clear_failures(connection, subject, body)
 
     def revoke(self, tx: Change, link: int) -> None:
         """Close a link for good, and log who did so."""
@@ -212,6 +241,11 @@ class Links(Struct, frozen=True, kw_only=True):
         finally:
             with write(request.site.office) as connection:
                 self.log(connection, link, action, request.now)
+
+    def _clear_failures(self, connection: Connection, subject: int, body: str) -> None:
+        """Forget the failed mails to a body about a subject, because it is given a link again."""
+        theirs = select(self.table.c.id).where(self.held_by(subject, body))
+        clear_failures(connection, self.table.name, FAILED.link.in_(theirs))
 
     def _was_revoked(self, connection: Connection, subject: int, body: str, address: str) -> bool:
         """Return whether somebody has revoked one of this address's links to the subject."""

@@ -11,6 +11,7 @@ from datetime import date
 from functools import partial
 from typing import Any, NamedTuple
 
+from msgspec.structs import replace
 from sqlalchemy import Connection, Row, select
 
 from db.engine import write
@@ -23,7 +24,8 @@ from office.assignments.kinds import Reminders, assignment_kinds, load_owed
 from office.assignments.links import BodyLink, LinkFields
 from office.kit.database.records import Record, fetch_all, fetch_one
 from office.kit.jobs import Job
-from office.kit.notices.outbox import LANGUAGE, Outbox, fresh_key, next_mail
+from office.kit.notices.failures import FAILED, clear_failures
+from office.kit.notices.outbox import LANGUAGE, Outbox, fresh_key, kind_of, next_mail
 from office.kit.notices.rules import mail_time
 from office.kit.notices.sender import deliver_mail
 from office.kit.tables.cells import format_value
@@ -123,6 +125,9 @@ def _send_digest(kind: Reminders, job: Job, mail: Row[Any]) -> None:
     # The outbox will mark `mail` as sent, so its line must not be cut off.
     lines.sort(key=lambda line: (line.kind is not kind or line.mails[0].link != link.id, line.due))
     lines = sorted(lines[:MAX_LINES], key=lambda line: line.due)
+    # Any of its reminders may start the next try.
+    names = (f"{line.kind.mails.name} {row.id} {row.at}" for line in lines for row in line.mails)
+    job = replace(job, mail=" ".join(sorted(names)))
     with ExitStack() as stack:
         paragraphs = []
         for line in lines:
@@ -136,6 +141,7 @@ def _send_digest(kind: Reminders, job: Job, mail: Row[Any]) -> None:
             table = line.kind.mails
             sent = table.update().where(table.c.id.in_([row.id for row in line.mails]))
             connection.execute(sent.values(next_at=None, sent_at=job.now, failure=""))
+            clear_failures(connection, kind_of(table), FAILED.link == line.mails[0].link)
 
 
 def _waiting_lines(

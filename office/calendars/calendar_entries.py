@@ -27,7 +27,7 @@ from office.calendars.permissions import KEEP
 from office.calendars.rules import DAY, overlaps
 from office.calendars.tables import ScheduleLine, lines
 from office.convening.tables import issues
-from office.invitations.calendar_file import meeting_uid
+from office.invitations.calendar_file import event_key
 from office.invitations.paths import MEETINGS, OWN
 from office.invitations.rules import Reply
 from office.invitations.tables import Announcement, announcements, invitations
@@ -178,7 +178,7 @@ def _meetings(
             attendees=", ".join((*bodies, *represented_bodies(outline, usual))),
             usual_attendees=", ".join((*bodies, *host.invited)),
             bodies=bodies,
-            uid=meeting_uid(query.site.auth.settings, number),
+            event=event_key(number),
             sequence=sequences.get(number, 0),
             path=f"{MEETINGS}/{number}",
             own_path=f"{OWN}/{number}" if number in replies else f"/tablet?session={number}",
@@ -221,7 +221,7 @@ def _cancelled_meetings(connection: Connection, query: CalendarQuery) -> Iterato
             place=meeting.venue,
             note=meeting.reason,
             cancelled=True,
-            uid=meeting_uid(query.site.auth.settings, meeting.session),
+            event=event_key(meeting.session),
             sequence=meeting.sequence,
             mine=True,
         )

@@ -4,7 +4,6 @@ A person's own entries are the events that they attend.
 """
 
 from datetime import timedelta
-from urllib.parse import urlsplit
 
 from starlette.responses import Response
 
@@ -15,6 +14,7 @@ from office.calendars.paths import OWN, PATH, SECRET_PATH, home_of
 from office.calendars.permissions import PARTICIPANTS
 from office.calendars.tables import feeds
 from office.kit.calendar_entries import CalendarQuery
+from office.kit.calendar_ids import CalendarIds
 from office.kit.download import download
 from office.kit.ical import Appointment, build_calendar
 from office.kit.rendering import render
@@ -74,9 +74,11 @@ def _calendar(request: PageRequest, query: CalendarQuery, home: str) -> Response
     """Return a query's own entries as an iCalendar download. They link to the page `home`."""
     origin = request.site.auth.settings.public_origins[0]
     mark = paper_mark(request)
+    with request.site.office.connect() as connection:
+        ids = CalendarIds(connection, request.site.auth.settings)
     appointments = (
         Appointment(
-            uid=entry.uid or f"{entry.key}@{urlsplit(origin).hostname}",
+            uid=entry.uid or ids.of(entry.event or entry.key),
             sequence=entry.sequence,
             changed_at=request.now,
             summary=joined(mark, entry.title),

@@ -15,6 +15,7 @@ from hub.catalogue import text
 from hub.clock import localtime
 from hub.settings import Settings
 from office.consultations import queries
+from office.consultations.access import PATH
 from office.consultations.comments import drop_unused_answers
 from office.consultations.outcomes import Outcomes, describe_fate
 from office.consultations.queries import SHOWN, CommentWithAnswer, Consultation
@@ -151,4 +152,6 @@ def _mask_name(connection: Connection, settings: Settings, erased: CommentWithAn
 
 
 NAME = "comment"
-TRACK = Track(name=NAME, words=f"consultations.track_{NAME}", status=_status, erase=_erase)
+TRACK = Track(
+    name=NAME, words=f"consultations.track_{NAME}", status=_status, erase=_erase, page=PATH
+)

@@ -32,6 +32,8 @@ from office.kit.changes import Change
 from office.kit.files.content import read_stored_file
 from office.kit.files.tables import files
 from office.kit.jobs import Job, JobKind, Outcome, enqueue
+from office.kit.jobs.queue import queue_time
+from office.kit.notices.failures import note_failure
 from office.kit.notices.mail import get_mailbox, receiving_mailbox
 from office.kit.notices.sender import Enclosure, mail_job, send_all
 from office.kit.subjects import Subject
@@ -214,6 +216,18 @@ def _send_cancellation(job: Job[CancelArgs], person: str) -> None:
     mail(job, box.address, Letter(subject, paragraphs, [event]))
 
 
+def _give_up_cancellation(
+    connection: Connection, args: CancelArgs, outcome: Outcome | None
+) -> None:
+    """Note that a delegate was not told of a cancellation, unless the job was cancelled."""
+    if outcome:
+        issue, now = args.issue, queue_time(connection)
+        day = issue.summons.last_day.isoformat()
+        note_failure(
+            connection, CANCEL.name, issue.session, outcome, now, person=args.person, key=day
+        )
+
+
 def _invitation(
     settings: Settings, issue: SentNotice, address: str, *, cancelled: bool = False
 ) -> Enclosure:
@@ -279,6 +293,7 @@ LETTERS = letter_job("convening.sending", _compose)
 CANCEL = mail_job(
     "convening.cancelling",
     lambda job: send_all(job, [job.args.person], _send_cancellation),
+    _give_up_cancellation,
     args=CancelArgs,
 )
 TRIAL = JobKind("convening.trying", send_trial, args=TrialArgs, attempts=1)

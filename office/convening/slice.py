@@ -12,8 +12,10 @@ from office.convening import (
     views,
 )
 from office.convening.checklist import checklist
+from office.convening.failed_mail import FAILED_CANCELLATIONS, FAILED_MAIL
 from office.convening.today import today
 from office.kit.hooks import Section, Slot
+from office.kit.notices.failures import MAIL_KINDS
 from office.kit.roles import DELEGATES, ORGANIZERS
 from office.kit.slice import MY, SESSION, Area, Entry, Page, Period, Slice
 
@@ -69,6 +71,7 @@ SLICE = Slice(
             keywords="convening.absence_keywords",
         ),
     ],
+    hooks=[MAIL_KINDS.implement(lambda: [FAILED_MAIL, FAILED_CANCELLATIONS])],
     jobs=[mail.LETTERS, mail.CANCEL, mail.TRIAL, mail.REMIND],
     today=today,
     sections=[

@@ -84,7 +84,7 @@ def _follow_up_todos(
     delivery = mail.mailing(issue).delivery(connection, settings, issue.occasion, issue.roster)
     if draft(connection, request, context) != issue.summons:
         yield _todo(request, context, "convening.todo_changed")
-    elif delivery.due:
+    elif any(it.id not in delivery.troubles for it in delivery.due):  # these have their own to-do
         yield _todo(request, context, "convening.todo_unsent")
     if silent := mail.silent(connection, issue):
         due = issue.summons.details.answer_by

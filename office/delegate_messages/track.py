@@ -111,6 +111,7 @@ TRACK = Track(
     name=rules.TRACK,
     words="delegate_messages.track",
     status=status,
+    page=rules.PATH + "/{}",
     erase=operations.erase,
     kept_days=365,  # a petition or a question takes until the next session or longer
 )

@@ -9,18 +9,20 @@ must answer it, and a link is a secret URL.
 from sqlalchemy import exists
 
 from office.assignments.links import Links
-from office.feedback.rules import UNCOUNTED
+from office.feedback.rules import OPEN, UNCOUNTED
 from office.feedback.tables import cases, link_keys, links
 from office.kit.link_keys import LinkKeys
 
+# An undo changes the lead without `amend`.
+_ITS_CASE = (
+    exists()
+    .where(cases.c.id == links.c.feedback, cases.c.body == links.c.body)
+    .correlate_except(cases)
+)
 LINKS = Links(
     kind="feedback",
     subject=links.c.feedback,
     keys=LinkKeys(link_keys, "/case"),
-    # An undo changes the lead without `amend`.
-    valid=exists().where(
-        cases.c.id == links.c.feedback,
-        cases.c.body == links.c.body,
-        cases.c.state.not_in(UNCOUNTED),
-    ),
+    has_work=lambda _: _ITS_CASE.where(cases.c.state.in_(OPEN)),
+    valid=_ITS_CASE.where(cases.c.state.not_in(UNCOUNTED)),
 )

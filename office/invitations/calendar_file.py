@@ -1,18 +1,20 @@
 """Writes a meeting as a calendar event, with the same UID in invitations and subscriptions."""
 
 from collections.abc import Sequence
-from urllib.parse import urlsplit
+
+from sqlalchemy import Engine
 
 from hub.catalogue import text
 from hub.settings import Settings
 from office.invitations.paths import OWN
 from office.invitations.queries import InvitationDetails
+from office.kit.calendar_ids import CalendarIds
 from office.kit.ical import Appointment, build_calendar
 
 
-def meeting_uid(settings: Settings, number: int) -> str:
-    """Return the event's UID. Its SEQUENCE is in `tables.announcements`, and 0 without a row."""
-    return f"meeting-{number}@{urlsplit(settings.public_origins[0]).hostname}"
+def event_key(number: int) -> str:
+    """Return the event's key. Its SEQUENCE is in `tables.announcements`, and 0 without a row."""
+    return f"meeting-{number}"
 
 
 def format_place(language: str, venue: str, online: object) -> str:
@@ -21,15 +23,17 @@ def format_place(language: str, venue: str, online: object) -> str:
 
 
 def calendar_file(
-    settings: Settings, invitations: Sequence[InvitationDetails], attendee: str = ""
+    office: Engine, settings: Settings, invitations: Sequence[InvitationDetails], attendee: str = ""
 ) -> bytes:
     """Return an iCalendar file with one event for each invitation.
 
     Calendars sync to clouds, so it holds neither the agenda nor the secret key of a guest's link.
     """
+    with office.connect() as connection:
+        ids = CalendarIds(connection, settings)
     events = [
         Appointment(
-            uid=meeting_uid(settings, invitation.session),
+            uid=ids.of(event_key(invitation.session)),
             sequence=invitation.sequence,
             changed_at=invitation.changed_at,
             summary=invitation.name,

@@ -28,7 +28,7 @@ from office.kit.link_keys import LinkKeys
 from office.kit.notices.mail import receiving_mailbox
 from office.kit.notices.outbox import Outbox
 from office.kit.notices.readers import can_follow_links
-from office.kit.notices.sender import Enclosure, deliver_mail
+from office.kit.notices.sender import UNCONFIRMED, Enclosure, deliver_mail
 from office.kit.notices.tables import Notice
 from office.kit.rendering import format_iso_date, hours
 from office.kit.zalo.outbox import announce_mail
@@ -126,15 +126,18 @@ def _send(job: Job, queued: Row[Any]) -> None:
         paragraphs.append(text(language, "invitations.mail_series"))
     files = [
         Enclosure(
-            "lich-hop.ics", MEDIA_TYPES["ics"], calendar_file(job.settings, rows[:1], address)
+            "lich-hop.ics",
+            MEDIA_TYPES["ics"],
+            calendar_file(job.office, job.settings, rows[:1], address),
         )
     ]
     try:
         deliver_mail(job, address, subject, "\n\n".join(paragraphs), files)
-    except UserError:
-        with write(job.office) as connection:
-            for key in new_keys.values():
-                KEYS.drop(connection, key)
+    except UserError as error:
+        if error.reason != UNCONFIRMED:
+            with write(job.office) as connection:
+                for key in new_keys.values():
+                    KEYS.drop(connection, key)
         raise
     if rows[0].by_link:
         announce_mail(job, address)

@@ -253,7 +253,9 @@ def _reply_page(
 
 def _download_calendar(request: PageRequest, invitation: InvitationDetails) -> Response:
     return download(
-        request, calendar_file(request.site.auth.settings, [invitation]), "lich-hop.ics"
+        request,
+        calendar_file(request.site.office, request.site.auth.settings, [invitation]),
+        "lich-hop.ics",
     )
 
 

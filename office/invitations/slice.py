@@ -3,9 +3,11 @@
 from hub.web.access import ACCOUNT_HOLDERS, ANYBODY, SEAT_DOOR, InAnySession
 from office.invitations import form_views, mail, paper, reply_views, views
 from office.invitations.calendar_file import format_place
+from office.invitations.failed_mail import FAILED_MAIL
 from office.invitations.notifications import follow_members
 from office.invitations.paths import LINKED, MEETINGS, OWN
 from office.invitations.today import today
+from office.kit.notices.failures import MAIL_KINDS
 from office.kit.slice import Area, Entry, Page, Slice
 from office.meetings.permissions import MAY_ORGANIZE
 
@@ -52,6 +54,7 @@ SLICE = Slice(
             keywords="invitations.new_keywords",
         ),
     ],
+    hooks=[MAIL_KINDS.implement(lambda: [FAILED_MAIL])],
     jobs=[mail.OUTBOX.job, mail.RETRY],
     today=today,
     members_changed=follow_members,

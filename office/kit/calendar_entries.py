@@ -49,7 +49,8 @@ class CalendarEntry(Struct, frozen=True, kw_only=True):
     bodies: tuple[str, ...] = ()  # names to filter by
     cancelled: bool = False
     tentative: bool = False
-    uid: str = ""  # that of its invitation, if this is not `key@host`
+    uid: str = ""  # that of its invitation, if it has a stored one
+    event: str = ""  # otherwise its key for `CalendarIds`, if this is not `key`
     sequence: int = 0
     path: str = ""  # its page in the office
     own_path: str = ""  # a participant's page, which a card and PIN open

@@ -303,6 +303,14 @@ def version_column(table: Table) -> ColumnElement[int]:
     return latest.label("version")
 
 
+def has_changed(person: str, table: Table) -> ColumnElement[bool]:
+    """Return the condition that a person has added or changed a row of a logged table."""
+    theirs = select(changes.c.id).join_from(changed_rows, changes).where(changes.c.actor == person)
+    return theirs.where(
+        changed_rows.c.table_name == table.name, changed_rows.c.row_id == table.c.id.cast(Text)
+    ).exists()
+
+
 def _row_condition(table: Table, id: Id) -> ColumnElement[bool]:
     return (changed_rows.c.table_name == table.name) & (changed_rows.c.row_id == str(id))
 

@@ -43,12 +43,10 @@ class LinkKeys(Struct, frozen=True):
     path: str
 
     def new(self, connection: Connection, link: int, now: int) -> str:
-        """Make and return a new key for a link, and delete the link's expired keys."""
+        """Make and return a new key for a link."""
         key = secrets.token_urlsafe(32)
-        keys = self.table
-        connection.execute(keys.delete().where(keys.c.link == link, keys.c.expires_at <= now))
         row = {"digest": digest_of(key), "link": link, "expires_at": now + VALID_DAYS * DAY}
-        connection.execute(keys.insert().values(row))
+        connection.execute(self.table.insert().values(row))
         return key
 
     def drop(self, connection: Connection, key: str) -> None:
@@ -58,7 +56,12 @@ class LinkKeys(Struct, frozen=True):
     def url(self, settings: Settings, key: str) -> str:
         return f"{settings.public_origins[0]}{self.path}/{key}"
 
-    def opens(self, links: Table, key: str, now: int) -> ColumnElement[bool]:
-        """Return a condition that matches the key's link, unless the key has expired."""
-        query = select(self.table.c.link).filter_by(digest=digest_of(key))
-        return links.c.id.in_(query.where(self.table.c.expires_at > now))
+    def opens(self, links: Table, key: str | None, now: int) -> ColumnElement[bool]:
+        """Return a condition that matches the key's link, unless the key has expired by `now`.
+
+        Without a key, it matches the links that have any such key.
+        """
+        query = select(self.table.c.link).where(self.table.c.expires_at > now)
+        if key is None:
+            return query.where(self.table.c.link == links.c.id).exists()
+        return links.c.id.in_(query.filter_by(digest=digest_of(key)))

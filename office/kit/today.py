@@ -22,6 +22,7 @@ class Todo(Struct, frozen=True, kw_only=True):
     running: bool = False  # the server is working on it for the user
     backlog: bool = False  # overdue work that was brought in; Today joins all these in one line
     parts: tuple[Todo, ...] = ()  # of that line
+    dismiss: str = ""  # a form sent to this address removes the to-do
 
 
 class Panel(Struct, frozen=True):

@@ -24,6 +24,8 @@ from hub.settings import Settings
 from office.kit.council.workspace import COUNCIL_WORK, current_workspace
 from office.kit.database.records import fetch_all
 from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
+from office.kit.jobs.queue import queue_time
+from office.kit.notices.failures import FAILED, clear_failures, note_failure
 from office.kit.notices.mail import RECEIVES_MAIL, get_mailbox, receiving_mailbox
 from office.kit.notices.sender import (
     OUTAGES,
@@ -96,6 +98,9 @@ class Mailing(Struct, frozen=True):
         batch, people = secrets.token_hex(16), [delegate.id for delegate in to]
         failed = letters.c.occasion == occasion, letters.c.state == State.FAILED
         connection.execute(letters.delete().where(self.own, *failed, letters.c.person.in_(people)))
+        clear_failures(
+            connection, self.kind.name, FAILED.link == self.matter, FAILED.person.in_(people)
+        )
         new = letters.insert().values(
             kind=self.kind.name, matter=self.matter, occasion=occasion, day=day, batch=batch
         )
@@ -249,8 +254,12 @@ def _has_left(connection: Connection, person: str, now: int) -> bool:
 
 def _record_failure(job: Job[BatchArgs], queued: QueuedLetter, error: UserError) -> None:
     """Store an error on a letter, or on the whole batch if the mail server is down."""
-    affected = _waiting(job.args) if error.reason in OUTAGES else letters.c.id == queued.id
-    _mark(job, affected, State.WAITING if isinstance(error, Retry) else State.FAILED, error)
+    own = letters.c.id == queued.id
+    if isinstance(error, Retry):
+        _mark(job, _waiting(job.args) if error.reason in OUTAGES else own, State.WAITING, error)
+        return
+    with write(job.office) as connection:
+        _fail(connection, own, Outcome(error.reason, error.values), job.now)
 
 
 def _mark(
@@ -264,9 +273,16 @@ def _mark(
 
 def _give_up(connection: Connection, args: BatchArgs, outcome: Outcome | None) -> None:
     """Mark a batch's waiting letters as failed when its job ends for good."""
-    trouble = to_builtins(outcome or Outcome(UNREACHABLE))
-    left = letters.update().where(_waiting(args))
-    connection.execute(left.values(state=State.FAILED, trouble=trouble))
+    _fail(connection, _waiting(args), outcome or Outcome(UNREACHABLE), queue_time(connection))
+
+
+def _fail(connection: Connection, which: ColumnElement[bool], why: Outcome, now: int) -> None:
+    """Mark letters as failed for good, and note them for those who sent them."""
+    update = letters.update().where(which).values(state=State.FAILED, trouble=to_builtins(why))
+    for row in connection.execute(update.returning(letters)).all():
+        note_failure(
+            connection, row.kind, row.matter, why, now, person=row.person, key=row.occasion
+        )
 
 
 def _waiting(args: BatchArgs) -> ColumnElement[bool]:

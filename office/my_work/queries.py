@@ -19,6 +19,7 @@ from office.documents.compare.summary import changes_of
 from office.documents.tables import VersionDetails, documents, openings, versions
 from office.kit.calendar_entries import CalendarEntry
 from office.kit.database.records import fetch_all
+from office.kit.notices.today import todos as failed_mail_todos
 from office.kit.registry import active_slices
 from office.kit.slice import MY
 from office.kit.today import Todo
@@ -49,7 +50,7 @@ def todos(request: PageRequest) -> list[Todo]:
     # Whoever leads a body's meeting signs its papers with the same sign-in.
     to_sign = signing_todos(request) if may_open(SIGNING) else ()
     return sorted(
-        (*of_user, *task_todos(request), *to_sign),
+        (*of_user, *task_todos(request), *to_sign, *failed_mail_todos(request, MY)),
         key=lambda todo: (not todo.urgent, todo.due or date.max, todo.hour or time.max),
     )
 

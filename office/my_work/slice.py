@@ -2,6 +2,7 @@
 
 from hub.web.access import ACCOUNT_HOLDERS, DEPUTIES, SEAT_DOOR, InAnySession, WithPin
 from office.kit.notices.mail import OWN_PATH as NOTICES
+from office.kit.notices.today import OWN_DISMISS, dismiss
 from office.kit.roles import DELEGATES
 from office.kit.slice import MY, Page, Slice
 from office.my_work import notice_views, views
@@ -19,6 +20,7 @@ SLICE = Slice(
             notice_views.settings,
             doors=SEAT_DOOR,
         ),
+        Page(OWN_DISMISS, ACCOUNT_HOLDERS, post=dismiss, doors=SEAT_DOOR),
         Page(f"{NOTICES}/{{notice}}", ACCOUNT_HOLDERS, notice_views.detail, doors=SEAT_DOOR),
     ],
     own_page=own_page,

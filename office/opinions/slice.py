@@ -1,9 +1,11 @@
 """Registers opinion forms for the office and for delegates, and the jobs that mail them."""
 
 from hub.web.access import SEAT_DOOR
+from office.kit.notices.failures import MAIL_KINDS
 from office.kit.roles import DELEGATES, ORGANIZERS
 from office.kit.slice import MY, Page, Slice
 from office.opinions import delegate_views, mail, views
+from office.opinions.failed_mail import FAILED_MAIL
 from office.opinions.today import today
 from office.opinions.views import PATH
 
@@ -23,6 +25,7 @@ SLICE = Slice(
             doors=SEAT_DOOR,
         ),
     ],
+    hooks=[MAIL_KINDS.implement(lambda: [FAILED_MAIL])],
     jobs=[mail.LETTERS, mail.REMIND],
     today=today,
     manual="convening",

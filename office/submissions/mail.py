@@ -4,21 +4,27 @@ A sender is a citizen who sent a submission through the portal. A queued mail's 
 submission's id, and its `key` is the catalogue key of its subject line.
 """
 
+from collections.abc import Iterator
+from functools import partial
 from typing import Any
 
-from sqlalchemy import Connection, Row, select
+from sqlalchemy import Connection, Row, Select, literal, select
 
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
 from hub.settings import Settings
+from hub.web.requests import PageRequest
 from office.kit.council.profile import current_profile
 from office.kit.jobs import Job
+from office.kit.notices.failures import FAILED, MailKind, select_failed
 from office.kit.notices.outbox import Outbox
-from office.kit.notices.sender import deliver_mail
+from office.kit.notices.sender import RETRY_PERIOD, deliver_mail
+from office.kit.roles import ORGANIZERS
 from office.kit.tables.cells import format_value
 from office.submissions import store
-from office.submissions.tables import submission_mails
+from office.submissions.tables import submission_mails, submissions
+from office.submissions.tracks import Track, tracks
 
 NEWS, REISSUED = "submissions.mail_subject", "submissions.reissued_subject"
 _TEXTS = {NEWS: "submissions.mail_text", REISSUED: "submissions.reissued_text"}
@@ -54,3 +60,26 @@ def _send(job: Job, mail: Row[Any]) -> None:
 
 OUTBOX = Outbox(submission_mails, "submissions.mailing", _send)
 MAIL_AGAIN = OUTBOX.retry_job("submissions.mailing_again")
+
+
+def failed_mail_kinds() -> Iterator[MailKind]:
+    """Yield, for each track, how the office learns that a sender has not heard of their news."""
+    for track in tracks().values():
+        yield MailKind(
+            name=submissions.name,
+            title="submissions.failed_mail",
+            query=partial(_failed, track),
+            paths=(track.page,),
+            blocks_work=False,
+        )
+
+
+def _failed(track: Track, request: PageRequest) -> Select[*tuple[Any, ...]]:
+    """Select a month's failed mails to a track's senders, for the organizers."""
+    query = select_failed(FAILED.link if "{}" in track.page else literal(0))
+    return query.join(submissions, submissions.c.id == FAILED.link).where(
+        submissions.c.track == track.name,
+        submissions.c.erased_at.is_(None),
+        FAILED.at > request.now - RETRY_PERIOD,
+        literal(request.user.may(ORGANIZERS)),
+    )

@@ -1,10 +1,11 @@
 """Registers the requests about personal data, and the jobs that mail and erase."""
 
+from office.kit.notices.failures import MAIL_KINDS
 from office.kit.roles import ORGANIZERS
 from office.kit.slice import Area, Entry, Page, Slice
 from office.submissions import today, views
 from office.submissions.data_requests import PATH
-from office.submissions.mail import MAIL_AGAIN, OUTBOX
+from office.submissions.mail import MAIL_AGAIN, OUTBOX, failed_mail_kinds
 from office.submissions.retention import EXPIRE, FINISH
 
 SLICE = Slice(
@@ -27,6 +28,7 @@ SLICE = Slice(
             keywords="submissions.keywords",
         )
     ],
+    hooks=[MAIL_KINDS.implement(failed_mail_kinds)],
     jobs=[OUTBOX.job, MAIL_AGAIN, FINISH, EXPIRE],
     today=today.today,
     manual="citizen-inbox",

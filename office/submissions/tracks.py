@@ -69,6 +69,7 @@ class Track(Struct, frozen=True, kw_only=True):
     # declared with `citizen_words` are erased without it.
     # The clerk's preview calls it too and rolls back, so it may write only to the database.
     erase: Callable[[Change, Settings, int], Sequence[str]]
+    page: str = "/office/inbox/{}"  # where the office finds a submission, with `{}` for its id
     kept_days: int = 90  # after `close`; then the sealed content and files are erased
     confidential: bool = False  # a phone lists it only if its sender asks for that
 

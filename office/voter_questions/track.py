@@ -14,6 +14,7 @@ from hub.clock import localtime
 from hub.meeting.kinds import Stage
 from hub.settings import Settings
 from office.kit.database.records import fetch_one
+from office.kit.slice import SESSIONS
 from office.kit.tables.cells import format_value
 from office.publishing.sessions import public
 from office.submissions import store
@@ -73,6 +74,7 @@ TRACK = Track(
     name=rules.TRACK,
     words="voter_questions.track",
     status=status,
+    page=SESSIONS,
     erase=operations.erase,
     kept_days=180,
 )

@@ -13,7 +13,7 @@ from office.feedback.identity import Contact
 from office.feedback.intake import Report
 from office.feedback.rules import Channel
 from office.kit.formats import parse_id
-from office.kit.forms.fields import normalize_phone
+from office.kit.forms.fields import normalize_email, normalize_phone
 from office.kit.tables.cells import tidy
 from office.maps.geojson import VIETNAM
 from office.maps.queries import commune_at
@@ -128,9 +128,8 @@ def _commune(request: PortalRequest, connection: Connection, at: Point | None) -
 def _contact(request: PortalRequest) -> Contact:
     """Return the sender's contact. A phone or e-mail that can't be used is dropped, not refused."""
     name = f"{_line(request, 'last_name')} {_line(request, 'first_name')}".strip()
-    email = _line(request, "email")
-    usable = email.count("@") == 1 and " " not in email
-    return Contact(name=name, phone=normalize_phone(_line(request, "phone")), email=email * usable)
+    email = normalize_email(_line(request, "email"))
+    return Contact(name=name, phone=normalize_phone(_line(request, "phone")), email=email)
 
 
 def _line(request: PortalRequest, name: str) -> str:

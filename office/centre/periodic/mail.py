@@ -28,7 +28,9 @@ from office.centre.periodic.tables import (
 from office.centre.periods import MONTH, PROVINCE, QUARTER, YEAR, Period
 from office.kit.changes import change
 from office.kit.database.records import fetch_all, fetch_first
-from office.kit.jobs import Job, JobKind, enqueue
+from office.kit.jobs import Job, JobKind, Outcome, enqueue
+from office.kit.jobs.queue import queue_time
+from office.kit.notices.failures import note_failure
 from office.kit.notices.mail import is_closed_address
 from office.kit.notices.rules import DIGEST_HOUR
 from office.kit.notices.sender import Enclosure, deliver_mail, mail_job, send_all
@@ -138,5 +140,11 @@ def _send(job: Job, mail: _MailWithReport) -> None:
         connection.execute(mails.update().filter_by(id=mail.id).values(sent_at=job.now))
 
 
+def _give_up(connection: Connection, args: SendArgs, outcome: Outcome | None) -> None:
+    """Note that a report was not mailed, unless its job was cancelled."""
+    if outcome:
+        note_failure(connection, SEND.name, args.mail, outcome, queue_time(connection))
+
+
 WATCH = JobKind("periodic.watching", _watch, every=timedelta(minutes=30), module="centre")
-SEND = mail_job("periodic.sending", _send_waiting, args=SendArgs)
+SEND = mail_job("periodic.sending", _send_waiting, _give_up, args=SendArgs)

@@ -2,9 +2,11 @@
 
 from office.centre.links import NEW_REPORT, REPORTS
 from office.centre.periodic import draft, views
+from office.centre.periodic.failed_mail import FAILED_MAIL
 from office.centre.periodic.mail import SEND, WATCH
 from office.centre.periodic.today import today
 from office.centre.permissions import READ
+from office.kit.notices.failures import MAIL_KINDS
 from office.kit.rights.groups import OFFICE
 from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
@@ -19,6 +21,7 @@ SLICE = Slice(
         Page(f"{REPORTS}/{{id}}/file", READ.allowed, views.as_file),
     ],
     entries=[Entry(Area.REPORTS, "periodic.title", REPORTS, order=2, keywords="periodic.keywords")],
+    hooks=[MAIL_KINDS.implement(lambda: [FAILED_MAIL])],
     jobs=[WATCH, SEND],
     today=today,
     manual="centre",

@@ -20,12 +20,14 @@ from office.feedback.cases import (
     request_views,
     review_views,
 )
+from office.feedback.cases.failed_mail import FAILED_MAIL
 from office.feedback.cases.reminders import REMINDERS
 from office.feedback.mail import MAIL_AGAIN, OUTBOX, REQUESTS
 from office.feedback.permissions import ANSWER, SCREEN
 from office.feedback.store import PATH, WORK
 from office.feedback.tables import cases
 from office.kit.live.sockets import changes_page
+from office.kit.notices.failures import MAIL_KINDS
 from office.kit.search.sources import OwnSearch
 from office.kit.slice import Area, Entry, Page, Slice
 
@@ -88,6 +90,7 @@ SLICE = Slice(
         )
     ],
     search=[OwnSearch("cases.title", lists.find, {})],
+    hooks=[MAIL_KINDS.implement(lambda: [FAILED_MAIL])],
     jobs=[OUTBOX.job, MAIL_AGAIN],
     assignment=AssignmentKind(lists.WORKLIST, REMINDERS, REQUESTS),
     today=lists.today,

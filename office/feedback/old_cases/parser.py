@@ -19,7 +19,7 @@ from office.feedback.old_cases.lookup import NameLookup
 from office.feedback.old_cases.old_case import OldCase
 from office.feedback.old_cases.rules import ImportedStatus
 from office.kit.fingerprints import fingerprint_of
-from office.kit.forms.fields import EMPTY_INPUTS, normalize_phone
+from office.kit.forms.fields import EMPTY_INPUTS, normalize_email, normalize_phone
 from office.kit.imports.deadlines import settle_deadline
 from office.kit.imports.draft import DUPLICATE, ImportDraft, ImportRecord
 from office.kit.imports.readers import FormReader
@@ -222,7 +222,5 @@ def _set_words(row: Row, case: OldCase) -> None:
             row.report("old_cases.cut", field, limit=LONGEST_WORDS)
         setattr(case, field, kept[:LONGEST_WORDS])
     if case.standing in UNENDED:  # nobody needs the reporter of a closed case
-        email = row.written("email")[:200]
-        case.contact = Contact(
-            name=name, phone=normalize_phone(phone), email=email * ("@" in email)
-        )
+        email = normalize_email(row.written("email").strip())
+        case.contact = Contact(name=name, phone=normalize_phone(phone), email=email)

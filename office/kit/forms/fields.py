@@ -283,7 +283,11 @@ def normalize_email(raw_value: str) -> str:
     return raw_value.lower() if _EMAIL_ADDRESS.fullmatch(raw_value.lower()) else ""
 
 
-_EMAIL_ADDRESS = re.compile(r"[a-z0-9_.+'-]+@[a-z0-9-]+(\.[a-z0-9-]+)+")
+_ATOM, _LABEL = r"[a-z0-9_+'-]+", r"(?!-)[a-z0-9-]{1,63}(?<!-)"
+# RFC 5321: a dot stands only between two parts, and 64 and 254 are the longest name and address.
+_EMAIL_ADDRESS = re.compile(
+    rf"(?=[^@]{{1,64}}@)(?=.{{1,254}}\Z){_ATOM}(\.{_ATOM})*@({_LABEL}\.)+(?=[a-z].){_LABEL}"
+)
 
 
 class EmailField(Field):
@@ -293,7 +297,8 @@ class EmailField(Field):
     def parse(self, raw_value: str) -> str:
         if address := normalize_email(raw_value):
             return address
-        suggestion = normalize_email(raw_value.replace(" ", "").replace(",", ".").strip(".;<>"))
+        mended = re.sub(r"[.,]+", ".", raw_value.replace(" ", ""))
+        suggestion = normalize_email(mended.strip(".;<>"))
         raise Invalid(self, "parts.email_unreadable", suggestion)
 
 

@@ -83,6 +83,7 @@ class Job[Args = object](Struct, frozen=True, kw_only=True):
     settings: Settings
     progress: Callable[[int, int], None]
     lease: str = ""
+    mail: str = ""  # names the queued mail that it is sending, which another job may try again
     require_slot: Callable[[], None] = lambda: None
     slot_is_wanted: Callable[[], bool] = lambda: False  # by another council
 

@@ -6,21 +6,30 @@ notices that are due at the same time. A trial is a test message. A slice is a f
 
 from collections.abc import Iterator, Sequence
 from datetime import date
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from msgspec import Struct
-from sqlalchemy import ColumnElement, Connection, func, select, update
+from sqlalchemy import ColumnElement, Connection, Select, func, select, update
 
 from db.engine import write
 from hub.catalogue import text
 from hub.clock import localtime
 from hub.errors import UserError
 from hub.meeting.base import SECOND
+from hub.web.requests import PageRequest
 from office.kit.council.modules import is_link_off, topics_off
 from office.kit.council.workspace import COUNCIL_WORK, DELEGATION_WORK, call_in_workspace
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.jobs import Job, JobKind, Outcome, Retry, enqueue
+from office.kit.jobs.queue import queue_time
 from office.kit.jobs.tables import jobs
+from office.kit.notices.failures import (
+    FAILED,
+    MailKind,
+    clear_failures,
+    note_failure,
+    select_failed,
+)
 from office.kit.notices.formatting import format_notice
 from office.kit.notices.readers import SignIn, can_follow_links, sign_in_of
 from office.kit.notices.rules import mail_time, topic_of
@@ -183,6 +192,8 @@ def _send_digest(job: Job, digest: Digest) -> None:
     if digest.box and digest.entries:
         _send_entries(job, digest.box, digest.entries, digest.by_pin)
     with write(job.office) as connection:
+        if digest.box and digest.entries:
+            clear_failures(connection, MAIL.name, FAILED.person == digest.box.person)
         done = notice.c.id.in_(digest.settled)
         connection.execute(update(notice).where(done).values(mail_at=None))
 
@@ -248,5 +259,27 @@ def _send(job: Job, address: str, subject: str, paragraphs: list[str]) -> None:
     deliver_mail(job, address, subject, "\n\n".join(paragraphs))
 
 
-MAIL = mail_job("notices.mail", mail_notices, args=DigestArgs)
+def _give_up(connection: Connection, args: DigestArgs, outcome: Outcome | None) -> None:
+    """Note that a person's notices could not be mailed, unless their job was cancelled."""
+    if outcome and (box := get_mailbox(connection, args.person)):
+        now = queue_time(connection)
+        note_failure(
+            connection, MAIL.name, box.id, outcome, now, person=box.person, key=box.address
+        )
+
+
+def _failed(request: PageRequest) -> Select[*tuple[Any, ...]]:
+    """Select the failed mail to the user, while they have the same address."""
+    query = select_failed(to=mailbox.c.address).join(mailbox, mailbox.c.id == FAILED.link)
+    return query.where(mailbox.c.person == request.session.person, mailbox.c.address == FAILED.key)
+
+
+MAIL = mail_job("notices.mail", mail_notices, _give_up, args=DigestArgs)
+FAILED_MAIL = MailKind(
+    name=MAIL.name,
+    title="notices.failed_own",
+    query=_failed,
+    paths=(f"{PATH}/settings", f"{OWN_PATH}/settings"),
+    blocks_work=False,
+)
 TRIAL = JobKind("notices.trial", mail_trial, args=TrialArgs, attempts=1)

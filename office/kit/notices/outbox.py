@@ -10,6 +10,7 @@ from datetime import timedelta
 from typing import Any
 
 from msgspec import Struct
+from msgspec.structs import replace
 from sqlalchemy import (
     JSON,
     BigInteger,
@@ -36,6 +37,7 @@ from office.kit import citizen_words
 from office.kit.citizen_words import Whose
 from office.kit.jobs import Job, JobKind, Retry, enqueue
 from office.kit.link_keys import VALID_DAYS, LinkKeys
+from office.kit.notices.failures import FAILED, clear_failures, note_failure, refusal_status
 from office.kit.notices.sender import (
     FAULT,
     OUTAGES,
@@ -67,6 +69,12 @@ def mail_table(name: str, links: Table) -> Table:
     )
     citizen_words.masked(table.c.facts, Whose.CODE, "facts")
     return table
+
+
+def kind_of(mails: Table) -> str:
+    """Return the name of the `MailKind` of a `mail_table`: that of its table of links."""
+    (link,) = mails.c.link.foreign_keys
+    return link.column.table.name
 
 
 class Outbox(Struct, frozen=True):
@@ -133,14 +141,21 @@ class Outbox(Struct, frozen=True):
     def _send(self, job: Job, mail: Row[Any]) -> None:
         """Send one mail and mark it as sent."""
         job.progress(0, 1)
-        self.send(job, mail)
-        self._update(job, mail, next_at=None, sent_at=job.now, failure="")
+        self.send(replace(job, mail=f"{self.table.name} {mail.id} {mail.at}"), mail)
+        with write(job.office) as connection:
+            self._update(connection, mail, next_at=None, sent_at=job.now, failure="")
+            clear_failures(connection, kind_of(self.table), FAILED.link == mail.link)
 
     def _record_failure(self, job: Job, mail: Row[Any], error: UserError) -> None:
         """Store why a mail failed, and when to try again if the failure is temporary."""
         retry = isinstance(error, Retry) and job.now < mail.at + RETRY_PERIOD
         next_at = job.now + RETRY_INTERVAL if retry else None
-        self._update(job, mail, next_at=next_at, failure=error_message(LANGUAGE, error))
+        with write(job.office) as connection:
+            self._update(connection, mail, next_at=next_at, failure=error_message(LANGUAGE, error))
+            # Any other error says that the mail was no longer needed, or had no address.
+            if not retry and (isinstance(error, Retry) or refusal_status(error)):
+                kind = kind_of(self.table)
+                note_failure(connection, kind, mail.link, error, job.now, key=mail.key)
 
     def _claim(self, job: Job) -> Row[Any] | None:
         """Lease the next due mail, so that other workers skip it."""
@@ -152,9 +167,8 @@ class Outbox(Struct, frozen=True):
                 connection.execute(mails.update().filter_by(id=mail.id).values(next_at=later))
             return mail
 
-    def _update(self, job: Job, mail: Row[Any], **values: object) -> None:
-        with write(job.office) as connection:
-            connection.execute(self.table.update().filter_by(id=mail.id).values(values))
+    def _update(self, connection: Connection, mail: Row[Any], **values: object) -> None:
+        connection.execute(self.table.update().filter_by(id=mail.id).values(values))
 
 
 def next_mail(
@@ -167,7 +181,7 @@ def next_mail(
 
 @contextmanager
 def fresh_key(job: Job, keys: LinkKeys, link: int) -> Iterator[dict[str, str]]:
-    """Yield a new key's `url` and expiry date `until`. Delete the key if its mail did not go."""
+    """Yield a new key's `url` and earliest end `until`. Delete the key if its mail did not go."""
     with write(job.office) as connection:
         key = keys.new(connection, link, job.now)
     until = format_value(localtime(job.now + VALID_DAYS * DAY).date())

@@ -18,6 +18,7 @@ from hub.auth.service import DAY, MINUTE
 from hub.errors import UserError
 from hub.settings import Settings
 from office.kit.connections import record_error, record_success
+from office.kit.fingerprints import digest_of
 from office.kit.jobs import Job, JobKind, Outcome, Retry
 
 log = logging.getLogger(__name__)
@@ -30,9 +31,10 @@ LIMIT_REACHED = "notices.mail_limit"
 PASSWORDS_OFF = "notices.mail_passwords_off"
 SIGN_IN_REFUSED = "notices.mail_sign_in_refused"
 UNCONFIRMED = "notices.mail_unconfirmed"  # the server may have delivered it
+INSECURE = "notices.mail_insecure"
 FAULT = "notices.mail_fault"  # the health check looks for jobs with this outcome
 # The next mail would fail too.
-OUTAGES = (UNREACHABLE, LIMIT_REACHED, PASSWORDS_OFF, SIGN_IN_REFUSED, UNCONFIRMED)
+OUTAGES = (UNREACHABLE, LIMIT_REACHED, PASSWORDS_OFF, SIGN_IN_REFUSED, UNCONFIRMED, INSECURE)
 
 mail_is_set_up: Callable[[Settings], bool] = attrgetter("sends_mail")
 
@@ -71,9 +73,16 @@ def deliver_mail(
     headers: Mapping[str, str] | None = None,
     sender: str = "",
 ) -> None:
-    """Call `send_mail`, and record for the page of connections whether the server works."""
+    """Call `send_mail`, and record for the page of connections whether the server works.
+
+    Every try at one mail has the same Message-ID, by which mailboxes drop a second copy.
+    """
     from office.kit.notices.mail_check import server_failure  # loads the mail libraries
 
+    name = job.mail or f"{job.id} {body}"
+    digest = digest_of(f"{job.settings.smtp_from} {address} {subject} {name}")[:32]
+    domain = job.settings.smtp_from.partition("@")[2]
+    headers = {"Message-ID": f"<{digest}@{domain}>", **(headers or {})}
     try:
         send_mail(job.settings, address, subject, body, files, headers=headers, sender=sender)
     except UserError as error:

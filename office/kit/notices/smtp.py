@@ -18,6 +18,7 @@ from hub.settings import Settings
 from office.kit.connections.tls import tls_context
 from office.kit.jobs import Retry
 from office.kit.notices.sender import (
+    INSECURE,
     LIMIT_REACHED,
     PASSWORDS_OFF,
     SIGN_IN_REFUSED,
@@ -109,7 +110,7 @@ def send_mail(
     try:
         _deliver(settings, message)
     except (ssl.SSLCertVerificationError, smtplib.SMTPNotSupportedError) as error:
-        raise UserError("notices.mail_insecure") from error
+        raise Retry(INSECURE) from error
     except OSError as error:
         if outage := outage_of(error):
             raise Retry(outage) from error

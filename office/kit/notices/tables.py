@@ -3,7 +3,7 @@
 from datetime import date
 from typing import Any
 
-from sqlalchemy import JSON, BigInteger, Column, Date, Integer, Table, Text
+from sqlalchemy import JSON, BigInteger, Column, Date, Index, Integer, Table, Text
 
 from db.tables import office
 from office.kit import citizen_words
@@ -65,5 +65,26 @@ class Mailbox(Record, frozen=True):
     language: str
     muted: str
 
+
+failed_mails = Table(
+    "failed_mail",
+    office,
+    Column("id", Integer, primary_key=True),
+    Column("kind", Text, nullable=False),  # the name of a `MailKind`, which gives the rest meaning
+    Column("link", Integer, nullable=False),
+    Column("person", Text, nullable=False),  # the recipient, if `link` does not tell
+    Column("key", Text, nullable=False),  # what sort of mail it was
+    Column("status", Text, nullable=False),  # the server's code, if it refused
+    Column("at", BigInteger, nullable=False),
+    Index("ix_failed_mail_kind", "kind", "link"),
+    sqlite_autoincrement=True,
+)
+# The calendar events whose ids end in the hub's host name; see `office/kit/calendar_ids.py`.
+sent_events = Table(
+    "sent_event",
+    office,
+    Column("key", Text, primary_key=True),
+    Column("host", Text, nullable=False),  # empty until the worker has stored it
+)
 
 citizen_words.masked(notice.c.facts, Whose.CODE, "facts")

@@ -6,23 +6,26 @@ Assembly delegation, as opposed to a department or commune.
 
 from datetime import date
 
-from sqlalchemy import ColumnElement, Connection, Select, exists, literal, select
+from sqlalchemy import ColumnElement, Connection, Select, exists, false, literal, select
 
 from hub.auth import accounts
 from hub.clock import localtime
 from hub.meeting.people import Role
+from hub.web.requests import PageRequest
 from hub.web.users import Site
 from office.kit.changes import Change
 from office.kit.notices import NOTICES_PATH
 from office.kit.rights.actors import (
     actor,
+    deputy_in_force,
     people_in_units,
     post_in_force,
     post_is_held,
     post_is_staffed,
 )
 from office.kit.rights.closed_accounts import account_is_open
-from office.kit.rights.tables import INSIDE_KINDS, post, unit
+from office.kit.rights.groups import OFFICE
+from office.kit.rights.tables import INSIDE_KINDS, deputy, post, unit
 from office.kit.roles import OFFICE_AND_DESK
 
 ACCOUNT_PATH = "/account"
@@ -110,3 +113,19 @@ def notices_of(tx: Change, person: str) -> str:
     site = tx.request.site
     roles = site.roles_today(person) | accounts.standing_roles(site.auth, person)
     return NOTICES_PATH if roles & OFFICE_AND_DESK else ACCOUNT_PATH
+
+
+def looks_after(
+    request: PageRequest, owner: ColumnElement[str], since: ColumnElement[date] | date = date.min
+) -> ColumnElement[bool]:
+    """Return the condition that the user is the owner or their deputy.
+
+    The Office stands in if there is no owner, or if they have left `since` then.
+    """
+    person, today = request.session.person, request.today
+    deputized = select(post.c.person).join_from(deputy, post).correlate(None)
+    deputized = deputized.where(deputy.c.person == person, deputy_in_force(today))
+    is_unowned = (
+        (owner == "") | has_left(owner, since, today) if request.user.may(OFFICE) else false()
+    )
+    return (owner == person) | owner.in_(deputized) | is_unowned

@@ -4,11 +4,13 @@ from functools import partial
 
 from hub.auth.service import Door
 from hub.web.access import ACCOUNT_HOLDERS, SEAT_DOOR, STAFF_DOOR, Allowed
+from office.kit.notices.failures import MAIL_KINDS
 from office.kit.rights import INSIDE
 from office.kit.rights.groups import LEADERS, OFFICE
 from office.kit.search.sources import ListSearch
 from office.kit.slice import Area, Entry, Page, Slice
 from office.opinions.decisions import mail, papers, step_views, views
+from office.opinions.decisions.failed_mail import FAILED_MAIL
 from office.opinions.decisions.rules import OFFICE_PATH, OWN_PATH, RESOLUTION_PAPER, RESULT_PAPER
 from office.opinions.decisions.today import today
 
@@ -48,6 +50,7 @@ SLICE = Slice(
     ],
     search=[ListSearch("decisions.title", views.search_hits)],
     papers={kind: partial(papers.load_draft, kind) for kind in (RESULT_PAPER, RESOLUTION_PAPER)},
+    hooks=[MAIL_KINDS.implement(lambda: [FAILED_MAIL])],
     jobs=[mail.LETTERS],
     today=today,
     manual="convening",

@@ -11,10 +11,12 @@ from hub.web.access import ANYBODY, STAFF_DOOR, Allowed
 from office.assignments.kinds import AssignmentKind
 from office.assignments.lists import count_owed
 from office.assignments.refusals import keeping_text
+from office.kit.notices.failures import MAIL_KINDS
 from office.kit.search.sources import ListSearch
 from office.kit.slice import Area, Entry, Page, Slice
 from office.petitions import store
 from office.petitions.answering import lists, views
+from office.petitions.answering.failed_mail import FAILED_MAIL
 from office.petitions.answering.links import LINKS
 from office.petitions.answering.mail import MAIL_AGAIN, OUTBOX, REQUESTS
 from office.petitions.answering.notifications import PATH
@@ -64,6 +66,7 @@ SLICE = Slice(
             parent="/office/assignments",
         )
     ],
+    hooks=[MAIL_KINDS.implement(lambda: [FAILED_MAIL])],
     jobs=[OUTBOX.job, MAIL_AGAIN],
     search=[ListSearch("answering.title", lists.hits)],
     assignment=AssignmentKind(lists.WORKLIST, REMINDERS, REQUESTS),

@@ -7,7 +7,6 @@ typeset.
 
 from collections.abc import Iterator
 from functools import partial
-from urllib.parse import urlsplit
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -19,6 +18,7 @@ from hub.errors import NotFound
 from hub.settings import Settings
 from hub.web.requests import PageRequest
 from hub.web.users import Site
+from office.kit.calendar_ids import CalendarIds
 from office.kit.changes import version
 from office.kit.download import download, make_file
 from office.kit.formats import parse_id
@@ -93,7 +93,7 @@ def calendar(
     """Return the meeting as an iCalendar file. For a `dropped` delegate it is cancelled."""
     origin, language = settings.public_origins[0], settings.language
     event = Appointment(
-        uid=f"voter-meeting-{meeting.id}@{urlsplit(origin).hostname}",
+        uid=CalendarIds(connection, settings).of(f"voter-meeting-{meeting.id}"),
         sequence=version(connection, meetings, meeting.id),
         changed_at=now,
         summary=joined(sender.mark, store.title_of(language, meeting)),

@@ -6,6 +6,7 @@ from sqlalchemy import Row
 
 from hub.catalogue import LANGUAGES
 from hub.web.access import DEPUTIES, SEAT_DOOR, WithPin
+from office.kit.notices.failures import MAIL_KINDS
 from office.kit.responses import typing_worker
 from office.kit.rights import actor_of, permitted
 from office.kit.roles import DELEGATES
@@ -23,6 +24,7 @@ from office.petitions.meetings import (
     week,
 )
 from office.petitions.meetings.calendar_entries import calendar_entries
+from office.petitions.meetings.failed_mail import FAILED_MAIL
 from office.petitions.meetings.store import HOSTING, OWN, PATH, TYPING
 from office.petitions.meetings.today import today
 from office.petitions.meetings.views import my_invitation
@@ -67,6 +69,7 @@ SLICE = Slice(
             Area.VOTERS, "meetings.counter", counter.PATH, parent="/office/petitions", action=True
         ),
     ],
+    hooks=[MAIL_KINDS.implement(lambda: [FAILED_MAIL])],
     jobs=[inviting.LETTERS],
     search=[
         TableSearch(

@@ -24,7 +24,6 @@ from office.kit.rights import Actor, Policy, actor_of, require
 from office.kit.rights.groups import OFFICE
 from office.tasks import permissions, store
 from office.tasks.doing.links import LINKS
-from office.tasks.doing.personal_links import body_served
 from office.tasks.doing.roles import TaskRole, find_role
 from office.tasks.doing.tables import TaskLink
 from office.tasks.store import OWN, PATH, WORK
@@ -138,10 +137,7 @@ def _by_link(request: PageRequest, connection: Connection) -> TaskVisitor:
     link = TaskLink.from_row(LINKS.authenticate(request, connection))
     task = store.find_task(connection, link.task)
     role = _role_of_body(connection, task, link.body) if task else None
-    has_left = link.person and (
-        body_served(connection, link.task, link.person, request.now) != link.body
-    )
-    if has_left or role is None:
+    if role is None:
         raise UserError("assignments.link_closed")
     acting_user = link_holder(request, link)
     return TaskVisitor(

@@ -31,7 +31,7 @@ from office.tasks.tables import Task, helpers, tasks
 
 def describe_reach(connection: Connection, request: PageRequest, task: Task) -> dict[str, Any]:
     """Return how the lead hears of a task: its accounts, its links and the last mail to each."""
-    deliveries = LINK_PANEL.deliveries(connection, task.id, task.body)
+    deliveries = LINK_PANEL.deliveries(connection, task.id, task.body, request.now)
     people = people_of_lead(connection, task, request.now)
     names = locked_out(connection, request.site, people)
     return deliveries | {"accounts": len(people), "locked_out": names}

@@ -8,18 +8,15 @@ from sqlalchemy import Connection
 
 from hub.auth.posts import DELEGATION_POSTS
 from hub.clock import localtime
-from office.assignments.contacts import people_of_lead
 from office.kit.formats import parse_id
 from office.kit.notices.mail import get_mailbox
 from office.kit.notices.tables import Notice
-from office.kit.rights.actors import actor, people_in_units
-from office.kit.rights.tables import unit
+from office.kit.rights.actors import actor
 from office.roster.in_office import has_mandate
-from office.tasks.doing.links import LINKS
+from office.tasks.doing.links import LINKS, body_served
 from office.tasks.doing.mail import OUTBOX
 from office.tasks.doing.tables import links
-from office.tasks.store import COUNTED, WORK, find_task, helpers_of
-from office.tasks.tables import Task, TaskHelper
+from office.tasks.store import WORK
 
 
 def mail_with_link(connection: Connection, notice: Notice, has_pin: bool, now: int) -> bool:
@@ -38,20 +35,6 @@ def mail_with_link(connection: Connection, notice: Notice, has_pin: bool, now: i
     if own:
         OUTBOX.post(connection, own[-1].id, notice.key, notice.facts, now)
     return True
-
-
-def body_served(connection: Connection, task: int, person: str, now: int) -> str | None:
-    """Return the lead or co-operating body for which a person works on a task today."""
-    lead = find_task(connection, task, COUNTED)
-    if lead is None:
-        return None
-    if person in people_of_lead(connection, lead, now):
-        return lead.body
-    bodies: list[Task | TaskHelper] = [lead, *helpers_of(connection, task)]
-    for body in bodies:
-        if person in people_in_units(connection, unit.c.id == body.unit, now):
-            return body.body
-    return None
 
 
 def has_my_work(connection: Connection, person: str, now: int) -> bool:

@@ -8,10 +8,12 @@ from office.assignments.kinds import AssignmentKind
 from office.assignments.lists import count_owed, filtered
 from office.assignments.refusals import keeping_text
 from office.kit.live.sockets import changes_page
+from office.kit.notices.failures import MAIL_KINDS
 from office.kit.search.sources import OwnSearch
 from office.kit.slice import Area, Entry, Page, Slice
 from office.tasks.doing import deliveries, extension, link_views, lists, own_views, views
 from office.tasks.doing.access import ENTER
+from office.tasks.doing.failed_mail import FAILED_MAIL
 from office.tasks.doing.links import LINKS
 from office.tasks.doing.mail import MAIL_AGAIN, OUTBOX, REQUESTS
 from office.tasks.doing.pages import WITH_PIN, work_pages
@@ -62,6 +64,7 @@ SLICE = Slice(
             parent="/office/assignments",
         )
     ],
+    hooks=[MAIL_KINDS.implement(lambda: [FAILED_MAIL])],
     jobs=[OUTBOX.job, MAIL_AGAIN],
     changed=deliveries.on_change,
     mail_with_link=mail_with_link,

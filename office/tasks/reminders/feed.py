@@ -1,13 +1,13 @@
 """A person's deadlines as a calendar that a telephone subscribes to, at a secret address."""
 
 from datetime import timedelta
-from urllib.parse import urlsplit
 
 from sqlalchemy import func, select
 from starlette.responses import Response
 
 from hub.catalogue import LANGUAGES, text
 from hub.web.requests import PageRequest
+from office.kit.calendar_ids import CalendarIds
 from office.kit.database.records import fetch_all
 from office.kit.download import download
 from office.kit.ical import Appointment, build_calendar
@@ -72,16 +72,17 @@ def _calendar(request: PageRequest, who: Actor, language: str) -> Response:
     )
     with request.site.office.connect() as connection:
         rows = fetch_all(connection, _Deadline, query.limit(MOST))
+        ids = CalendarIds(connection, request.site.auth.settings)
     home = request.origin + task_home(who)
-    events = (_event(row, home, language, request.now) for row in rows)
+    events = (_event(row, ids, home, language, request.now) for row in rows)
     name = text(language, "reminders.calendar_name")
     return download(request, build_calendar("Tasks", events, name=name), "han-viec.ics")
 
 
-def _event(task: _Deadline, home: str, language: str, now: int) -> Appointment:
+def _event(task: _Deadline, ids: CalendarIds, home: str, language: str, now: int) -> Appointment:
     day = task.due.isoformat()
     return Appointment(
-        uid=f"task-{task.id}@{urlsplit(home).hostname}",
+        uid=ids.of(f"task-{task.id}"),
         sequence=task.moved,
         changed_at=now,
         summary=text(language, "reminders.event", **facts_of(task)),

@@ -82,6 +82,8 @@ def test_a_mail_server_that_is_away_loses_nothing(shop, smtp):
     stranger.follow(stranger.hand_in(link, "a.pdf", PDF, text="Xong.", claim="done", act="send"))
     assert shop.house.rows(reports, "body", "state")[1:] == [(POWER.body, "sent")]
     shop.house.now += 93 * DAY
+    assert stranger.open(link).status_code == 200  # its report may still be returned
+    shop.judge(2)
     assert stranger.open(link).status_code == 400
 
 

@@ -1,0 +1,12 @@
+"""Keep the calendar ids of the meetings that exist, since these may have been sent."""
+
+from alembic import op
+
+depends_on = ["kit.notices/0002_note_failed_mail"]
+
+
+def upgrade() -> None:
+    op.execute(
+        "INSERT INTO sent_event (key, host) "
+        "SELECT 'voter-meeting-' || CAST(id AS TEXT), '' FROM voter_meeting"
+    )
