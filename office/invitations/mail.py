@@ -134,10 +134,11 @@ def _send(job: Job, queued: Row[Any]) -> None:
     try:
         deliver_mail(job, address, subject, "\n\n".join(paragraphs), files)
     except UserError as error:
-        if error.reason != UNCONFIRMED:
-            with write(job.office) as connection:
-                for key in new_keys.values():
-                    KEYS.drop(connection, key)
+        if error.reason == UNCONFIRMED:  # it may have arrived
+            raise
+        with write(job.office) as connection:
+            for key in new_keys.values():
+                KEYS.drop(connection, key)
         raise
     if rows[0].by_link:
         announce_mail(job, address)

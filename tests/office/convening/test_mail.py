@@ -6,6 +6,7 @@ from operator import itemgetter
 
 import pytest
 from msgspec.structs import replace
+from sqlalchemy import select
 
 from db.engine import write
 from hub.clock import localtime
@@ -15,6 +16,7 @@ from office.deleting.related import withdraw
 from office.documents.tables import paper_items
 from office.kit.changes import change
 from office.kit.connections.tables import connection_status
+from office.kit.notices.failures import FAILED
 from office.members.rules import roster_of
 from tests.hub.served import closed_port
 from tests.office.convening.notices import MEETING, SUMMONS
@@ -159,7 +161,11 @@ def test_one_bad_mailbox_holds_up_nobody(office_db, mailing, postbox, send, work
     assert [*postbox.take()] == ["A1"]
     found = delivery(office_db, mailing)
     assert [one.id for one in found.due] == [*found.troubles] == ["A2"]
+    with office_db.connect() as connection:
+        assert connection.execute(select(*FAILED["person", "status"])).all() == [("A2", "550")]
     send()
+    with office_db.connect() as connection:
+        assert not connection.scalar(select(FAILED.id))
     work("11-18T09:30")
     assert [*postbox.take()] == ["A2"]
 

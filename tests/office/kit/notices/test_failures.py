@@ -52,7 +52,8 @@ def test_a_refused_mail_is_on_today_until_it_is_resent_dismissed_or_needless(sho
     official = shop.official()
     assert LINE not in today(official)
     official.open("/office/notices/settings")
-    assert official.browser.post(dismiss, data=forms_of(official.page)["/office/notices/settings"]).is_redirect
+    official.page = official.page.replace('action="/office/notices/settings', f'action="{dismiss}')
+    assert official.send(dismiss).status_code == 303
     assert LINE in today(clerk)
     clerk.follow(clerk.fill_in(dismiss))
     assert LINE not in today(clerk)

@@ -277,7 +277,7 @@ def test_a_server_that_is_down_or_cannot_encrypt_gets_nothing(smtp: MailServer) 
     with pytest.raises(Retry, match="unreachable"):
         send_mail(smtp.settings, ADDRESS, "a", "b")
     smtp.start()
-    with pytest.raises(UserError, match="insecure"):
+    with pytest.raises(Retry, match="insecure"):
         send_mail(replace(smtp.settings, smtp_security="starttls"), ADDRESS, "a", "b")
     assert not smtp.mails
 

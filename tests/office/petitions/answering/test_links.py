@@ -91,6 +91,10 @@ def test_a_mailed_link_opens_one_letter_for_a_time(desk, smtp, caplog) -> None:
     ]
     assert link.removeprefix("/answer/") not in repr(kept + ours)
     desk.house.now += 92 * DAY
+    assert stranger.open(link).status_code == 200  # the committee may still return its answer
+    desk.amend(own, state="evaluated", result="planned")
+    assert stranger.open(link).status_code == 200
+    desk.amend(own, result="resolved")
     assert stranger.open(link).status_code == 400
 
 
