@@ -1,6 +1,7 @@
 /** A personnel ballot in the middle of the desk: who stands on it, how many have voted, and every person's figures. */
 
 import type { JSX } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { SheetTable } from "../../hub/client/parts/SheetTable.tsx";
 import type { SheetLineShape, SheetShape, VotePart } from "../../hub/client/protocol.ts";
 import { groupsOf } from "../../hub/client/sheet-groups.ts";
@@ -44,10 +45,15 @@ function Named({ line }: { line: SheetLineShape | undefined }): JSX.Element {
 
 export function SheetFigures({ vote }: { vote: VotePart }): JSX.Element | null {
   const { sheet, sheet_result: result } = vote;
+  const box = useRef<HTMLDivElement>(null);
+  // Where the rows do not all fit, the first who is elected is in sight.
+  useLayoutEffect(() => {
+    if (sheet?.kind === "election") box.current?.querySelector(".told")?.scrollIntoView({ block: "nearest" });
+  }, [vote.id, vote.stage]);
   if (sheet === undefined || result === undefined) return null;
   const provisional = vote.stage !== "declared";
   return (
-    <div class="sheet-scroll" tabIndex={0} role="region" aria-label={sayBallot("ballots.result")}>
+    <div ref={box} class="sheet-scroll" tabIndex={0} role="region" aria-label={sayBallot("ballots.result")}>
       {provisional && <p class="sub">{sayBallot("ballots.counted_desk")}</p>}
       <SheetTable sheet={sheet} result={result} unreached={vote.unreached} provisional={provisional} />
     </div>

@@ -190,7 +190,7 @@ function goingOn(f: Facts): NextAct | undefined {
   const left = speechLeft(speech, f.now);
   return left <= 0 ? undefined : {
     mode: "now", act: `go_on:${speech.id}`, icon: "play", reason: ["desk.speak_on"], label: nameOf(f, speech.person),
-    small: DUE, bold: ["desk.speak_on_left", { time: span(left) }], does: { command: { do: "ResumeClock", speech: speech.id } },
+    small: DUE, bold: ["desk.speak_on_left", { time: span(Math.ceil(left / 1000) * 1000) }], does: { command: { do: "ResumeClock", speech: speech.id } },
   };
 }
 

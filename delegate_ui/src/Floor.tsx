@@ -10,7 +10,6 @@ import type { QueueShape, SpeechShape } from "../../hub/client/protocol.ts";
 import { heard, postOf } from "../../hub/client/questioning.ts";
 import { waitingIn } from "../../hub/client/scenes/waiting.ts";
 import { whereabouts } from "./afar/places.ts";
-import { myMicrophone } from "./own-microphone.ts";
 import { belongsTo, nameOf, shortGroup, speaksAs } from "./people.ts";
 import type { Tablet } from "./tablet.ts";
 import { said, say } from "./words.ts";
@@ -45,7 +44,7 @@ interface SpeakerProps { tablet: Tablet; speech: SpeechShape; mine: boolean; sta
 
 function Speaker({ tablet, speech, mine, stands }: SpeakerProps): JSX.Element {
   const { people } = tablet.live.parts;
-  const label = stands || myMicrophone(tablet.live) === "resting" ? "tablet.speaks_stands" : mine ? "tablet.speaks_me" : speaksAs(speech);
+  const label = stands ? "tablet.speaks_stands" : mine ? "tablet.speaks_me" : speaksAs(speech);
   return (
     <div class={`sp${mine ? " me" : ""}${stands ? " stands" : ""}`}>
       <SpeechClock tablet={tablet} speech={speech} size={mine ? 10 : stands ? 4.5 : 6.5} />

@@ -23,7 +23,7 @@ WATCH = f"""new MutationObserver(() => {{
   for (const one of document.querySelectorAll("{ALARMS}"))
     if (one.textContent.trim() && one.checkVisibility())
       alarmed(`${{location.pathname}}: ${{one.textContent.trim()}}`);
-}}).observe(document, {{ subtree: true, childList: true, characterData: true, attributes: true }})"""
+}}).observe(document, {{subtree: true, childList: true, characterData: true, attributes: true}})"""
 # The hub reports a silent hall only after a while, and a screen hears of sound after its snapshot.
 TRIAL_MS, VIEW_MS = 1000 * (HALL_SILENCE // SECOND + 3), 1000
 
