@@ -15,6 +15,7 @@ from hub.meeting.kinds import ItemKind
 from hub.meeting.people import Person, Role
 from hub.meeting.questioning.office_holders import ListOfficeHolder
 from hub.meeting.questioning.oral_answers import GiveAnswer
+from hub.meeting.questioning.promises import LONGEST_PROMISE, RewordPromise, WithdrawPromise
 from hub.meeting.questioning.question_groups import AdoptGroups, ProposeGroup
 from hub.meeting.questioning.question_requests import RegisterQuestion
 from hub.meeting.questioning.question_rounds import CallRound
@@ -49,6 +50,7 @@ from tests.delegate_ui.test_look import looked_over
 from tests.hub.served import Hub
 from tests.menus import choose
 from tests.pace import PATIENCE_MS
+from tests.room_display.measuring import readable, unread
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 
@@ -180,6 +182,7 @@ async def test_a_round_from_registering_to_asking_again(hall: Round) -> None:
         await press_gold(desk, "Ngô Thế Vinh")
     await tablet.says("Đang được trả lời")
     await promised(hall)
+    await promise_shown(hall, desk, wall, tablet)
     await press_gold(desk, "Cảm ơn")
     await tablet.says("Chất vấn đã được trả lời")
     await looked_over_at(tablet, "tablet-answered")
@@ -252,6 +255,35 @@ async def asked(desk: Page, wall: Page) -> None:
     await picture(wall, "hall-answering")
 
 
+async def promise_shown(hall: Round, desk: Page, wall: Page, tablet: Tablet) -> None:
+    """The chair shows the promise; its correction and its withdrawal reach every screen."""
+    places = desk.locator(".promised"), wall.locator(".w-promise"), tablet.page.locator(".promises")
+    await desk.get_by_role("button", name="Cho hiển thị").click()
+    due = "/".join(reversed(day_ahead(100).split("-")))
+    for place in places:
+        for words in ("trong quý I", "Sở Kế hoạch và Đầu tư", due):
+            await place.get_by_text(words).wait_for()
+    await wall.wait_for_selector(".layer:only-child .w-promise")
+    await readable(wall, ".w-title")
+    await picture(wall, "hall-promise")
+    await sound_at(desk, "desk-promise-shown")
+    await looked_over_at(tablet, "tablet-promise")
+    secretary = await hall.screen(SECRETARY, "desk")
+    await secretary.until(lambda parts: "questions" in parts)
+    [key] = secretary.parts["questions"]["promises"]
+    text = ("Giải ngân hết vốn hỗ trợ. " * 100)[:LONGEST_PROMISE]
+    await secretary.ask(RewordPromise(promise=key, text=text, body="Sở Y tế", reason="Nghe lại"))
+    for place in places:
+        await place.get_by_text("Sở Y tế").wait_for()
+    await wall.get_by_text("Trang ").wait_for()
+    assert await unread(wall) == []
+    await picture(wall, "hall-promise-long")
+    await sound_at(desk, "desk-promise-long")
+    await secretary.ask(WithdrawPromise(promise=key, reason="Ghi nhầm"))
+    for place in places:
+        await place.wait_for(state="detached")
+
+
 async def promised(hall: Round) -> None:
     """The secretary puts down what is promised, with two touches and the words."""
     secretary = await hall.desk(SECRETARY)
@@ -265,7 +297,7 @@ async def promised(hall: Round) -> None:
     await form.wait_for(state="detached")
     await find_other(secretary, "Lời hứa")
     await secretary.get_by_role("menuitem", name="Lời hứa").click()
-    await secretary.get_by_text("Giải ngân hết vốn hỗ trợ trong quý I").wait_for()
+    await secretary.locator(".notice", has_text="hỗ trợ trong quý I").wait_for()
     await sound_at(secretary, "desk-promises")
 
 

@@ -7,6 +7,7 @@ import type { Desk } from "./desk.ts";
 import { type Facts, itemOf, numberOf } from "./facts.ts";
 import { isFault, speakerAfar } from "./hearing.ts";
 import { type Phase, isVoting } from "./phase.ts";
+import { PromisesAtHand } from "./PromisesPanel.tsx";
 import { Quiet } from "./Quiet.tsx";
 import { Speaking } from "./Speaking.tsx";
 import { Voting } from "./Voting.tsx";
@@ -35,6 +36,7 @@ export function Stage({ desk }: { desk: Desk }): JSX.Element {
     <section class={`pn stage${fills ? " filling" : fault ? " unheard" : ""}`} tabIndex={fills || fault ? 0 : undefined} aria-labelledby="now">
       {phase === "speech" || phase === "item" ? <ItemHead f={desk.facts.value} whole={phase === "item"} /> : null}
       {phase === "speech" ? <Speaking desk={desk} /> : <Quiet desk={desk} />}
+      {!fault && <PromisesAtHand desk={desk} />}
       {fault && <Fault desk={desk} />}
       {(phase === "item" || phase === "idle") && <SpeakerLeft f={desk.facts.value} />}
     </section>

@@ -5,6 +5,7 @@ import { type Matter, matterOf } from "../../hub/client/matter.ts";
 import { MatterLines } from "../../hub/client/parts/MatterLines.tsx";
 import type { PastVoteShape, VotePart } from "../../hub/client/protocol.ts";
 import { withOwnTexts } from "../../hub/client/vote-texts.ts";
+import { ReadOn } from "./ReadOn.tsx";
 import type { Tablet } from "./tablet.ts";
 import { say } from "./words.ts";
 
@@ -35,6 +36,7 @@ export function Asked({ tablet, vote, id }: { tablet: Tablet; vote: AnyVote; id:
     <div class="asked" tabIndex={0}>
       <h1 class={titleClass(vote.title)} id={id} tabIndex={-1}>{vote.title}</h1>
       <Listed tablet={tablet} vote={vote} />
+      <ReadOn />
     </div>
   );
 }

@@ -14,8 +14,8 @@ import { belongsTo, nameOf, shortGroup, speaksAs } from "./people.ts";
 import type { Tablet } from "./tablet.ts";
 import { said, say } from "./words.ts";
 
-/** `children` stand between who speaks and who waits. */
-export function Floor({ tablet, children }: { tablet: Tablet; children: ComponentChildren }): JSX.Element {
+/** `children` stand between who speaks and who waits, and `below` after them. */
+export function Floor({ tablet, children, below }: { tablet: Tablet; children: ComponentChildren; below: ComponentChildren }): JSX.Element {
   const { floor, own, questioning } = tablet.live.parts;
   const { speech, interrupted } = floor.value ?? {};
   const pictured = tablet.joining.inside.value && (own.value?.admitted ?? true);
@@ -36,6 +36,7 @@ export function Floor({ tablet, children }: { tablet: Tablet; children: Componen
       <ol class="rows" aria-labelledby="queue">
         {queue.map((request, index) => <Waiting key={request.id} tablet={tablet} request={request} place={index + 1} />)}
       </ol>
+      {below}
     </>
   );
 }

@@ -6,7 +6,10 @@ import { numberOf } from "../../hub/client/figures.ts";
 import { hour, moment } from "../../hub/client/format.ts";
 import { HalfDrum } from "../../hub/client/parts/HalfDrum.tsx";
 import { Icon } from "../../hub/client/parts/Icon.tsx";
+import { promisesOnWall, shownPromises } from "../../hub/client/promises.ts";
 import type { GroupRoomShape, SessionPart, SittingShape } from "../../hub/client/protocol.ts";
+import { waitingIn } from "../../hub/client/scenes/waiting.ts";
+import { openLists, partsOf } from "../../hub/client/series.ts";
 import { Listed, Private, matterOn, titleClass } from "./Asked.tsx";
 import { Unreviewed } from "./box/Parts.tsx";
 import { ReadTextKey } from "./documents/BallotText.tsx";
@@ -15,6 +18,7 @@ import { OpenElections } from "./Elections.tsx";
 import { Floor } from "./Floor.tsx";
 import { momentOf, sittingAtHand } from "./page.ts";
 import { nameOf } from "./people.ts";
+import { Promises } from "./Promises.tsx";
 import { TopicLine } from "./Questions.tsx";
 import { meetsNow } from "./rooming.ts";
 import { OpenLists, Proceedings, Summaries } from "./Series.tsx";
@@ -52,6 +56,11 @@ function UnderWay({ tablet, id }: { tablet: Tablet; id: string | undefined }): J
   const title = item?.title ?? next?.title ?? say(group ? "tablet.in_groups" : "tablet.no_item_yet");
   const atHand = item ? id : next && agenda?.next;
   const room = tablet.live.parts.session.value?.rooms[tablet.live.welcome.value?.room ?? "hall"];
+  const { questioning: { value: questioning }, floor, proceedings } = tablet.live.parts;
+  const earlier = shownPromises(questioning).filter((promise) => !promise.on_wall && promise.item === id);
+  // A list of other items' drafts must not push those who wait to speak out of sight.
+  const listed = openLists(proceedings.value).some((series) => partsOf(series).some((part) => part.item === id));
+  const listsFirst = listed || (questioning?.respondent === undefined && waitingIn(floor.value).length === 0);
   return (
     <section class="pn now going" aria-labelledby="title" tabIndex={0}>
       <div class="it">
@@ -66,11 +75,12 @@ function UnderWay({ tablet, id }: { tablet: Tablet; id: string | undefined }): J
         {item?.presenter && <div class="k">{say("tablet.presents", { name: item.presenter })}</div>}
       </div>
       <NextVote tablet={tablet} title={item?.title} />
-      <Floor tablet={tablet}>
+      <Floor tablet={tablet} below={<div class="lists"><Promises promises={earlier} />{!listsFirst && <OpenLists tablet={tablet} />}</div>}>
+        <Promises promises={promisesOnWall(questioning)} />
         <TopicLine tablet={tablet} />
         <div class="rd-of-item">{atHand && <ItemOpening tablet={tablet} item={atHand} />}<SessionDocuments tablet={tablet} /></div>
         <div class="lists">
-          <OpenLists tablet={tablet} />
+          {listsFirst && <OpenLists tablet={tablet} />}
           <OpenElections tablet={tablet} />
           <Proceedings tablet={tablet} item={id} />
           <Summaries tablet={tablet} item={id} />

@@ -4,10 +4,12 @@ import type { JSX } from "preact";
 import { DeskEdge } from "../../hub/client/parts/DeskEdge.tsx";
 import { GoldKey } from "../../hub/client/parts/GoldKey.tsx";
 import { Key } from "../../hub/client/parts/Key.tsx";
+import { shownPromises } from "../../hub/client/promises.ts";
 import type { IssueGroupShape } from "../../hub/client/protocol.ts";
 import { day, postOf, topicOf } from "../../hub/client/questioning.ts";
 import { text } from "../../hub/client/catalogue.ts";
 import { DraftLine } from "./DraftLine.tsx";
+import { Promises } from "./Promises.tsx";
 import { registerQuestion } from "./registering.ts";
 import { MyTime } from "./Microphone.tsx";
 import { isAsker, type MyQuestion, mayAskAloud, mayQuestion, questionsOf } from "./my-questions.ts";
@@ -40,6 +42,7 @@ export function QuestionsView({ tablet }: { tablet: Tablet }): JSX.Element {
           <ol>{toMe.map((question) => <QuestionRow key={question.id} tablet={tablet} question={question} who={question.person} />)}</ol>
         </div>
       )}
+      <Promises promises={shownPromises(part)} />
     </Panel>
   );
 }

@@ -394,6 +394,7 @@ export type RefusalReason =
   | "presentation_over"
   | "presides_now"
   | "promise_empty"
+  | "promise_made_in_private"
   | "promise_outside_answer"
   | "promise_withdrawn"
   | "proposer_needed"
@@ -1357,6 +1358,21 @@ export interface RoundShape {
 }
 
 /**
+ * A promise that the chair has shown, made under `item`; `due` is an ISO day.
+ *
+ * It is `on_wall` until the next speaker is called or another item begins.
+ */
+export interface ShownPromiseShape {
+  readonly id: string;
+  readonly body: string;
+  readonly text: string;
+  readonly shown_at: number;
+  readonly on_wall: boolean;
+  readonly item?: string;
+  readonly due?: string;
+}
+
+/**
  * Part `questioning`: who can be questioned on what, and how far it has come.
  *
  * `group` and `respondent` are whose turn it is on the item under way, `round` its last round;
@@ -1373,6 +1389,7 @@ export interface QuestioningPart {
   readonly group?: string;
   readonly respondent?: string;
   readonly round?: RoundShape;
+  readonly promises?: Readonly<Record<string, ShownPromiseShape>>;
 }
 
 /** A question in full, as the desk works with it; `form` was handed in as a question form. */
@@ -1405,6 +1422,7 @@ export interface PromiseShape {
   readonly text: string;
   readonly said_at: number;
   readonly wordings: number;
+  readonly item?: string;
   readonly question?: string;
   readonly due?: string;
   readonly withdrawn?: string;
@@ -3363,6 +3381,7 @@ export interface Room {
   readonly interrupted?: Speech;
   readonly microphones?: Microphones;
   readonly scene?: Scene;
+  readonly promises?: readonly string[];
   readonly scene_at?: number;
   readonly vote?: string;
   readonly left_behind?: string;
@@ -4089,6 +4108,19 @@ export interface ShowPage {
   readonly clause?: number;
   readonly y?: number;
   readonly whole?: boolean;
+  readonly room?: string;
+}
+
+/**
+ * Show a promise on the tablets, and on the wall until the next speaker is called.
+ *
+ * With `shown` false it leaves both. Closing or opening the doors hides all promises, and a
+ * wording from a closed sitting is never shown in public.
+ */
+export interface ShowPromise {
+  readonly do: "ShowPromise";
+  readonly promise: string;
+  readonly shown?: boolean;
   readonly room?: string;
 }
 
@@ -5034,6 +5066,7 @@ export type Command =
   | SetMicrophoneMode
   | ShareDelegatesOut
   | ShowPage
+  | ShowPromise
   | ShowScene
   | SkipRequest
   | SortQuestion
@@ -5280,6 +5313,7 @@ export const ALLOWED: { readonly [N in CommandName]: readonly Role[] } = {
   SetMicrophoneMode: ["presiding"],
   ShareDelegatesOut: ["administrator", "clerk", "secretary"],
   ShowPage: ["behalf", "clerk", "delegate", "group_secretary", "invitee", "presiding", "secretary"],
+  ShowPromise: ["presiding"],
   ShowScene: ["presiding", "secretary", "technician"],
   SkipRequest: ["group_secretary", "presiding", "secretary"],
   SortQuestion: ["clerk", "presiding", "secretary"],

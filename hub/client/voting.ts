@@ -3,6 +3,7 @@
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { type Happening, type Pressed, type Sending, type State, NOTHING, isEncrypted, isSheet, step } from "./ballot.ts";
 import { newId } from "./ids.ts";
+import { LEFT_VOTE, leftVoteOf } from "./left-vote.ts";
 import { type MyBallot, restored, shown, toKeep, unsettled } from "./my-ballot.ts";
 import type { Ask, Recorded, Refusal, Welcome } from "./protocol.ts";
 import { type Memory, passing } from "./storage.ts";
@@ -76,6 +77,7 @@ export function createVoting(
     tickWhileWaiting();
     // Before it is sent: if the page is gone the next moment, the next page knows of it.
     if (toKeep(state) !== kept) memory.set(key, (kept = toKeep(state)));
+    if (leftVoteOf(state) !== (memory.get(LEFT_VOTE) ?? undefined)) memory.set(LEFT_VOTE, leftVoteOf(state));
     const now = shown(state);
     if (!same(now, ballot.peek())) ballot.value = now;
     if (sending && !send({ say: "ask", id: sending.id, command: asCommand(sending, room) })) {

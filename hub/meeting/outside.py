@@ -124,6 +124,7 @@ def _room(privacy: PrivacyFilter, visible: Meeting, room: Room) -> Room:
     return replace(
         room,
         vote=among(room.vote, visible.votes),
+        promises=those_among(room.promises, visible.questioning.promises),
         parked=those_among(room.parked, visible.requests),
         scene=room.scene if _may_show(privacy, visible, room) else Scene(style=room.scene.style),
         undoable=None,

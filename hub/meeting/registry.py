@@ -24,6 +24,7 @@ from hub.meeting.questioning import (
     question_requests,
     question_rounds,
     questions,
+    showing,
     written_answers,
 )
 from hub.meeting.rules import rule_book, setting_table
@@ -126,6 +127,7 @@ SUBJECTS: tuple[Any, ...] = (
     question_rounds,
     written_answers,
     promises,
+    showing,
     microphones,
     undo,
     hall,

@@ -117,7 +117,8 @@ def activity_reads(context: ViewContext) -> tuple[object, ...]:
 def questioning_reads(context: ViewContext) -> tuple[object, ...]:
     """Return the state that the `questioning` part depends on."""
     meeting = context.meeting
-    return (meeting.questioning, meeting.requests, meeting.items, context.place.item)
+    place = context.place
+    return (meeting.questioning, meeting.requests, meeting.items, place.item, place.promises)
 
 
 def vote_reads(context: ViewContext) -> tuple[object, ...]:

@@ -124,6 +124,7 @@ EVENTS = {
     "AnswerReceived": "question day document",
     "PromiseCaptured": "room answer question person item body text due",
     "PromiseReworded": "promise body text due -reason",
+    "PromiseShown": "promise",
     "PromiseWithdrawn": "promise -reason",
     # Votes
     "SeriesPrepared": "title parts item room",

@@ -14,6 +14,7 @@ from hub.meeting.questioning.question_groups import AdoptGroups, ProposeGroup
 from hub.meeting.questioning.question_requests import AskAgain, RegisterQuestion
 from hub.meeting.questioning.question_rounds import CallRound, FinishRound
 from hub.meeting.questioning.questions import AskInWriting, SortQuestion
+from hub.meeting.questioning.showing import ShowPromise
 from hub.meeting.questioning.written_answers import DeferAnswer
 from hub.meeting.rules.day_count import day_of
 from hub.meeting.speaking.floor import EndSpeech, GiveFloor
@@ -180,6 +181,8 @@ class Questioning:
             answer=speech.request if speech else "", text=one.promise.text, due=due.isoformat()
         )
         self._ask(self._secretary, command, 60)
+        *_, promise = self._meeting.questioning.promises
+        self._ask(self._chair, ShowPromise(promise=promise), 0)
 
     def _thank(self, seconds: float) -> None:
         speech = self._meeting.rooms[HALL].speech

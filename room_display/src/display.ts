@@ -18,7 +18,7 @@ export function themeOf(query: URLSearchParams): Theme {
   return query.get("theme") === "light" ? "light" : "hall";
 }
 
-const WATCHED: ReadonlySet<string> = new Set(["speaker", "sealing", "vote", "trackers", "result"]);
+const WATCHED: ReadonlySet<string> = new Set(["speaker", "sealing", "vote", "trackers", "result", "promise"]);
 
 /**
  * Nobody looks away from a running clock or a fresh result: an upgrade waits until they are over. A wall that `plays`

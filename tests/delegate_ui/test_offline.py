@@ -214,15 +214,23 @@ async def test_nothing_is_fetched_during_a_vote_and_the_offline_page_says_what_i
         assert [url for url in asked if "/packs/" in url] == []
         await looked_over(watcher, "offline-saving")
         hall.wire.cut()
+        await tablet.page.locator(".cover .away").wait_for()
+        await tablet.choice("against").click()
         await asyncio.gather(tablet.page.reload(), watcher.page.reload())
         await row(watcher, "Đã có lần 2, máy này chỉ có lần 1").click()
         await at_page(watcher, 1)
         await looked_over(watcher, "offline-outdated")
         await tablet.says("Mất kết nối từ")
         assert await tablet.page.locator(".cover, .ch").count() == 0
+        unsent = await tablet.page.locator(".of-vote").inner_text()
+        assert "CHƯA được ghi nhận: Không tán thành" in unsent
+        assert "giơ tay" in unsent
+        assert await watcher.page.locator(".of-vote").count() == 0
+        await tablet.page.set_viewport_size({"width": 360, "height": 640})
+        await looked_over(tablet, "offline-unsent")
         async with watcher.page.expect_event("domcontentloaded"):  # the live screen returns
             hall.wire.mend()
-        await tablet.choice("for").wait_for()
+        await tablet.mine("Đã ghi nhận lúc")
         await hall.ask(CloseVote(vote=vote))
         await stores(watcher, {1, 2, 3, 4})
 

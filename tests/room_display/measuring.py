@@ -135,3 +135,45 @@ async def number_of_lines(page: Page, selector: str) -> int:
         "(e) => Math.round(e.clientHeight / parseFloat(getComputedStyle(e).lineHeight))"
     )
     return count
+
+
+# Each line is moved to the first page, and must then lie within everything that clips it.
+_UNREAD = """
+async () => {
+  await document.fonts.ready;
+  await new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn)));
+  const scene = document.querySelector(".layer:last-child .w-main");
+  const walker = document.createTreeWalker(scene, NodeFilter.SHOW_TEXT);
+  const range = document.createRange(), unread = [];
+  while (walker.nextNode()) {
+    const node = walker.currentNode;
+    if (node.parentElement.closest(".vh, svg")) continue;
+    range.selectNodeContents(node);
+    const slack = parseFloat(getComputedStyle(node.parentElement).fontSize) / 4;
+    for (const line of range.getClientRects()) {
+      let left = line.left;
+      for (let box = node.parentElement; box !== scene.parentElement; box = box.parentElement) {
+        const outer = box.getBoundingClientRect();
+        if (box.matches(".w-leaves") && outer.width > 0) {
+          const page = Math.floor((left - outer.left + 1) / outer.width);
+          const told = box.parentElement.nextElementSibling?.innerText.split("/")[1] ?? 1;
+          if (page >= told) unread.push(`no page ${page + 1}`);
+          left += box.parentElement.getBoundingClientRect().left - outer.left - page * outer.width;
+        }
+        if (getComputedStyle(box).overflow === "visible" || !outer.width) continue;
+        const across = left < outer.left - slack || left + line.width > outer.right + slack;
+        if (across || line.top < outer.top - slack || line.bottom > outer.bottom + slack) {
+          unread.push(`${box.className} cuts ${node.data.slice(0, 20)}`);
+        }
+      }
+    }
+  }
+  return [...new Set(unread)];
+}
+"""
+
+
+async def unread(page: Page) -> list[str]:
+    """Return what no page of the wall's scene shows whole."""
+    found: list[str] = await page.evaluate(_UNREAD)
+    return found

@@ -1,45 +1,33 @@
-/** What is voted on, whole: what the wall can't hold at once is turned like pages, on all walls alike. */
+/** What is voted on, whole: its title, and the lines below it. */
 
-import type { JSX } from "preact";
-import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { type Known, type MatterLine, matterOf, shortened } from "../matter.ts";
+import type { ComponentChildren, JSX } from "preact";
+import type { MatterLine } from "../matter.ts";
 import { MatterLines } from "../parts/MatterLines.tsx";
 import type { VotePart } from "../protocol.ts";
-import { sayBallot } from "../sheet-words.ts";
+import { Pages } from "./Pages.tsx";
 import { unbroken } from "./unbroken.ts";
 import type { SceneProps } from "./Wall.tsx";
 import { say } from "./words.ts";
 
-const PAGE_US = 8_000_000;
-/** In letters: a longer title leaves no room for amendments below it. */
-const LONGEST_TITLE = 240;
-const ONE_LINE = 50;
-
-/** Above amendments a very long title is shortened to one line, and is given whole on the first page. */
-export function wallMatter(known: Known, vote: VotePart): { kind: string | undefined; title: string; lines: readonly MatterLine[] } {
-  const { kind, lines } = matterOf(known, vote);
-  if (!vote.amendments?.length || vote.title.length <= LONGEST_TITLE) return { kind, lines, title: vote.title };
-  return { kind, lines: [{ lead: "", text: vote.title }, ...lines], title: shortened(vote.title, ONE_LINE) };
+interface MatterProps extends Pick<SceneProps, "now"> {
+  vote: VotePart;
+  lines?: readonly MatterLine[];
+  /** The title. */
+  children: ComponentChildren;
 }
 
-/** The browser breaks the lines into columns as wide as the wall; each is a page, counted from `since` (µs). */
-export function Matter({ lines, since, now }: { lines: readonly MatterLine[]; since: number } & Pick<SceneProps, "now">): JSX.Element {
-  const frame = useRef<HTMLDivElement>(null);
-  const [pages, setPages] = useState(1);
-  const page = Math.floor(Math.max(0, now.value - since) / PAGE_US) % pages;
-  useLayoutEffect(() => {
-    const box = frame.current;
-    if (!box?.clientWidth) return;
-    setPages(Math.round(box.scrollWidth / box.clientWidth));
-    box.scrollLeft = page * box.clientWidth;
-  });
+/** The lines turn below the title. A title that leaves them no room, or is too long by itself, turns with them. */
+export function Matter({ vote, lines = [], now, children }: MatterProps): JSX.Element {
+  const turning = vote.declared_at === undefined ? { now, since: vote.opened_at ?? 0, seconds: vote.seconds } : { now, since: vote.declared_at };
   return (
-    <div class="w-matter">
-      <div class="w-leaves" ref={frame}>
-        <MatterLines class="w-drafts" lines={lines.map(({ lead, text }) => ({ lead: unbroken(lead), text: unbroken(text) }))} />
-      </div>
-      <span class="w-page">{pages > 1 && sayBallot("ballots.page", { page: page + 1, pages })}</span>
-    </div>
+    <Pages class="w-whole" {...turning}>
+      {children}
+      {lines.length > 0 && (
+        <Pages class="w-matter" {...turning}>
+          <MatterLines class="w-drafts" lines={lines.map(({ lead, text }) => ({ lead: unbroken(lead), text: unbroken(text) }))} />
+        </Pages>
+      )}
+    </Pages>
   );
 }
 

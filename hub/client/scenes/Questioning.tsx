@@ -5,7 +5,7 @@ import { text } from "../catalogue.ts";
 import { speechLeft, stillWord } from "../figures.ts";
 import { DrumClock } from "../parts/DrumClock.tsx";
 import { Icon } from "../parts/Icon.tsx";
-import type { QuestionShape } from "../protocol.ts";
+import type { QuestionShape, SpeechShape } from "../protocol.ts";
 import { heard, nextToAnswer, nextToAsk, postOf, roundAtHand, topicOf } from "../questioning.ts";
 import { belonging, nameOf } from "./facts.ts";
 import { type Films, NO_FILMS } from "./films.ts";
@@ -110,7 +110,10 @@ function Third({ picture, person, label, speaks, word }: HalfProps): JSX.Element
 
 function Clock({ picture, now, small = false }: SceneProps & { small?: boolean }): JSX.Element {
   const speech = heard(picture.questioning, picture.floor?.speech) ? picture.floor?.speech : undefined;
-  if (speech === undefined) return <div class="w-still" />;
+  return speech === undefined ? <div class="w-still" /> : <SpeechClock speech={speech} now={now} small={small} />;
+}
+
+export function SpeechClock({ speech, now, small }: Pick<SceneProps, "now"> & { speech: SpeechShape; small: boolean }): JSX.Element {
   return (
     <DrumClock
       times="speech" size={small ? 17.5 : 34} figure={small ? 4.75 : 9}

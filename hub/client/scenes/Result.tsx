@@ -2,11 +2,11 @@
 
 import type { JSX } from "preact";
 import { countsSeen } from "../figures.ts";
-import { draftOfPart } from "../matter.ts";
+import { draftOfPart, matterOf } from "../matter.ts";
 import { ChoiceCounts, OtherCounts } from "../parts/ResultCounts.tsx";
 import { Verdict } from "../parts/Verdict.tsx";
 import { HallSeats } from "./HallSeats.tsx";
-import { Matter, Question, wallMatter } from "./Matter.tsx";
+import { Matter, Question } from "./Matter.tsx";
 import type { Picture } from "./picture.ts";
 import { revealed } from "./plan.ts";
 import { type SceneProps, Wall } from "./Wall.tsx";
@@ -21,11 +21,12 @@ export function Result({ picture, now }: SceneProps): JSX.Element | null {
   const counts = vote && countsSeen(vote);
   if (!vote?.result || !counts) return null;
   const seats = showsSeats(picture);
-  const { kind, title, lines } = wallMatter(picture, vote);
+  const { kind, lines } = matterOf(picture, vote);
   return (
-    <Wall picture={picture} now={now} name="result" vote={vote} steps={10} class={`as-${seats ? "seats" : "numbers"}${lines.length > 0 ? " w-listed" : ""}`}>
-      <Question vote={{ ...vote, title }} kind={[draftOfPart(picture, vote), kind].filter(Boolean).join(" · ")} />
-      {lines.length > 0 && <Matter lines={lines} since={vote.declared_at ?? 0} now={now} />}
+    <Wall picture={picture} now={now} name="result" vote={vote} steps={9} class={`as-${seats ? "seats" : "numbers"}${lines.length > 0 ? " w-listed" : ""}`}>
+      <Matter vote={vote} lines={lines} now={now}>
+        <Question vote={vote} kind={[draftOfPart(picture, vote), kind].filter(Boolean).join(" · ")} />
+      </Matter>
       <div class="w-box">
         <div class="w-verdict" data-box><Verdict vote={vote} result={vote.result} inFavour={counts.for} /></div>
         {seats && <HallSeats picture={picture} stateOf={revealed(vote, picture.people, picture.attendance)} />}

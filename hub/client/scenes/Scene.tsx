@@ -7,6 +7,7 @@ import { Document } from "./Document.tsx";
 import { type Films, wantsGallery } from "./films.ts";
 import { Item } from "./Item.tsx";
 import { type Drawn, drawn } from "./picture.ts";
+import { Promises } from "./Promises.tsx";
 import { Questioning } from "./Questioning.tsx";
 import { Queue } from "./Queue.tsx";
 import { Result } from "./Result.tsx";
@@ -44,6 +45,7 @@ const SCENES: Readonly<Record<Drawn, (props: WholeSceneProps) => JSX.Element | n
   gallery: Gallery,
   blank: Blank,
   document: Document,
+  promise: Promises,
 };
 
 /** A personnel ballot has its own pictures of being taken and of its result. */

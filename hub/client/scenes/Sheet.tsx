@@ -10,7 +10,7 @@ import type { LineResultShape, SheetResultShape, SheetShape, VotePart } from "..
 import { headWord, isLost, kindWord, outcomeShort, postWord, sayBallot } from "../sheet-words.ts";
 import { unreachedNote } from "../unreached.ts";
 import { language } from "../theme.ts";
-import { Question } from "./Matter.tsx";
+import { Matter, Question } from "./Matter.tsx";
 import { type Picture, stoppedAt } from "./picture.ts";
 import { type SheetEntry, entriesAt } from "./sheet-entries.ts";
 import type { Page } from "./sheet-pages.ts";
@@ -38,7 +38,7 @@ export function SheetVote({ picture, now }: SceneProps): JSX.Element | null {
       <header class="w-sheet-head">
         <div>
           <div class="w-kind">{headOf(picture, vote, sheet)}</div>
-          <h1 class="w-title">{unbroken(vote.title)}</h1>
+          <Matter vote={vote} now={now}><h1 class="w-title">{unbroken(vote.title)}</h1></Matter>
         </div>
         <Clock picture={picture} vote={vote} now={now} />
       </header>
@@ -104,7 +104,9 @@ export function SheetResult({ picture, now }: SceneProps): JSX.Element | null {
   const { entries, page } = entriesAt(sheet, height, (sheet.kind === "election" ? RESULTS + 1 : RESULTS) - stripRows(vote) - (vote.unreached ? 1 : 0), now.value);
   return (
     <Wall picture={picture} now={now} name="sheet-result" vote={vote} steps={5} class={`w-marks-${sheet.marks.length} w-of-${sheet.kind}`}>
-      <Question vote={vote} kind={[matterOf(picture, vote).kind, electsNobody && sayBallot("ballots.nobody_elected")].filter(Boolean).join(" · ")} />
+      <Matter vote={vote} now={now}>
+        <Question vote={vote} kind={[matterOf(picture, vote).kind, electsNobody && sayBallot("ballots.nobody_elected")].filter(Boolean).join(" · ")} />
+      </Matter>
       <div class="w-figures" data-box>
         <div class="w-row w-heads">
           <span class="w-papers">{sayBallot("ballots.valid")} <b>{result.valid}/{result.returned}</b></span>

@@ -3,12 +3,13 @@
 import type { JSX } from "preact";
 import { text } from "../catalogue.ts";
 import { absentFrom, countsSeen, issuedIn, numberOf, presenceAt, voteClock } from "../figures.ts";
+import { matterOf } from "../matter.ts";
 import { CombTally } from "../parts/CombTally.tsx";
 import { DrumClock } from "../parts/DrumClock.tsx";
 import { ChoiceCounts } from "../parts/ResultCounts.tsx";
 import type { Form, VotePart } from "../protocol.ts";
 import { itemOf } from "../series.ts";
-import { Matter, wallMatter } from "./Matter.tsx";
+import { Matter } from "./Matter.tsx";
 import { type Picture, stoppedAt } from "./picture.ts";
 import { unbroken } from "./unbroken.ts";
 import { type SceneProps, Wall } from "./Wall.tsx";
@@ -20,13 +21,13 @@ const TAKEN: ReadonlySet<Form> = new Set(["named", "secret"]);
 export function Vote({ picture, now }: SceneProps): JSX.Element | null {
   const vote = picture.scene?.vote;
   if (vote === undefined) return null;
-  const { kind, title, lines } = wallMatter(picture, vote);
+  const { kind, lines } = matterOf(picture, vote);
   const listed = lines.length > 0;
   return (
-    <Wall picture={picture} now={now} name="vote" vote={vote} steps={8} class={`${vote.tally ? "w-live" : ""}${listed ? " w-listed" : ""}`}>
+    <Wall picture={picture} now={now} name="vote" vote={vote} steps={9} class={`${vote.tally ? "w-live" : ""}${listed ? " w-listed" : ""}`}>
       <div class="w-question">
         <div class="w-kind">{unbroken(headOf(picture, vote, kind))}</div>
-        <div class="w-box" data-box><h1 class="w-title">{unbroken(title)}</h1>{listed && <Matter lines={lines} since={vote.opened_at ?? 0} now={now} />}</div>
+        <div class="w-box" data-box><Matter vote={vote} lines={lines} now={now}><h1 class="w-title">{unbroken(vote.title)}</h1></Matter></div>
         <div class="w-clock"><Clock picture={picture} vote={vote} now={now} /></div>
       </div>
       <Band picture={picture} vote={vote} />

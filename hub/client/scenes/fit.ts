@@ -9,12 +9,17 @@ import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 /** Rounding of a browser's layout, in pixels. */
 const SLACK = 1;
 
+/** Pages that are not turned on have no box, so their content stands in their place. */
+function boxesIn(box: Element): Element[] {
+  return [...box.children].flatMap((child) => (child.matches(".w-pages, .w-window, .w-leaves") && child.getClientRects().length === 0 ? boxesIn(child) : child));
+}
+
 /** Heights are those of lines, not of letters: marks may reach out of a line that is set close, and are not cut by it. */
 function overflows(box: HTMLElement): boolean {
   const outer = box.getBoundingClientRect();
   // The desk's preview is scaled down, and must take the very step that the wall takes.
   const slack = SLACK * (outer.width / box.offsetWidth);
-  const higher = [...box.children].some((child) => {
+  const higher = boxesIn(box).some((child) => {
     const inner = child.getBoundingClientRect();
     return inner.height > 0 && (inner.bottom > outer.bottom + slack || inner.top < outer.top - slack);
   });

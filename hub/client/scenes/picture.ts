@@ -5,6 +5,7 @@ import { withPublicAmendments } from "../adopted-amendments.ts";
 import type { Link } from "../link.ts";
 import type { Away } from "../parts/LinkState.tsx";
 import type { OnWall } from "../presenting/presented.ts";
+import { promisesOnWall } from "../promises.ts";
 import type { Parts, SceneKind, ScenePart, VotePart } from "../protocol.ts";
 import type { PartSignals } from "../store.ts";
 import { linkShown } from "../told.ts";
@@ -57,7 +58,7 @@ export function pictureOf(parts: Read, link?: ReadonlySignal<Link>): Picture {
 }
 
 /** The scenes there are to draw: *product* before anything is known, *closed* for a sitting behind closed doors. */
-export type Drawn = SceneKind | "product" | "closed" | "document";
+export type Drawn = SceneKind | "product" | "closed" | "document" | "promise";
 
 /** The scene that is drawn: the one asked for, or the nearest that has something to show. */
 export function drawn(picture: Picture): Drawn {
@@ -67,9 +68,19 @@ export function drawn(picture: Picture): Drawn {
   if (scene === undefined) return "welcome";
   if (presented?.blanked) return "blank";
   if (presented?.shown) return "document";
+  if (showsPromise(picture, scene)) return "promise";
   const { kind } = scene;
   if (kind === "vote" && shows("trackers", picture)) return "trackers";
   return shows(kind, picture) ? kind : instead(picture);
+}
+
+const BEHIND_PROMISES: ReadonlySet<SceneKind> = new Set(["questioning", "speaker", "item", "welcome"]);
+
+/** A promise that was just shown comes before who speaks, and before an older result; never before a vote or a break. */
+function showsPromise({ questioning }: Picture, { follow, kind, vote }: ScenePart): boolean {
+  const [latest] = promisesOnWall(questioning);
+  if (latest === undefined || !(follow || kind === "questioning")) return false;
+  return BEHIND_PROMISES.has(kind) || (kind === "result" && (vote?.declared_at ?? 0) < latest.shown_at);
 }
 
 function shows(kind: SceneKind, { agenda, attendance, box, floor, groups, questioning, scene, session }: Picture): boolean {

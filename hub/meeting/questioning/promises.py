@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from hub.errors import UserError
 from hub.meeting.base import HALL, Command, CommandContext, Event, Stamp
 from hub.meeting.conditions import refuse_closed_session, require_text
-from hub.meeting.kinds import RequestKind, RequestStage
+from hub.meeting.kinds import RequestKind, RequestStage, Stage
 from hub.meeting.people import Role
 from hub.meeting.questioning.question_stages import with_questioning
 from hub.meeting.rules.day_count import day_of, read_day
@@ -203,6 +203,28 @@ def standing_promise(meeting: Meeting, promise: str) -> Promise:
     if result.withdrawn:
         raise UserError("promise_withdrawn")
     return result
+
+
+def closings(meeting: Meeting) -> int:
+    """Return how often the session has closed its doors."""
+    return sum(len(sitting.private) for sitting in meeting.sittings.values())
+
+
+def is_shown(meeting: Meeting, promise: Promise) -> bool:
+    """Return whether the chair has shown a promise since the doors last closed or opened."""
+    showing = promise.showing
+    if showing is None or promise.withdrawn:
+        return False
+    return (showing.closings, showing.private) == (closings(meeting), sits_in_private(meeting))
+
+
+def is_on_wall(meeting: Meeting, promise: Promise) -> bool:
+    """Return whether no other speaker, item or sitting has begun since a promise was shown."""
+    showing, room = promise.showing, meeting.rooms[promise.room]
+    if showing is None or promise.id not in room.promises or not is_shown(meeting, promise):
+        return False
+    sitting = meeting.sittings.get(showing.sitting or "")
+    return sitting is not None and sitting.stage is not Stage.CLOSED and showing.item == room.item
 
 
 def with_promise(meeting: Meeting, promise: Promise) -> Meeting:

@@ -54,6 +54,21 @@ class RoundShape(Shape, frozen=True):
     finished: bool
 
 
+class ShownPromiseShape(Shape, frozen=True):
+    """A promise that the chair has shown, made under `item`; `due` is an ISO day.
+
+    It is `on_wall` until the next speaker is called or another item begins.
+    """
+
+    id: str
+    body: str
+    text: str
+    shown_at: int
+    on_wall: bool
+    item: str | None = None
+    due: str | None = None
+
+
 class QuestioningPart(Shape, frozen=True):
     """Part `questioning`: who can be questioned on what, and how far it has come.
 
@@ -71,6 +86,7 @@ class QuestioningPart(Shape, frozen=True):
     group: str | None = None
     respondent: str | None = None
     round: RoundShape | None = None
+    promises: dict[str, ShownPromiseShape] | None = None
 
 
 class QuestionTextShape(Shape, frozen=True):
@@ -104,6 +120,7 @@ class PromiseShape(Shape, frozen=True):
     text: str
     said_at: int
     wordings: int
+    item: str | None = None
     question: str | None = None
     due: str | None = None
     withdrawn: str | None = None

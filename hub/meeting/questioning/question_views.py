@@ -2,6 +2,7 @@
 
 from hub.meeting.conditions import business_room
 from hub.meeting.public_record import has_closed_wording
+from hub.meeting.questioning.promises import is_on_wall, is_shown
 from hub.meeting.questioning.question_shapes import (
     IssueGroupShape,
     MyQuestionShape,
@@ -12,6 +13,7 @@ from hub.meeting.questioning.question_shapes import (
     QuestionsPart,
     QuestionTextShape,
     RoundShape,
+    ShownPromiseShape,
 )
 from hub.meeting.questioning.question_stages import (
     called_in,
@@ -48,7 +50,24 @@ def questioning_part(meeting: Meeting, room: str) -> QuestioningPart:
         group=called.group if called else None,
         respondent=called.person if called else None,
         round=_round(meeting, room),
+        promises=_shown_promises(meeting, room) or None,
     )
+
+
+def _shown_promises(meeting: Meeting, room: str) -> dict[str, ShownPromiseShape]:
+    return {
+        promise.id: ShownPromiseShape(
+            id=promise.id,
+            body=promise.wording.body,
+            text=promise.wording.text,
+            shown_at=promise.showing.at,
+            on_wall=is_on_wall(meeting, promise),
+            item=promise.item,
+            due=promise.wording.due or None,
+        )
+        for promise in meeting.questioning.promises.values()
+        if promise.showing and promise.room == room and is_shown(meeting, promise)
+    }
 
 
 def _holder(office_holder: OfficeHolder) -> OfficeHolderShape:
@@ -137,6 +156,7 @@ def _promise(meeting: Meeting, promise: Promise) -> PromiseShape:
         text=wording.text,
         said_at=promise.said_at,
         wordings=len(promise.wordings),
+        item=promise.item,
         question=promise.question,
         due=wording.due or None,
         withdrawn=promise.withdrawn or None,

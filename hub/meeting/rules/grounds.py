@@ -233,6 +233,7 @@ issue_group_adopted issue_group_dropped office_holder_named office_needed person
 answer_received_already body_needed promise_withdrawn question_empty question_sent_already
 read_only round_over too_many_questions
 floor_needed_to_present not_presented_in_private presentation_over somebody_presents unknown_page
+promise_made_in_private
 too_many_respondents topic_needed unknown_issue_group unknown_promise unknown_question
 """
 SELF_EVIDENT: frozenset[str] = frozenset(_SELF_EVIDENT.split())

@@ -190,6 +190,7 @@ class FloorGiven(Event, frozen=True, kw_only=True):
                 speech=self.speech(request, stamp),
                 interrupted=room.speech and standing_still(room.speech, stamp.at),
                 microphones=heard,
+                promises=(),
                 undoable=undoable(meeting, room, stamp, self, continues=self.continues),
             )
         )

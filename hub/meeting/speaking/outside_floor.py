@@ -5,11 +5,12 @@ from collections.abc import Collection
 from msgspec.structs import replace
 
 from hub.meeting.kinds import RequestStage
+from hub.meeting.questioning.promises import is_shown
 from hub.meeting.sitting.privacy_filter import PrivacyFilter, among, those_among
 from hub.meeting.speaking.floor_shapes import NOTHING_SPOKEN
 from hub.meeting.state.floor_state import SpeakingTime
 from hub.meeting.state.meeting import Meeting, Request
-from hub.meeting.state.question_state import IssueGroup, Question, Questioning, Round
+from hub.meeting.state.question_state import IssueGroup, Promise, Question, Questioning, Round
 
 
 def known_requests(sieve: PrivacyFilter) -> dict[str, Request]:
@@ -40,7 +41,7 @@ def known_speaking(sieve: PrivacyFilter) -> dict[str, SpeakingTime]:
 
 
 def known_questioning(sieve: PrivacyFilter, meeting: Meeting) -> Meeting:
-    """Return the known meeting with its questioning; promises are the desk's alone."""
+    """Return the known meeting with its questioning."""
     whole, groups = sieve.meeting.questioning, _groups(sieve, meeting)
     questions = _questions(sieve, meeting, groups)
     questioning = Questioning(
@@ -49,6 +50,7 @@ def known_questioning(sieve: PrivacyFilter, meeting: Meeting) -> Meeting:
         questions=questions,
         rounds=_rounds(sieve, questions),
         called=whole.called,
+        promises=_shown_in_public(sieve.meeting, questions),
     )
     requests = {
         key: replace(request, question=among(request.question, questions))
@@ -57,6 +59,19 @@ def known_questioning(sieve: PrivacyFilter, meeting: Meeting) -> Meeting:
         for key, request in meeting.requests.items()
     }
     return replace(meeting, questioning=questioning, requests=requests)
+
+
+def _shown_in_public(meeting: Meeting, questions: Collection[str]) -> dict[str, Promise]:
+    """Return the promises that a public sitting sees now, without their earlier wordings."""
+    return {
+        key: replace(
+            promise,
+            question=among(promise.question, questions),
+            wordings=(replace(promise.wording, reason=""),),
+        )
+        for key, promise in meeting.questioning.promises.items()
+        if promise.showing and not promise.showing.private and is_shown(meeting, promise)
+    }
 
 
 def _groups(sieve: PrivacyFilter, meeting: Meeting) -> dict[str, IssueGroup]:

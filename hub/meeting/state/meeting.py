@@ -205,6 +205,7 @@ class Room(Struct, frozen=True, kw_only=True):
     interrupted: Speech | None = None
     microphones: Microphones = Microphones()
     scene: Scene = Scene()
+    promises: tuple[str, ...] = ()  # shown since the last speaker was called
     scene_at: int | None = None  # when the desk last changed it during a verifiable vote
     vote: str | None = None
     left_behind: str | None = None  # the last finished vote from which the room has moved on

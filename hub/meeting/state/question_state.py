@@ -145,6 +145,16 @@ class Wording(Struct, frozen=True, kw_only=True):
     reason: str = ""
 
 
+class Showing(Struct, frozen=True, kw_only=True):
+    """When the chair showed a promise, under which item, and after how many closed periods."""
+
+    at: int
+    sitting: str | None
+    item: str | None
+    closings: int
+    private: bool
+
+
 class Promise(Struct, frozen=True, kw_only=True):
     """A promise (lời hứa) made in an answer, and where in the record it was made.
 
@@ -162,6 +172,7 @@ class Promise(Struct, frozen=True, kw_only=True):
     wordings: tuple[Wording, ...]
     withdrawn: str = ""  # why
     withdrawn_at: int | None = None
+    showing: Showing | None = None
 
     @property
     def wording(self) -> Wording:

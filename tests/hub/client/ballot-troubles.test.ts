@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { NOTHING } from "../../../hub/client/ballot.ts";
+import { leftVoteIn, leftVoteOf } from "../../../hub/client/left-vote.ts";
 import { restored, toKeep } from "../../../hub/client/my-ballot.ts";
 import { arrives, seated, told, viewOf } from "./one-delegate.ts";
 
@@ -77,6 +78,20 @@ test("a secret choice is never kept for a reload", () => {
   tablet.cut();
   tablet.press("for");
   assert.doesNotMatch(toKeep(tablet.state) ?? "", /for/);
+});
+
+test("the offline page is told of a ballot that is due, unsent or unanswered, and of no secret choice", () => {
+  for (const secret of [false, true]) {
+    const choice = secret ? {} : { choice: "for" };
+    const [cut, unanswered, done] = [seated(secret), seated(secret), seated(secret)];
+    const left = ({ state }: typeof cut): unknown => leftVoteIn(leftVoteOf(state) ?? null);
+    assert.deepEqual(left(cut), { press: "none" });
+    cut.cut();
+    for (const tablet of [cut, unanswered, done]) tablet.press("for");
+    unanswered.cut();
+    arrives(done);
+    assert.deepEqual([cut, unanswered, done].map(left), [{ press: "unsent", ...choice }, { press: "sent", ...choice }, undefined]);
+  }
 });
 
 test("a reload keeps an unsent press, for the same person only", () => {

@@ -15,7 +15,7 @@ from tests.hub.meeting.sentences import START, Sitting85
 # fmt: off
 GRANTED = {
     "presiding": """
-        AcceptLoss
+        AcceptLoss ShowPromise
         OpenSitting SuspendSitting ResumeSitting CloseSitting CloseSession DecidePrivacy
         HandOverPresiding StartItem FinishItem ReopenItem OpenDebate CloseDebate RejectRequest
         EndGroupDiscussions RecordCall

@@ -1,4 +1,4 @@
-/** The kept documents and nothing of the sitting. The desk edge says how old they are. */
+/** The kept documents and of the sitting only a vote left unfinished. The desk edge says how old they are. */
 
 import { type ReadonlySignal, signal } from "@preact/signals";
 import type { JSX } from "preact";
@@ -20,6 +20,7 @@ import { ReaderView } from "../ReaderView.tsx";
 import { ShelfList } from "../ShelfList.tsx";
 import { beginSearch } from "../tools.ts";
 import { briefPlan } from "./briefs.ts";
+import { LeftVote } from "./LeftVote.tsx";
 import type { Ledger } from "./plan.ts";
 import { toLiveScreen } from "./returning.ts";
 import { ledger } from "./sources.ts";
@@ -44,6 +45,7 @@ export function OfflinePage({ reader, back }: { reader: Reader; back: ReadonlySi
   const kept = item ? <KeptBrief key={item.id} reader={reader} item={item} /> : <Kept reader={reader} known={known} />;
   return (
     <div class="page of-page">
+      <LeftVote />
       {reader.busy.value ? <ReaderView reader={reader} header={header}><Gap reader={reader} /></ReaderView> : kept}
       <DeskEdge
         stateFirst small={back.value ? lost : say("offline.may_have_changed")} bold={back.value ? say("offline.back") : lost}
@@ -118,6 +120,7 @@ function KeptBrief({ reader, item }: { reader: Reader; item: Item }): JSX.Elemen
 function Nothing(): JSX.Element {
   return (
     <main class="single">
+      <LeftVote />
       <Icon name="lost" />
       <h1 class="serif">{say("offline.unreachable")}</h1>
       <p>{say("offline.nothing")}</p>

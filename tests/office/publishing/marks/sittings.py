@@ -48,6 +48,7 @@ from hub.meeting.questioning.question_groups import (
 from hub.meeting.questioning.question_requests import RegisterQuestion, RegisterQuestionFor
 from hub.meeting.questioning.question_rounds import CallRound
 from hub.meeting.questioning.questions import AskInWriting, EnterQuestion
+from hub.meeting.questioning.showing import ShowPromise
 from hub.meeting.questioning.written_answers import DeferAnswer, ReceiveAnswer
 from hub.meeting.rules.citations import Citation
 from hub.meeting.rules.rule_book import ChangeRules
@@ -317,6 +318,7 @@ class Script:
         ]
         self.ask(SECRETARY, WithdrawPromise(promise=slip, reason=WHY))
         self.ask(SECRETARY, RewordPromise(promise=reworded, text="Xây bể", body="Sở", reason=WHY))
+        self.ask(CHAIR, ShowPromise(promise=reworded))
         self._end_speech()
         self.ask(CHAIR, DeferAnswer(question=deferred))
         day = self.meeting.questioning.questions[deferred].answer.questioned
