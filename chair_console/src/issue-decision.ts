@@ -4,11 +4,11 @@ import { forRecord } from "../../hub/client/catalogue.ts";
 import type { Command, IssueGroupShape, PastVoteShape } from "../../hub/client/protocol.ts";
 import { openVotes } from "./committee.ts";
 import type { Facts } from "./facts.ts";
+import { LONGEST_TITLE } from "./series.ts";
 import { say } from "./words.ts";
 
 export const VOTE_NOW = "now";
 export const OTHERWISE = "otherwise";
-const LONGEST_TITLE = 1000;
 /** Real groups have titles of several lines, and all have to fit one vote's title. */
 const shortTitle = ({ title }: IssueGroupShape): string => (title.length > 160 ? `${title.slice(0, 160)}…` : title);
 

@@ -1,11 +1,16 @@
 /** What the desk can do with votes that belong together: the next of each, and what stands before it. */
 
+import { shortened } from "../../hub/client/matter.ts";
 import { fold } from "../../hub/client/names.ts";
 import { amendmentsOf, isOver, listed, partsOf } from "../../hub/client/series.ts";
 import type { AmendmentShape, DraftShape, SeriesShape, SubjectShape } from "../../hub/client/protocol.ts";
 import type { Asking, Doing } from "./asking.ts";
 import { type Facts, itemOf } from "./facts.ts";
 import type { Words } from "./words.ts";
+
+/** In letters: what the hub takes as a title, and how much of a longer amendment stands for it. */
+export const LONGEST_TITLE = 1000;
+const OPENING = 80;
 
 /** A vote to be prepared with this title, about this. */
 export interface Question {
@@ -50,7 +55,8 @@ export function ofWhole(f: Facts, series: SeriesShape): Question | undefined {
 export function ofAmendment(amendment: AmendmentShape): Question | undefined {
   if (amendment.outcome !== "waiting") return undefined;
   const title = amendment.place === "" ? amendment.text : `${amendment.place}: ${amendment.text}`;
-  return question(title, { kind: "amendment", of: amendment.id }, amendment.item);
+  // Screens give the whole text below a title that does not hold it.
+  return question(title.length > LONGEST_TITLE ? shortened(title, OPENING) : title, { kind: "amendment", of: amendment.id }, amendment.item);
 }
 
 export function prepares(what: Question): Doing {

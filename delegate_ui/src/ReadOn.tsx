@@ -24,7 +24,7 @@ function heightIn(box: HTMLElement, key: HTMLElement): number {
     if (cut) edge = cut.top;
   }
   // In a box of one or two lines the key would leave nothing to read.
-  return edge - top < KEY_HEIGHT ? 0 : Math.ceil(bottom - edge);
+  return edge - top < KEY_HEIGHT ? 0 : Math.floor(bottom - edge) - 1;
 }
 
 /** It stands last in the box that scrolls. */

@@ -27,7 +27,7 @@ from tests.room_display.council import (
     council,
     name_of,
 )
-from tests.room_display.measuring import readable
+from tests.room_display.measuring import readable, unread
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(90)]
 ARTEFACTS = ROOT / "artefacts/hall"
@@ -154,3 +154,21 @@ async def test_the_wall_says_when_a_round_elects_nobody(chamber: Chamber) -> Non
     await chamber.ask(ShowScene(kind=SceneKind.RESULT, vote=[*meeting.votes][-1]))
     await wall.locator(".layer:only-child .w-question", has_text="Chưa có người").wait_for()
     await looked_at(wall, "personnel-nobody")
+
+
+async def test_the_longest_title_of_a_sheet_is_turned_in_pages(chamber: Chamber) -> None:
+    def story(past: Past) -> None:
+        house, rating = Personnel(past), PrepareRating(title=(RATED * 10)[:1000], persons=PERSONS)
+        house.counted(house.put(rating), RATING, *[(50, 20, 5)] * len(PERSONS))
+
+    await chamber.open(story)
+    wall = await chamber.wall()
+    await shows(wall, "sheet-result")
+    assert await unread(wall) == []
+    await pictured(wall, ARTEFACTS / "sheet-result-longest.png")
+    others = tuple(SheetLine(name=name_of(number)) for number in range(20, 27))
+    second = await chamber.ask(PrepareRating(title=(ELECTED * 20)[:1000], persons=others))
+    await chamber.ask(OpenVote(vote=str(second["number"])))
+    await shows(wall, "sheet-vote")
+    assert await unread(wall) == []
+    await pictured(wall, ARTEFACTS / "sheet-vote-longest.png")

@@ -2,8 +2,9 @@
 
 import pytest
 
+from hub.errors import UserError
 from hub.meeting.agenda.agenda import FinishItem
-from hub.meeting.base import HALL
+from hub.meeting.base import HALL, CommandContext
 from hub.meeting.questioning.promises import CapturePromise, RewordPromise, WithdrawPromise
 from hub.meeting.questioning.showing import ShowPromise
 from hub.meeting.rules.settings import Settings
@@ -85,3 +86,10 @@ def test_after_a_closed_sitting_only_public_words_are_shown() -> None:
     assert seen(sitting.after(1).given((SECRETARY, reword)).after(1).given(OPEN)) == []
     sitting.refused(CHAIR, ShowPromise(promise=reworded), "promise_made_in_private")
     assert seen(sitting.given((CHAIR, ShowPromise(promise=untouched)))) == [(BODY, TEXT, DUE, True)]
+
+
+def test_the_leader_of_another_room_cannot_show_it() -> None:
+    sitting = answered()
+    elsewhere = ShowPromise(room="group", promise=promised(sitting))
+    with pytest.raises(UserError, match="unknown_promise"):
+        elsewhere.decide(sitting.meeting, CommandContext(CHAIR, sitting.now))
