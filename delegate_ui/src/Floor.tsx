@@ -10,13 +10,12 @@ import type { QueueShape, SpeechShape } from "../../hub/client/protocol.ts";
 import { heard, postOf } from "../../hub/client/questioning.ts";
 import { waitingIn } from "../../hub/client/scenes/waiting.ts";
 import { whereabouts } from "./afar/places.ts";
-import { myMicrophone } from "./own-microphone.ts";
 import { belongsTo, nameOf, shortGroup, speaksAs } from "./people.ts";
 import type { Tablet } from "./tablet.ts";
 import { said, say } from "./words.ts";
 
-/** `children` stand between who speaks and who waits. */
-export function Floor({ tablet, children }: { tablet: Tablet; children: ComponentChildren }): JSX.Element {
+/** `children` stand between who speaks and who waits, and `below` after them. */
+export function Floor({ tablet, children, below }: { tablet: Tablet; children: ComponentChildren; below: ComponentChildren }): JSX.Element {
   const { floor, own, questioning } = tablet.live.parts;
   const { speech, interrupted } = floor.value ?? {};
   const pictured = tablet.joining.inside.value && (own.value?.admitted ?? true);
@@ -37,6 +36,7 @@ export function Floor({ tablet, children }: { tablet: Tablet; children: Componen
       <ol class="rows" aria-labelledby="queue">
         {queue.map((request, index) => <Waiting key={request.id} tablet={tablet} request={request} place={index + 1} />)}
       </ol>
+      {below}
     </>
   );
 }
@@ -45,7 +45,7 @@ interface SpeakerProps { tablet: Tablet; speech: SpeechShape; mine: boolean; sta
 
 function Speaker({ tablet, speech, mine, stands }: SpeakerProps): JSX.Element {
   const { people } = tablet.live.parts;
-  const label = stands || myMicrophone(tablet.live) === "resting" ? "tablet.speaks_stands" : mine ? "tablet.speaks_me" : speaksAs(speech);
+  const label = stands ? "tablet.speaks_stands" : mine ? "tablet.speaks_me" : speaksAs(speech);
   return (
     <div class={`sp${mine ? " me" : ""}${stands ? " stands" : ""}`}>
       <SpeechClock tablet={tablet} speech={speech} size={mine ? 10 : stands ? 4.5 : 6.5} />
