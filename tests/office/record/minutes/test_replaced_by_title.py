@@ -12,7 +12,7 @@ from tests.hub.meeting.sentences import CLERK
 from tests.office.record.resolutions import council
 
 FEES, CONFIRMING = council.TITLES["fees"], "Nghị quyết xác nhận kết quả bầu Chủ tịch UBND"
-TODO = "Kiểm tra kết quả bị thay thế do tên biểu quyết"
+TODO = "Check a result that was replaced"
 
 
 @pytest.mark.slow
@@ -30,7 +30,7 @@ def test_today_leads_once_to_the_minutes_which_name_both_votes(office, monkeypat
     clerk.open("/office")
     assert TODO in clerk.text()
     [link] = set(re.findall(r'href="(/office/notices/\d+)"', clerk.page))
-    clerk.open(link)
-    assert f"coi “{CONFIRMING}” là biểu quyết lại “{FEES}”" in clerk.text()
+    clerk.follow(clerk.open(link))
+    assert f"took “{CONFIRMING}” for a repeat of “{FEES}”" in clerk.text()
     clerk.open("/office")
     assert TODO not in clerk.text()
