@@ -43,6 +43,7 @@ BENCHES = {
         "library",
         "library_search",
         "word",
+        "signatures",
     )
 } | {"peers": "bench.peers.measuring"}
 INVALID, UNABLE = 3, 2
@@ -104,7 +105,7 @@ def _chosen(args: argparse.Namespace, parser: argparse.ArgumentParser) -> dict[s
         return options | {"clips": Path(args.peers[0]) if args.peers else None}
     if options:
         parser.error(f"only speech takes --{next(iter(options))}")
-    if args.name in ("library", "library_search", "word") and len(args.peers) == 1:
+    if args.name in ("library", "library_search", "word", "signatures") and len(args.peers) == 1:
         return {"source": Path(args.peers[0])}
     unknown = set(args.peers) - set(PEERS)
     if unknown or (args.peers and args.name != "peers"):

@@ -15,8 +15,9 @@ from office.exchange import signature
 from office.exchange.decisions import entry_for
 from office.exchange.tables import Enclosure, InboxMessage
 from office.incoming.book import double_of
+from office.incoming.signatures import current_report
 from office.kit.text import format_timestamp
-from office.signing.report import Report, Since, Trust, Verdict
+from office.signing.report import Since, Trust, Verdict
 
 GROUNDS = ("changed", "misaddressed", "broken", "double", "other")
 _GROUND_BY_VERDICT = {
@@ -86,7 +87,10 @@ def _package_signature(checked: signature.Signature, language: str) -> Finding:
 
 def _pdf_signatures(file: Enclosure, language: str) -> Iterator[Finding]:
     """Yield the findings on the signatures of one PDF."""
-    report = convert(file.report, Report)
+    report = current_report(file.report or {})
+    if report is None:
+        yield Finding("doing", text(language, "incoming.checking"), file.name)
+        return
     ground, headline = _GROUND_BY_VERDICT.get(report.verdict, ""), report.headline(language)
     if not report.unchanged:
         changes = {entry.lines(language)[0]: None for entry in report.signatures if entry.changed}

@@ -131,7 +131,7 @@ def _store_attachment(job: Job, attachment: Attachment) -> Values:
     with attachment.open() as content:
         digest, type = save_file(job.office, job.settings, content, job.now), detect_type(content)
     is_pdf = type == "pdf" or attachment.name.lower().endswith(".pdf")
-    report = to_builtins(report_on(job.settings, digest)) if is_pdf else None
+    report = report_on(job.settings, digest) if is_pdf else None
     return {"file": digest, "name": with_extension(attachment.name, type), "report": report}
 
 

@@ -4,6 +4,7 @@ from office.exchange import axis_list, bodies, inbox_views, operations, outbox_v
 from office.exchange.ends.connection import CONNECTION
 from office.exchange.erasure import erase_papers
 from office.exchange.history import exchange_events
+from office.exchange.rechecks import RECHECK
 from office.exchange.rounds import ROUND
 from office.exchange.status import statuses_of
 from office.exchange.tables import PATH, WITHDRAWN
@@ -37,7 +38,7 @@ SLICE = Slice(
         Page(f"{OUT}/recall", KEEPERS, outbox_views.recall, outbox_views.recall),
     ],
     entries=[Entry(Area.DOCUMENTS, "exchange.title", PATH, overview.waiting, order=5)],
-    jobs=[ROUND, axis_list.FETCH, axis_list.REFRESH],
+    jobs=[ROUND, RECHECK, axis_list.FETCH, axis_list.REFRESH],
     today=overview.today,
     connections=[CONNECTION],
     manual="exchange",

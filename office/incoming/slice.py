@@ -30,7 +30,7 @@ SLICE = Slice(
         Entry(Area.DOCUMENTS, "incoming.title", IN, order=1, keywords="incoming.keywords"),
         Entry(Area.DOCUMENTS, "incoming.enter", f"{IN}/new", parent=IN, action=True),
     ],
-    jobs=[*lists.JOBS, signatures.RECEIVE, signatures.CHECK],
+    jobs=[*lists.JOBS, signatures.RECEIVE, signatures.CHECK, signatures.RECHECK],
     search=[TableSearch("incoming.title", incoming, lists.hit_of, lists.readable)],
     today=assignment_views.today,
     manual="registers",

@@ -36,6 +36,7 @@ def open_bucket(endpoint: str, bucket: str, region: str, key: str, secret: str) 
         region=region,
         access_key_id=key,
         secret_access_key=secret,
+        disable_bulk_delete=True,  # some compatible stores refuse it, and we delete one at a time
         virtual_hosted_style_request=False,
         retry_config={"max_retries": 1, "retry_timeout": timedelta(seconds=3)},
     )

@@ -15,6 +15,8 @@ from office.kit.fonts import clean_for_print
 from office.official.document import MAKER, Official
 from office.official.pdf.strips import Box
 
+# Asks a program to append its signature. Without these flags Acrobat rewrites the file.
+APPEND_ONLY = 3
 # Each value must equal the one in the Info dictionary.
 _XMP = """<x:xmpmeta xmlns:x="adobe:ns:meta/">
 <rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">
@@ -100,4 +102,4 @@ class _Producer(OutputProducer):
             for widget in page.annots or ():
                 widget.p = page
                 widgets.append(widget)
-        catalog_obj.acro_form = AcroForm(fields=widgets, sig_flags=0)
+        catalog_obj.acro_form = AcroForm(fields=widgets, sig_flags=APPEND_ONLY if widgets else 0)

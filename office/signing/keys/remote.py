@@ -136,11 +136,13 @@ class RemoteKey(Struct, frozen=True, kw_only=True):
 
 def _call_service[Result](call: Callable[[ClientSession], Awaitable[Result]]) -> Result:
     """Run a call to the service in a new HTTP session. Any failure becomes a UserError."""
-    from aiohttp import ClientError, ClientSession, ClientTimeout
+    from aiohttp import ClientError
     from pyhanko.sign.general import SigningError
 
+    from office.signing.pdf.client import open_session
+
     async def run() -> Result:
-        async with ClientSession(timeout=ClientTimeout(total=CONFIRM_SECONDS)) as session:
+        async with open_session(CONFIRM_SECONDS) as session:
             return await call(session)
 
     try:

@@ -5,6 +5,7 @@ since a signature.
 """
 
 import asyncio
+from dataclasses import replace
 from datetime import datetime
 from io import BytesIO
 from typing import Any
@@ -17,7 +18,7 @@ from pyhanko.sign.validation import (
     EmbeddedPdfSignature,
     async_validate_pdf_signature,
 )
-from pyhanko.sign.validation.generic_cms import extract_tst_data_iter
+from pyhanko.sign.validation.generic_cms import async_validate_cms_signature, extract_tst_data_iter
 from pyhanko.sign.validation.settings import KeyUsageConstraints
 from pyhanko_certvalidator import ValidationContext
 from pyhanko_certvalidator.policy_decl import DEFAULT_WEAK_HASH_ALGOS
@@ -27,6 +28,7 @@ from hub.settings import Settings
 from office.signing.pdf.certificates import SIGNING_USES, is_test, missing_issuer, name_in, trust_of
 from office.signing.pdf.revisions import Revisions
 from office.signing.pdf.structure import (
+    first_revision,
     fits_file,
     has_unlisted_signature,
     is_time_stamp,
@@ -35,6 +37,7 @@ from office.signing.pdf.structure import (
 from office.signing.report import HARMLESS, Report, Signature, Since, Trust, Verdict, verdict_on
 
 MOST_SIGNATURES = 50
+SHA1_FORM = "/adbe.pkcs7.sha1"  # it signs the file's SHA-1 digest, in place of the file
 USES = KeyUsageConstraints(key_usage=SIGNING_USES)
 PROBLEMS = {
     None: Trust.TRUSTED,
@@ -86,6 +89,7 @@ def _check_field(
         embedded = EmbeddedPdfSignature(reader, field, name)
         if is_time_stamp(value):
             return None
+        embedded.signed_revision = max(embedded.signed_revision, first_revision(reader))
         status, stamped = _status(embedded, trust)
         since = revisions.since(embedded) if status.intact else Since.ALTERED
         if not status.valid and since in HARMLESS:
@@ -100,9 +104,10 @@ def _describe(
     embedded: Any, status: Any, stamped: datetime | None, since: Since, listed: list[Any]
 ) -> Signature:
     """Build the report's entry for a signature from pyHanko's status."""
-    certificate, when = embedded.signer_cert, stamped or status.signer_reported_dt
+    certificate, when = embedded.signer_cert, stamped or embedded.self_reported_timestamp
     trust = PROBLEMS.get(status.trust_problem_indic, Trust.UNKNOWN)
-    if trust is Trust.TRUSTED and not status.trusted:
+    is_weak = embedded.md_algorithm in DEFAULT_WEAK_HASH_ALGOS or _has_sha1_form(embedded)
+    if trust is Trust.TRUSTED and (is_weak or not status.trusted):
         trust = Trust.UNKNOWN
     missing, url = "", ""
     if trust is Trust.UNKNOWN and not is_test(certificate):
@@ -119,7 +124,7 @@ def _describe(
         since=since,
         missing_issuer=missing,
         missing_issuer_url=url,
-        weak_digest=embedded.md_algorithm in DEFAULT_WEAK_HASH_ALGOS,
+        weak_digest=is_weak,
     )
 
 
@@ -129,7 +134,7 @@ def _status(embedded: Any, trust: dict[str, Any]) -> tuple[Any, datetime | None]
     Return pyHanko's status, and the time of the stamp if one was used.
     """
     token = next(iter(extract_tst_data_iter(embedded.signer_info, signed=False)), None)
-    if token is not None:
+    if token is not None and not _has_sha1_form(embedded):
         then = token["encap_content_info"]["content"].parsed["gen_time"].native
         status = _validate_at(embedded, trust, then)
         if status.timestamp_validity and status.timestamp_validity.trusted:
@@ -144,5 +149,22 @@ def _validate_at(embedded: Any, trust: dict[str, Any], moment: datetime | None) 
         context = DocumentSecurityStore.read_dss(embedded.reader).as_validation_context(trust)
     else:
         context = ValidationContext(**trust)
+    if _has_sha1_form(embedded):
+        return _validate_sha1_form(embedded, context)
     check = async_validate_pdf_signature(embedded, context, key_usage_settings=USES, skip_diff=True)
     return asyncio.run(check)
+
+
+def _has_sha1_form(embedded: Any) -> bool:
+    return bool(embedded.sig_object.get("/SubFilter") == SHA1_FORM)
+
+
+def _validate_sha1_form(embedded: Any, context: ValidationContext) -> Any:
+    """Return the status of a signature in Acrobat's old form, which pyHanko does not know."""
+    embedded.compute_integrity_info(skip_diff=True)
+    signed = embedded.signed_data
+    status = asyncio.run(
+        async_validate_cms_signature(signed, validation_context=context, key_usage_settings=USES)
+    )
+    fits = signed["encap_content_info"]["content"].native == embedded.compute_digest("sha1")
+    return replace(status, intact=status.intact and fits)

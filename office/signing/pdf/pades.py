@@ -36,6 +36,7 @@ from office.signing.child_tasks import PreparedSignature
 from office.signing.keys.file import trial_key
 from office.signing.pdf.appearance import draw_into
 from office.signing.pdf.certificates import is_test, load_chain, name_in, path_of, trust_of
+from office.signing.pdf.client import open_session
 from office.signing.stamps import Stamp
 
 DIGEST = "sha256"
@@ -97,7 +98,7 @@ def with_proofs(
     output = BytesIO(pdf)
 
     async def add() -> None:
-        async with ClientSession() as session:
+        async with open_session(SECONDS) as session:
             await _add_proofs(session, output, signature, [chain[0]], trust_of(settings, chain))
 
     asyncio.run(add())
@@ -111,7 +112,7 @@ def check_time_server(settings: Settings) -> None:
 
     async def request() -> None:
         attributes = await signer.signed_attrs(bytes(32), DIGEST, use_pades=True)
-        async with ClientSession() as session:
+        async with open_session(SECONDS) as session:
             await _with_time(session, signer, attributes, settings)
 
     asyncio.run(request())
@@ -132,7 +133,7 @@ async def _finish(
     if not all(validate_sig_integrity(info, certificate, "data", digest)):
         raise UserError("signing.wrong_signature")
     vouched, known = [certificate], list(signer.cert_registry)
-    async with ClientSession() as session:
+    async with open_session(SECONDS) as session:
         if settings.signing_time_url and not is_test(certificate):
             signed, clock, more = await _with_time(session, signer, attributes, settings)
             vouched, known = [certificate, clock], [*known, *more]

@@ -8,14 +8,13 @@ the content may have changed.
 from collections.abc import Iterable
 from typing import Any
 
-from pyhanko.pdf_utils.generic import ArrayObject, IndirectObject
+from pyhanko.pdf_utils.generic import IndirectObject
 from pyhanko.sign.diff_analysis import (
     DEFAULT_DIFF_POLICY,
     CatalogModificationRule,
     DiffResult,
     FieldMDPRule,
     FormUpdatingRule,
-    GenericFieldModificationRule,
     ModificationLevel,
     SigFieldCreationRule,
     SigFieldModificationRule,
@@ -29,6 +28,7 @@ from pyhanko.sign.diff_analysis.constants import (
 from pyhanko.sign.fields import MDPPerm, enumerate_sig_fields
 from pyhanko.sign.validation import SignatureCoverageLevel
 
+from office.signing.pdf.habits import SignatureTagRule, set_habits_aside
 from office.signing.pdf.structure import (
     annotations_of,
     area_of,
@@ -43,14 +43,17 @@ from office.signing.report import HARMLESS, Since
 
 MAX_LATER_REVISIONS = 200
 MAX_PAGE_SHARE = 0.25  # a leader's signature or a seal takes about 0.05
+# No rule allows filling any other field, whose value could cover the text.
 FIELD_RULES: list[FieldMDPRule] = [
     # Number, date and seal follow the certifying signature, each in a new field.
     SigFieldCreationRule(allow_new_visible_after_certify=True),
     SigFieldModificationRule(),
-    GenericFieldModificationRule(),
 ]
 POLICY = StandardDiffPolicy(
-    global_rules=DEFAULT_DIFF_POLICY.global_rules,
+    global_rules=[
+        *DEFAULT_DIFF_POLICY.global_rules,
+        SignatureTagRule().as_qualified(ModificationLevel.FORM_FILLING),
+    ],
     form_rule=FormUpdatingRule(FIELD_RULES),
     reject_object_freeing=False,  # `_misuses_object_numbers` decides
 )
@@ -103,7 +106,7 @@ class Revisions:
         if page_count(then) != page_count(now):
             return Since.PAGES
         difference, filled = self._combined(later), _fields(now, filled=True)
-        # pyHanko lets any form field be filled or added; an unsigned one could cover the text.
+        # pyHanko lets a signature field be added empty, and that could cover the text.
         if difference is None or difference.changed_form_fields - filled.keys():
             added = _annotation_count(now) > _annotation_count(then)
             return Since.OVERLAID if added else Since.OTHER
@@ -115,7 +118,9 @@ class Revisions:
         if difference.modification_level <= ModificationLevel.LTA_UPDATES:
             return Since.NOTHING
         if not signed:
-            return Since.OVERLAID
+            # A time stamp may bring default fonts for the form, which only other fields would use.
+            is_stamped = new and all("/V" in field for field in new)
+            return Since.NOTHING if is_stamped and _has_only_signatures(now) else Since.OVERLAID
         if embedded and _forbids(embedded, difference.changed_form_fields):
             return Since.FORBIDDEN
         return Since.STAMPS if any(map(_drawn_area, new)) else Since.SIGNATURES
@@ -169,37 +174,10 @@ def _difference(reader: Any, revision: int) -> DiffResult | None:
     try:
         if _misuses_object_numbers(old, new) or _replaces_through_signature(old, new):
             return None
-        _copy_inherited_size(old, new)
-        _inline_output_intents(old)
-        _inline_output_intents(new)
+        set_habits_aside(old, new)
         return (POLICY if _fields(old, filled=True) else FIRST_POLICY).apply(old, new)
     except SuspiciousModification:
         return None
-
-
-def _copy_inherited_size(old: Any, new: Any) -> None:
-    """Give an old page its inherited /MediaBox if the new one has its own.
-
-    iText copies it into the page, and this way only the values are compared.
-    """
-    pages = zip(pages_in(old.root["/Pages"]), pages_in(new.root["/Pages"]), strict=False)
-    for before, after in pages:
-        if "/MediaBox" in after and "/MediaBox" not in before:
-            before["/MediaBox"] = _inherited_size(before)
-
-
-def _inherited_size(node: Any) -> Any:
-    return node.raw_get("/MediaBox") if "/MediaBox" in node else _inherited_size(node["/Parent"])
-
-
-def _inline_output_intents(revision: Any) -> None:
-    """Replace references to output intents by the objects themselves.
-
-    PDFBox makes each an object of its own, and this way only the values are compared.
-    """
-    intents = revision.root.get("/OutputIntents")
-    if isinstance(intents, ArrayObject):
-        revision.root["/OutputIntents"] = ArrayObject(entry.get_object() for entry in intents)
 
 
 def _misuses_object_numbers(old: Any, new: Any) -> bool:
@@ -245,6 +223,12 @@ def _forbids(embedded: Any, fields: Iterable[str]) -> bool:
 def _fields(pdf: Any, *, filled: bool | None = None) -> dict[str, Any]:
     """Return the signature fields by name: all, or only the `filled` or the empty ones."""
     return {str(name): field.get_object() for name, _, field in enumerate_sig_fields(pdf, filled)}
+
+
+def _has_only_signatures(pdf: Any) -> bool:
+    """Return whether the form consists of signature fields alone."""
+    fields = (field.get_object() for field in pdf.root["/AcroForm"]["/Fields"])
+    return all(field.get("/FT") == "/Sig" for field in fields)
 
 
 def _is_plain_widget(widget: Any) -> bool:

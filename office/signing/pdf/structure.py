@@ -13,6 +13,18 @@ MAX_OBJECTS = 50_000
 _HEX_STRING = re.compile(rb"<[^<>]*>")
 
 
+def first_revision(reader: Any) -> int:
+    """Return the number of the first revision that is a whole document.
+
+    A linearized file, as Acrobat saves one, starts with two cross-reference sections. pyHanko
+    counts them as two revisions, and the first of those lacks the catalogue and the first page.
+    """
+    if reader.total_revisions < 2:
+        return 0
+    rest, front = map(reader.xrefs.get_xref_container_info, (0, 1))
+    return int(front.start_location < rest.start_location)
+
+
 def pages_in(node: Any) -> Iterator[Any]:
     if "/Kids" not in node:
         yield node
@@ -61,12 +73,14 @@ def widgets_of(field: Any) -> list[Any]:
 
 
 def is_time_stamp(value: Any) -> bool:
-    return "/Type" in value and bool(value["/Type"] == "/DocTimeStamp")
+    """Return whether a signature's value is a time stamp. Some programs give it no such type."""
+    kinds = entry_of(value, "/Type"), entry_of(value, "/SubFilter")
+    return "/DocTimeStamp" in kinds or "/ETSI.RFC3161" in kinds
 
 
 def fits_file(value: Any, pdf: bytes) -> bool:
     """Whether a signature still lies in the gap of its byte range. Saving anew moves it."""
-    match _entry(value, "/ByteRange"):
+    match entry_of(value, "/ByteRange"):
         case [int(), int(gap), int(resume), int(length)]:
             return resume + length <= len(pdf) and bool(_HEX_STRING.fullmatch(pdf, gap, resume))
     return False
@@ -80,7 +94,7 @@ def has_unlisted_signature(reader: Any, pdf: bytes) -> bool:
             for page in pages_in(reader.root["/Pages"])
             for annotation in annotations_of(page)
         )
-        if any(_is_signed(widget) or _is_signed(_entry(widget, "/Parent")) for widget in widgets):
+        if any(_is_signed(widget) or _is_signed(entry_of(widget, "/Parent")) for widget in widgets):
             return True
     # These bytes alone prove nothing: they may belong to an attached file.
     if b"/ByteRange" not in pdf:
@@ -95,12 +109,12 @@ def has_unlisted_signature(reader: Any, pdf: bytes) -> bool:
 
 
 def _is_signed(field: Any) -> bool:
-    return _is_signature(_entry(field, "/V"))
+    return _is_signature(entry_of(field, "/V"))
 
 
 def _is_signature(value: Any) -> bool:
     """Return whether an object is a signature, and not a time stamp or a grant of usage rights."""
-    if _entry(value, "/ByteRange") is None or is_time_stamp(value):
+    if entry_of(value, "/ByteRange") is None or is_time_stamp(value):
         return False
     # Acrobat signs the usage rights of a form that no person has signed.
     return all(
@@ -109,13 +123,13 @@ def _is_signature(value: Any) -> bool:
     )
 
 
-def _entry(owner: Any, key: str) -> Any:
+def entry_of(owner: Any, key: str) -> Any:
     """Return a dictionary's value, or None. Unlike `get`, this follows a reference."""
     return owner[key] if isinstance(owner, dict) and key in owner else None
 
 
 def _dictionaries(owner: Any, key: str) -> list[Any]:
     """Return the dictionaries in the array under this key, and skip anything else."""
-    array = _entry(owner, key)
+    array = entry_of(owner, key)
     items: list[Any] = [entry.get_object() for entry in array] if isinstance(array, list) else []
     return [item for item in items if isinstance(item, dict)]
