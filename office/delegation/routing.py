@@ -10,7 +10,7 @@ import re
 from typing import Any
 
 from msgspec.structs import replace
-from sqlalchemy import BindParameter, Select, bindparam, case, literal, select
+from sqlalchemy import BindParameter, Connection, Select, bindparam, case, literal, select
 from starlette.responses import Response
 
 from hub.auth.posts import DELEGATION_POSTS, PostRole
@@ -184,6 +184,14 @@ def _remember(request: PageRequest, workspace: str) -> None:
 def _set_cookie(request: PageRequest, name: str, workspace: str) -> None:
     name = cookie_name(request.site, name)
     request.user.cookies.append(Cookie(name=name, value=workspace, seconds=REMEMBERED_SECONDS))
+
+
+def workspace_of_subject(connection: Connection, key: str) -> str:
+    """Return the workspace of a task's source."""
+    subject = Subject.parse(key)
+    if subject.kind not in SUBJECTS:
+        return COUNCIL_WORK
+    return connection.scalar(SUBJECTS[subject.kind], {"id": subject.part_key.id}) or COUNCIL_WORK
 
 
 def _workspace_of_rows(page: Page, request: PageRequest) -> str | None:

@@ -1,6 +1,7 @@
 """Register the pages of the delegation and its members."""
 
 from office.delegation import views
+from office.delegation.routing import workspace_of_subject
 from office.delegation.views import PATH
 from office.kit.rights.groups import DELEGATION_STAFF
 from office.kit.roles import CARD_ISSUERS
@@ -8,6 +9,7 @@ from office.kit.slice import Area, Entry, Page, Slice
 from office.kit.workspaces import (
     serves_delegation,
 )
+from office.tasks.giving.queries import SUBJECT_WORKSPACE
 
 SLICE = Slice(
     pages=[
@@ -24,5 +26,6 @@ SLICE = Slice(
             parent="/office/roster",
         )
     ],
+    hooks=[SUBJECT_WORKSPACE.implement(workspace_of_subject)],
     manual="delegation",
 )

@@ -9,9 +9,9 @@ from hub.errors import UserError
 from hub.web.requests import PageRequest
 from office.documents.pipeline.traces import NO_NAME
 from office.incoming import book, signatures
-from office.incoming.assignment_views import has_open_work
 from office.incoming.lists import STATE
 from office.incoming.tables import READ, IncomingPaper, State, checks, incoming
+from office.incoming.today import has_open_work
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
 from office.kit.confirm import confirm_action, read_remark

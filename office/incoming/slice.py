@@ -3,6 +3,7 @@
 from office.incoming import assignment_views, entry_views, holdings, lists, paper, signatures
 from office.incoming.book import IMPORTER
 from office.incoming.tables import READ, incoming
+from office.incoming.today import today
 from office.kit.search.sources import TableSearch
 from office.kit.slice import Area, Entry, Page, Slice
 from office.registers.books import IN
@@ -32,7 +33,7 @@ SLICE = Slice(
     ],
     jobs=[*lists.JOBS, signatures.RECEIVE, signatures.CHECK, signatures.RECHECK],
     search=[TableSearch("incoming.title", incoming, lists.hit_of, lists.readable)],
-    today=assignment_views.today,
+    today=today,
     manual="registers",
     register_tabs=lists.tabs,
     holdings=[holdings.HOLDING],

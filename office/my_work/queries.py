@@ -17,11 +17,13 @@ from office.documents.access import SHELF, readable, reader_of, select_versions,
 from office.documents.appraised import appraised_items
 from office.documents.compare.summary import changes_of
 from office.documents.tables import VersionDetails, documents, openings, versions
+from office.incoming.today import today as incoming_todos
 from office.kit.calendar_entries import CalendarEntry
 from office.kit.database.records import fetch_all
 from office.kit.registry import active_slices
 from office.kit.slice import MY
 from office.kit.today import Todo
+from office.registers.books import IN
 from office.signing.papers import PATH as SIGNING
 from office.signing.today import today as signing_todos
 from office.tasks.doing.lists import todos as task_todos
@@ -48,8 +50,9 @@ def todos(request: PageRequest) -> list[Todo]:
     )
     # Whoever leads a body's meeting signs its papers with the same sign-in.
     to_sign = signing_todos(request) if may_open(SIGNING) else ()
+    assigned = incoming_todos(request, only_own=True) if may_open(f"{IN}/{{id}}") else ()
     return sorted(
-        (*of_user, *task_todos(request), *to_sign),
+        (*of_user, *task_todos(request), *to_sign, *assigned),
         key=lambda todo: (not todo.urgent, todo.due or date.max, todo.hour or time.max),
     )
 

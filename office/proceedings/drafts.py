@@ -20,6 +20,7 @@ from hub.meeting.state.host_state import Host, Note, NoteKind
 from office.documents.tables import paper_items
 from office.kit.changes import Change
 from office.kit.database.records import fetch_all
+from office.kit.rights.bodies import Body
 from office.kit.shortcuts import or_404
 from office.ledger.tables import FROM_HEARING
 from office.official.document import Block, Official, ReturnedBody, Signer
@@ -42,6 +43,7 @@ from office.paperwork.word_body import current_body, decode_body, encode_body
 from office.petitions.directory import Directory, body_key
 from office.proceedings import corrections
 from office.proceedings.appraisals import cite_submissions, list_submitters
+from office.proceedings.assignees import bodies_named, with_proper_names
 from office.proceedings.papers import (
     TYPES,
     Kind,
@@ -194,6 +196,10 @@ class MeetingPaperDraft:
         """The names of all bodies that have not been dissolved."""
         return [unit.name for unit in self.directory.units.values() if unit.last_day is None]
 
+    def bodies_of(self, note: Note) -> list[Body]:
+        """Return the bodies that a conclusion or promise binds, its lead first."""
+        return bodies_named(self.directory, note.assignee)
+
     def _first_body_in(self, words: str) -> str:
         """Return the known body that a text names first, or "" if it names none."""
         places = {name: words.casefold().find(name.casefold()) for name in self.known_bodies}
@@ -237,7 +243,8 @@ class MeetingPaperDraft:
     @property
     def proposed_recipients(self) -> list[str]:
         """The recipients that follow from the meeting and the paper's kind, each once."""
-        names = [*self.host.invited, *(note.assignee for note in self.duties), *self.bound]
+        assigned = (body.body for note in self.duties for body in self.bodies_of(note))
+        names = [*self.host.invited, *assigned, *self.bound]
         names = [str(self.directory.body(name)["body"]) for name in names if name]
         if self.paper.kind is Kind.APPRAISAL:
             names = say("appraisal_recipients").splitlines()
@@ -301,7 +308,13 @@ def load_draft(
         raise UserError("proceedings.withheld")
     host = or_404(account.host)
     speeches = speech_texts(connection, paper.session)
-    writer = Writer(account, host, speeches)
+    directory = Directory(connection)
+
+    def writer_of(record: Account) -> Writer:
+        named = replace(record, notes=with_proper_names(record.notes, directory))
+        return Writer(named, host, speeches)
+
+    writer = writer_of(account)
     held_on = to_local_time(writer.sitting.opened_at or "").date()
     issuer = issuer_of(host.bodies[0], account.export.session.council)
     if is_assembly_team(connection, host.bodies[0]):
@@ -315,12 +328,12 @@ def load_draft(
     subject = paper.subject
     if standing:
         subject = paper.subject_after(standing.id) if correcting else standing.subject
-    stored, directory = stored_text(connection, subject), Directory(connection)
+    stored = stored_text(connection, subject)
     upload, answers = decode_body(stored.upload), decode_answers(stored.answers)
     fields = note_fields(_duties(paper, account), lines)
     if requests := answers.pending(fields):
         account = replace(account, notes=requested_notes(account.notes, requests, directory))
-        lines = Writer(account, host, speeches).lines(paper, about, submissions)
+        lines = writer_of(account).lines(paper, about, submissions)
     notes = _duties(paper, account)
     replaced = standing if correcting else latest(history, State.ANNULLED)
     if replaced:

@@ -28,6 +28,7 @@ from office.paperwork.journal_queue import queue_update, requests_of
 from office.petitions.directory import Directory
 from office.proceedings.amending import NOTES, by_note
 from office.proceedings.appraisals import FILE_APPRAISAL, withdraw_copy
+from office.proceedings.assignees import bodies_named, may_be_several
 from office.proceedings.corrections import note_of, remark_replacements
 from office.proceedings.papers import (
     IS_IN_FORCE,
@@ -101,12 +102,17 @@ def conclusion_passages(connection: Connection, key: str, actor: Actor | None) -
         source_path=duty.link,
         session=duty.session,
     )
+    names = [duty.assignee]
+    if may_be_several(duty.assignee):
+        bodies = bodies_named(Directory(connection), duty.assignee)
+        names = [body.body for body in bodies] if bodies[1:] else names
     passage = Passage(
         origin=origin,
         text=duty.text,
         day=duty.held_on,
         single=True,
-        lead=duty.assignee,
+        lead=names[0],
+        helping=tuple(names[1:]),
         due=duty.due,
         paper=duty.paper,
     )
@@ -146,14 +152,14 @@ def _put_into_force(tx: Change, paper: MeetingEdition) -> None:
     """Enter an edition's promises in the ledger, and create the tasks that do not exist yet."""
     directory = Directory(tx.connection)
     for duty in _list_duties(tx.connection, duties.c.paper == paper.id):
-        lead = Body(**directory.body(duty.assignee))
+        lead, *helping = bodies_named(directory, duty.assignee)
         if duty.subject.startswith("promise:"):
             _enter_promise(tx, duty, lead)
         earlier = _tasks_from(tx.connection, duty.subject)
         for task in earlier:
             _cite_new_number(tx, task)
         if duty.assignee and duty.due and not earlier:
-            _give_task(tx, duty, lead)
+            _give_task(tx, duty, lead, helping)
 
 
 def _enter_promise(tx: Change, duty: DutyInForce, lead: Body) -> None:
@@ -170,13 +176,14 @@ def _enter_promise(tx: Change, duty: DutyInForce, lead: Body) -> None:
     tx.touch(promises)
 
 
-def _give_task(tx: Change, duty: DutyInForce, lead: Body) -> None:
-    """Create the task that a duty gives to the body `lead`."""
+def _give_task(tx: Change, duty: DutyInForce, lead: Body, helping: list[Body]) -> None:
+    """Create the task that a duty gives to the body `lead`, with which others co-operate."""
     assert duty.due  # a duty without a deadline gives no task
     for passage in passages_of(tx.connection, duty.subject, None):
         new = NewTask(
             title=" ".join(duty.text.split()),
             lead=lead,
+            helping=tuple(helping),
             due=duty.due,
             due_basis=text("vi", "giving.by_source", name=passage.origin.source_title),
             given_on=min(duty.held_on, duty.due),
@@ -204,9 +211,9 @@ def _follow_request(
         elif changes_of(task, state, task.source_seen):
             _update_task(tx, task, state, is_only_task=len(given) == 1)
     if duty and duty.assignee and duty.due and "assignee" in fields and not still_open:
-        lead = Body(**Directory(tx.connection).body(duty.assignee))
+        lead, *helping = bodies_named(Directory(tx.connection), duty.assignee)
         if all(task.body != lead.body for task in given):  # only the former body's has ended
-            _give_task(tx, duty, lead)
+            _give_task(tx, duty, lead, helping)
 
 
 def _update_task(tx: Change, task: Task, state: SourceState, *, is_only_task: bool) -> None:

@@ -242,11 +242,6 @@ def show(request: PageRequest, refusal: UserError | None = None) -> Response:
         duties={subject_of(paper.session, note): note for note in draft.duties},
         tasks=by_subject,
         units=draft.known_bodies,
-        strangers={
-            note.assignee
-            for note in draft.duties
-            if not draft.directory.body(note.assignee)["unit"]
-        },
         choices=_choices(draft, request.user.language),
         took_over=_signing_order(request, draft).took_over,
         former=edition_signers(request, history[-1].id if history else None),

@@ -25,7 +25,7 @@ from office.official.document import Style
 from office.official.texts import lower_first
 from office.proceedings.papers import Kind, MeetingPaperKey
 from office.proceedings.results import Result, are_related, results_in
-from office.record.account import Account, substitutes_at
+from office.record.account import Account, substitutes_at, to_local_time
 from office.record.drafting import boxes, floor, sittings, votes
 from office.record.drafting.lines import SpeechText, Wording, as_clause, join_clauses, sentence
 
@@ -414,6 +414,8 @@ class Writer:
                 return f"proceedings.warning_{result.outcome}"
         if note.kind is NoteKind.CONCLUSION and self._is_by_outsider(note):
             return "proceedings.warning_outsider"
+        if note.due and note.due < to_local_time(self.sitting.opened_at or "").date().isoformat():
+            return "proceedings.warning_past_due"
         return ""
 
     def _is_by_outsider(self, note: Note) -> bool:

@@ -31,7 +31,18 @@ COUNTED = tasks.c.status != Status.WITHDRAWN
 IS_OPEN = tasks.c.status.in_(OPEN)
 TO_REVIEW = tasks.c.source_change > ""  # unlike `!=`, this uses the index
 SUSPENDED = tasks.c.source_change.in_(SUSPENDING)
-TO_JUDGE = tasks.c.id.in_(select(reports.c.task).where(reports.c.state == ReportState.SENT))
+_LATER, _ITS_TASK = reports.alias("later_report").c, tasks.alias("reported_task").c
+_OVERTAKEN = select(_LATER.id).where(
+    _LATER.task == reports.c.task,
+    _LATER.id > reports.c.id,
+    _LATER.state.concat("") == ReportState.ACCEPTED,  # keeps the database on the index by task
+    _ITS_TASK.id == _LATER.task,
+    (_LATER.body == reports.c.body) & reports.c.claim.not_in(ENDING)
+    | _ITS_TASK.status.not_in(OPEN),
+)
+# A later accepted report settles its body's reports of progress, and all once the task has ended.
+AWAITS_VERDICT = (reports.c.state == ReportState.SENT) & ~_OVERTAKEN.correlate(reports).exists()
+TO_JUDGE = tasks.c.id.in_(select(reports.c.task).where(AWAITS_VERDICT))
 TO_EXTEND = tasks.c.id.in_(select(extensions.c.task).where(extensions.c.state.in_(UNDECIDED)))
 ON_TIME = (tasks.c.status == Status.DONE) & (tasks.c.done_on <= tasks.c.first_due)
 _FINAL = reports.alias("final_report").c

@@ -6,9 +6,10 @@ sends it to a meeting. Its recipient gets the answer: the asker, or whoever took
 asker's mandate ended.
 """
 
+from datetime import date
 from functools import partial
 
-from sqlalchemy import Connection, select
+from sqlalchemy import Connection
 from sqlalchemy.exc import SQLAlchemyError
 from starlette.responses import Response
 
@@ -21,7 +22,7 @@ from office.kit.acts import is_resubmission, run_idempotent
 from office.kit.changes import Change
 from office.kit.files.evidence import StoredFiles, send_attachment
 from office.kit.forms.views import render_form, save_form
-from office.kit.paging import paginate
+from office.kit.lists.sieve import Sieve, SievedRow
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
 from office.paperwork.store import last_editions
@@ -30,8 +31,16 @@ from office.tasks.requests import load_requests
 from office.written_questions import agenda, operations, queries, steps
 from office.written_questions.forms import DatedForm, QuestionForm
 from office.written_questions.recipients import Recipient, Recipients
-from office.written_questions.rules import OWN_PATH, PATH, Question, open_steps
-from office.written_questions.tables import questions
+from office.written_questions.rules import OWN_PATH, PATH, Question, Stage, open_steps
+
+_TAB_OF = {
+    Stage.SUBMITTED: "written_questions.stage_submitted",
+    **dict.fromkeys((Stage.OWED, Stage.UNANSWERED), "written_questions.stage_owed"),
+    Stage.ANSWERED: "written_questions.stage_answered",
+    **dict.fromkeys((Stage.OBJECTED, Stage.REFERRED), "written_questions.tab_objected"),
+    **dict.fromkeys((Stage.CLOSED, Stage.WITHDRAWN), "written_questions.stage_closed"),
+}
+TABS = tuple(dict.fromkeys(_TAB_OF.values()))
 
 
 def _is_delegate_page(request: PageRequest) -> bool:
@@ -65,10 +74,10 @@ def _steps(request: PageRequest, question: Question, recipient: Recipient) -> li
 
 def index(request: PageRequest) -> Response:
     """Show the Office's list of questions, the newest first."""
-    query = select(questions).where(queries.visible(request)).order_by(questions.c.id.desc())
     with request.site.office.connect() as connection:
-        rows, paginator = paginate(connection, request, query)
-        listed = queries.with_answers(connection, [queries.question_from_row(row) for row in rows])
+        every = queries.find(connection, queries.visible(request))
+        sieve = Sieve(request, (_list_row(question, request.today) for question in every), TABS)
+        listed = sieve.items
         owed = load_requests(connection, [question.request_key for question in listed])
         recipients = Recipients(connection, request.today)
     return render(
@@ -77,11 +86,17 @@ def index(request: PageRequest) -> Response:
         questions=listed,
         owed=owed,
         recipients=recipients,
-        paginator=paginator,
+        sieve=sieve,
         sessions=_questioning_pages(request),
         keeps=queries.keeps(request),
         today=request.today,
     )
+
+
+def _list_row(question: Question, today: date) -> SievedRow[Question]:
+    """Return what the list searches and sorts a question by."""
+    texts = question.code, question.topic, question.text, question.asker, question.respondent
+    return SievedRow(question, texts, _TAB_OF.get(question.stage_on(today), ""), question.body)
 
 
 def _questioning_pages(request: PageRequest) -> dict[str, str]:

@@ -109,7 +109,8 @@ _STAGES = {
     Stage.UNDER_WAY: f"((đã và )?đang|tiếp tục) (được |tiếp tục |chỉ đạo |phối hợp |{_STUDY},? )*"
     f"({_WORK}|rà soát|kiểm tra|xác minh|khảo sát|thụ lý)( thực hiện)?|(đang )?mở"
     "|in[ _]progress|being (handled|resolved)|ongoing|open|reopened",
-    Stage.UNFINISHED: f"chưa (được )?({_END}|({_WORK} (được )?)?{_FULLY})|not done",
+    Stage.UNFINISHED: f"chưa (được )?({_END}|({_WORK} (được )?)?{_FULLY})|not done"
+    "|không (hoàn thành|hoàn tất)",
     Stage.PARTLY_DONE: f"(gần|sắp) {_END}|dở dang",
     Stage.UNSATISFACTORY: "(chưa|không) (đạt|đáp ứng)( yêu cầu)?|(yêu cầu )?làm lại|trả lại"
     "|returned",

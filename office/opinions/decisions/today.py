@@ -7,7 +7,7 @@ somebody who may run such a vote.
 from collections.abc import Iterator
 from functools import partial
 
-from sqlalchemy import select
+from sqlalchemy import Text, cast, select
 
 from hub.catalogue import text
 from hub.clock import localtime
@@ -19,6 +19,7 @@ from office.opinions.decisions.access import Access
 from office.opinions.decisions.rules import (
     OFFICE_PATH,
     OWN_PATH,
+    RESULT_PAPER,
     Ballot,
     Decision,
     Stage,
@@ -29,11 +30,15 @@ from office.outgoing.operations import STANDING
 from office.outgoing.tables import outgoing
 from office.paperwork.drafts import paper_path
 
-_SUBMITTED = select(outgoing.c.id).where(
-    outgoing.c.subject == decisions.c.subject, outgoing.c.state.in_(STANDING)
-)
+_SUBMITTED = select(outgoing.c.subject).where(outgoing.c.state.in_(STANDING))
+_NOTICE = f"{RESULT_PAPER}:" + cast(decisions.c.id, Text)
 LACKS_PAPER = (
-    decisions.c.declared_at.is_not(None) & decisions.c.annulled_at.is_(None) & ~_SUBMITTED.exists()
+    decisions.c.declared_at.is_not(None)
+    & decisions.c.annulled_at.is_(None)
+    & (
+        ~_SUBMITTED.where(outgoing.c.subject == decisions.c.subject).exists()
+        | ~_SUBMITTED.where(outgoing.c.subject == _NOTICE).exists()
+    )
 )
 
 
@@ -43,21 +48,33 @@ def today(request: PageRequest) -> list[Todo]:
         access = Access(connection, request)
         unfinished = access.readable(queries.UNDECIDED | LACKS_PAPER)
         ballots = queries.ballots_by_decision(connection, [decision.id for decision in unfinished])
+        last = [decision.subject for decision in unfinished if decision.subject]
+        query = _SUBMITTED.where(outgoing.c.subject.in_(last))
+        submitted = set(connection.scalars(query)) if last else set()
         return [
-            todo for pending in unfinished for todo in _todos(access, pending, ballots[pending.id])
+            todo
+            for pending in unfinished
+            for todo in _todos(access, pending, ballots[pending.id], submitted)
         ]
 
 
-def _todos(access: Access, decision: Decision, ballots: dict[str, Ballot]) -> Iterator[Todo]:
-    """Yield what the user has to do about a decision: vote, declare, or submit its paper."""
+def _todos(
+    access: Access, decision: Decision, ballots: dict[str, Ballot], submitted: set[str]
+) -> Iterator[Todo]:
+    """Yield what the user has to do about a decision: vote, declare, or submit a paper.
+
+    Once its resolution is among the `submitted` papers, the notice of its result is left.
+    """
     request = access.request
     t = partial(text, request.user.language, question=decision.question)
     todo = partial(Todo, detail=decision.body.name)
     stage = decision.stage(request.now)
     if stage is Stage.DECLARED:
         if access.organizes(decision):
-            path = paper_path(decision.subject)
-            yield todo(title=t("decisions.todo_paper"), path=path, act=t("decisions.to_paper"))
+            title, subject = t("decisions.todo_paper"), decision.subject
+            if subject in submitted:
+                title, subject = t("decisions.todo_notice"), f"{RESULT_PAPER}:{decision.id}"
+            yield todo(title=title, path=paper_path(subject), act=t("decisions.to_paper"))
         return
     if stage is Stage.OPEN and access.votes(decision) and request.session.person not in ballots:
         deadline = localtime(decision.deadline)

@@ -20,7 +20,9 @@ from hub.web.requests import PageRequest
 from office.kit.changes import Change
 from office.kit.fingerprints import fingerprint_of
 from office.kit.forms.views import render_form, save_form
-from office.kit.paging import Paginator
+from office.kit.hooks import Slot
+from office.kit.lists.sieve import Sieve, SievedRow
+from office.kit.registry import load_sections
 from office.kit.rendering import render
 from office.kit.search.sources import Hit
 from office.opinions.decisions import forms, mail, queries, rules
@@ -34,6 +36,7 @@ from office.opinions.rules import Inquiry
 from office.paperwork.store import last_editions
 
 NEW_POLL = "/office/opinions/new"
+TABS = ("decisions.stage_draft", "decisions.stage_open", "decisions.tab_ended")
 
 
 def base_path(request: PageRequest) -> str:
@@ -49,14 +52,19 @@ def index(request: PageRequest) -> Response:
         asked = inquiries(connection, request.today, limit=None) if polls else []
         items: list[Decision | Inquiry] = [*access.readable(), *asked]
         items.sort(key=lambda item: item.deadline, reverse=True)
-        paginator = Paginator(request, len(items))
-        listed = paginator.slice(items)
+        sieve = Sieve(request, (_list_row(item, request.now) for item in items), TABS)
+        listed = sieve.items
         answered = count_answers(connection, [item for item in listed if isinstance(item, Inquiry)])
         organizes = bool(access.organized_bodies())
     values = {"listed": listed, "answered": answered, "organizes": organizes, "polls": polls}
-    return render(
-        request, "decisions/list.html", paginator=paginator, **_context(request), **values
-    )
+    return render(request, "decisions/list.html", sieve=sieve, **_context(request), **values)
+
+
+def _list_row(item: Decision | Inquiry, now: int) -> SievedRow[Decision | Inquiry]:
+    """Return what the list searches and sorts a vote or an opinion form by."""
+    stage = f"decisions.stage_{item.stage(now)}"
+    body = item.body.name if isinstance(item, Decision) else ""
+    return SievedRow(item, (item.question, body), stage if stage in TABS else TABS[-1], body)
 
 
 def edit(request: PageRequest) -> Response:
@@ -124,9 +132,12 @@ def detail(request: PageRequest, refusal: UserError | None = None) -> Response:
             "delivery": mail.mailing(decision).delivery(connection, settings, occasion, to),
             "asked_again": queries.is_asked_again(connection, decision),
         }
+    resolution = values["editions"].get(papers.get(rules.RESOLUTION_PAPER))
+    shows_more = resolution and resolution.notation and base_path(request) == OFFICE_PATH
     return render(
         request,
         "decisions/detail.html",
+        sections=load_sections(request, Slot.PAPER, resolution.subject) if shows_more else [],
         refusal=refusal,
         decision=decision,
         body=body,

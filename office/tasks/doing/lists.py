@@ -26,7 +26,7 @@ from office.tasks.doing.access import own_actor
 from office.tasks.escalation.steps import load_escalation
 from office.tasks.permissions import LEAD, READ, assigned_to, led_by
 from office.tasks.rules import ENDING, ReportState
-from office.tasks.store import IS_OPEN, OWN, SUSPENDED, TASKS, TO_EXTEND, WORK
+from office.tasks.store import AWAITS_VERDICT, IS_OPEN, OWN, SUSPENDED, TASKS, TO_EXTEND, WORK
 from office.tasks.tables import Task, helpers, reports, tasks
 
 T, R = tasks.c, reports.c
@@ -68,7 +68,7 @@ def views_of(actor: Actor) -> Mapping[str, ColumnElement[bool]]:
     )
     return {
         "owed": unfinished & ~SUSPENDED & ~_reported(actor, R.state == ReportState.SENT, ending),
-        "waiting": _reported(actor, R.state == ReportState.SENT) | SUSPENDED,
+        "waiting": _reported(actor, AWAITS_VERDICT) | SUSPENDED,
         "returned": unfinished & _reported(actor, R.state == ReportState.RETURNED, ~has_successor),
         "finished": ~unfinished,
     }

@@ -4,8 +4,9 @@ A subject is the key of the source that a task comes from, such as `petition:12`
 proposed task; it is held back if it was saved but not yet given.
 """
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from datetime import date
+from itertools import islice
 from typing import NamedTuple
 from urllib.parse import quote
 
@@ -14,9 +15,14 @@ from sqlalchemy import ColumnElement, Connection, Select, func, select
 from hub.catalogue import text
 from hub.web.requests import PageRequest
 from office.kit.council.cached_sql import cached_sql
+from office.kit.council.workspace import current_workspace
 from office.kit.database.records import fetch_all
+from office.kit.hooks import Hook
+from office.kit.registry import implementations_of
 from office.kit.rights import actor_of
 from office.kit.today import Todo
+from office.kit.workspaces import serves_delegation
+from office.opinions.decisions.rules import RESOLUTION_PAPER
 from office.tasks.giving.sheet import State
 from office.tasks.giving.sources import passages_of
 from office.tasks.giving.tables import drafts
@@ -26,6 +32,8 @@ from office.tasks.tables import Task, tasks
 
 MOST_TODOS = 5
 NEW = f"{PATH}/new"
+# Says whether a subject is the work of the council or of the National Assembly delegation.
+SUBJECT_WORKSPACE = Hook[Callable[[Connection, str], str]]()
 
 
 class Part(NamedTuple):
@@ -76,6 +84,12 @@ def assigned_tasks_for(
     return AssignedTasks(parts, address_of(subject) if whole else "", request.today)
 
 
+def tasks_of_paper(request: PageRequest, subject: str) -> AssignedTasks | None:
+    """Return the tasks of a resolution that was adopted in writing, and None for other papers."""
+    is_source = subject.startswith(f"{RESOLUTION_PAPER}:")
+    return assigned_tasks_for(request, subject) if is_source else None
+
+
 def parts_of(
     connection: Connection, request: PageRequest, offered: list[str], condition: ColumnElement[bool]
 ) -> dict[str, Part]:
@@ -100,13 +114,17 @@ def _drafts_by_subject(person: str) -> Select[str, int, str]:
     """Select each subject in which a person has lines held back, their count and a title."""
     query = select(drafts.c.subject, func.count(), func.min(drafts.c.title))
     query = query.where(open_drafts_of(person)).group_by(drafts.c.subject)
-    return query.order_by(func.min(drafts.c.id)).limit(MOST_TODOS)
+    return query.order_by(func.min(drafts.c.id))
 
 
 def today(request: PageRequest) -> Iterator[Todo]:
     """Yield a to-do for each subject in which the user has lines that are not yet given."""
     with request.site.office.connect() as connection:
-        rows = connection.execute(_drafts_by_subject(request.session.person)).all()
+        held = connection.execute(_drafts_by_subject(request.session.person)).all()
+        finders = implementations_of(SUBJECT_WORKSPACE) if serves_delegation(request) else ()
+        here = current_workspace()
+        own = (row for row in held if all(of(connection, row.subject) == here for of in finders))
+        rows = list(islice(own, MOST_TODOS))
     for subject, count, detail in rows:
         title, action = (
             text(request.user.language, f"giving.todo_{value}", count=count)

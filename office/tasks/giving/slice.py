@@ -6,6 +6,8 @@ from sqlalchemy import select
 
 from office.kit.hooks import Section, Slot
 from office.kit.slice import Area, Entry, Page, Slice
+from office.opinions.decisions.rules import RESOLUTION_PAPER
+from office.outgoing.tables import outgoing
 from office.petitions.likeness.belongings import PART_REJOINED
 from office.tasks.giving import queries, secrecy, views
 from office.tasks.giving.rejoined import follow_rejoined
@@ -28,7 +30,9 @@ SLICE = Slice(
     subjects_erased=secrecy.forget,
     hooks=[PART_REJOINED.implement(follow_rejoined)],
     open_subjects=select(tasks.c.subject).where(IS_OPEN),
+    source_tables={RESOLUTION_PAPER: [outgoing.name]},
     sections=[
+        Section(Slot.PAPER, "giving/parts.html", "given_panel", queries.tasks_of_paper),
         Section(Slot.INCOMING, "giving/parts.html", "given_panel", queries.assigned_tasks_for),
         Section(Slot.PETITION, "giving/parts.html", "given_panel", queries.assigned_tasks_for),
         Section(

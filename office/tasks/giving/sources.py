@@ -22,7 +22,11 @@ from office.kit.rights.tables import post, unit
 from office.kit.slice import TaskSource
 from office.kit.subjects import Subject
 from office.kit.tables.cells import format_value
+from office.opinions.decisions.queries import get_decision
+from office.opinions.decisions.rules import RESOLUTION_PAPER
 from office.outgoing.operations import UNISSUED
+from office.outgoing.operations import State as OutgoingState
+from office.paperwork.store import last_editions, stored_text
 from office.petitions.rules import State
 from office.petitions.tables import Petition, petitions
 from office.record.resolutions.articles import articles_of, resolution_of
@@ -81,6 +85,23 @@ def _resolution(connection: Connection, key: str, actor: Actor | None) -> list[P
                 )
             )
     return passages
+
+
+def _written_resolution(connection: Connection, key: str, actor: Actor | None) -> list[Passage]:
+    """Return the issued text of a resolution that the Standing Committee adopted in writing."""
+    subject = f"{RESOLUTION_PAPER}:{parse_id(key)}"
+    first = last_editions(connection, [subject]).get(subject)
+    if first is None or (edition := first.current).state != OutgoingState.ISSUED:
+        return []
+    decision = get_decision(connection, parse_id(key))
+    origin = Origin(
+        source=Source.MEETING,  # a body's decision, and not the council's
+        subject=subject,
+        source_title=text("vi", "giving.of_resolution", name=edition.notation),
+        source_path=edition.link,
+    )
+    words = stored_text(connection, edition.subject).submitted_text or decision.wording
+    return [Passage(origin=origin, text=words, day=edition.day, paper=edition.id)]
 
 
 def _petition(connection: Connection, key: str, actor: Actor | None) -> list[Passage]:
@@ -154,6 +175,7 @@ def _origin(source: Source, key: object, title: str, path: str, session: int | N
 
 SOURCES: dict[str, TaskSource] = {
     "resolution": _resolution,
+    RESOLUTION_PAPER: _written_resolution,
     "petition": _petition,
     "document": _document,
     "instruction": _instruction,

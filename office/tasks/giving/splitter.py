@@ -19,7 +19,11 @@ _VERBS = (
     "tổng hợp|triển khai|trình|tuyển|xây|xem xét|xử lý"
 )
 _BODIES = "sở|ubnd|ủy ban|ban|thường trực|văn phòng|phòng|công an|chủ tịch|giám đốc"
-_STATEMENT = "tán thành|thông qua|phê chuẩn|thống nhất|nghị quyết này|căn cứ|ban hành kèm|nơi nhận"
+_CLOSING = "trên đây|(?:xin )?(?:trân trọng|chân thành) cảm ơn"
+_STATEMENT = (
+    "tán thành|thông qua|phê chuẩn|thống nhất|nghị quyết này|căn cứ|ban hành kèm|nơi nhận|"
+    + _CLOSING
+)
 _ONLY_WHEN = (
     r"(?:hoàn thành|thực hiện|báo cáo|gửi)(?: \w+){0,4} (?:trước|chậm nhất|trong (?:quý|năm|tháng))"
 )
@@ -83,6 +87,8 @@ def _is_heading(words: str, *, over: bool, last: bool) -> bool:
 
 def _pieces(words: str) -> list[str]:
     """Split a paragraph before each sentence or clause that asks for work of its own."""
+    if search_words("^trên đây", words):  # it may go on to ask that all above be done
+        return [words]
     first, *others = _GAP.split(words)
     results = [first]
     for other in others:

@@ -1,6 +1,7 @@
 """The council and the delegation share modules, and neither sees the other's rows."""
 
 import io
+import re
 from datetime import timedelta
 from itertools import product
 from types import SimpleNamespace
@@ -25,6 +26,7 @@ from office.kit.council.workspace import (
     DELEGATION_WORK,
     call_in_workspace,
 )
+from office.kit.derived_columns import empty_text_values
 from office.kit.registry import shared_routes
 from office.kit.rights.tables import post
 from office.letters.tables import letters, steps
@@ -33,6 +35,7 @@ from office.outgoing.tables import outgoing, signers
 from office.petitions import store
 from office.petitions.tables import petitions
 from office.publishing.petitions.drafts import SENT
+from office.tasks.giving.tables import drafts
 from tests.hub.auth.hall import CLERK
 from tests.hub.web.guests import HA, SON
 from tests.office.letters import counter
@@ -349,3 +352,12 @@ def test_each_issuer_has_its_own_series(house) -> None:
     assert house.rows(outgoing, "notation") == [("01/BC-HĐND",), ("01/BC-BPC",), ("01/BC-ĐĐBQH",)]
     page = clerk.open("/office/outgoing?series=delegation").text
     assert ("01/BC-ĐĐBQH" in page, "01/BC-BPC" in page) == (True, False)
+
+
+@pytest.mark.slow
+def test_a_task_that_is_held_back_waits_once_and_for_its_own_body(house) -> None:
+    with change(house.office, ActingUser(CLERK, ""), house.now) as tx:
+        line = {"key": "a", "subject": "petition:3", "owner": CLERK, "state": "open"}
+        tx.insert(drafts, **empty_text_values(drafts) | line)
+    links = set(re.findall(r'/office/tasks/new\?subject=[^"]+', house.clerk.open("/office").text))
+    assert [link.rpartition("=")[2] for link in links] == ["council"]

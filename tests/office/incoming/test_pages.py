@@ -87,6 +87,7 @@ def test_the_chair_assigns_a_paper_and_its_assignee_reads_only_that(backoffice):
     fill(chair, f"{IN}/1/assign", assignee=SON, due="02/12/2026", instruction="Tham mưu")
     assert "văn bản đến số 1" in read(member, "/office/notices")
     assert "Xử lý 1 văn bản đến" in read(member, "/office")
+    assert "Xử lý 1 văn bản đến" in read(member, "/my")
     for page in (IN, "/office/search?q=so+tai+chinh"):
         assert "thu ngân sách" in read(member, page)
         assert "Không phải của Ban" not in member.page

@@ -33,7 +33,7 @@ from office.proceedings.tables import duties, editions, edits
 from office.proceedings.wording import WORDING
 from office.supervision import tables as supervision
 from office.tasks.operations import cancel
-from office.tasks.tables import tasks
+from office.tasks.tables import helpers, tasks
 from tests.hub.meeting.sentences import CLERK, plan
 from tests.office.documents.papers import papers_in
 from tests.office.meetings.council import BUDGET, CONCLUSION, LEGAL, STANDING, Council, opening
@@ -408,3 +408,18 @@ def test_hasty_typing_is_tidied(clerk):
     notice = clerk.read(path_of(number, "conclusions"))
     assert "1. Thông qua Nghị quyết về phí - Rà soát." in notice
     assert "- Ban Pháp chế; - Thành viên" in notice
+
+
+@slow
+def test_two_bodies_share_a_task_under_their_own_names_and_a_past_deadline_is_asked_about(clerk):
+    typed = {"assignee": "ban phap che, Sở Tài chính", "due": str(clerk.today - timedelta(days=7))}
+    note = WriteNote(text="Rà soát mức thu", kind=NoteKind.CONCLUSION, **typed)
+    path = path_of(clerk.held(STANDING, note), "conclusions")
+    clerk.start()
+    clerk.web.open(path)
+    assert "Giao Ban Pháp chế chủ trì, phối hợp với Sở Tài chính thực hiện" in clerk.web.text()
+    assert "trước ngày họp" in clerk.web.text()
+    assert clerk.post(path, "submit") != ""
+    clerk.issue(path, confirmed="on")
+    bodies = [row.body for table in (tasks, helpers) for row in clerk.rows(table)]
+    assert bodies == ["Ban Pháp chế", "Sở Tài chính"]

@@ -10,6 +10,7 @@ from office.tasks import operations, store
 from office.tasks import reports as task_reports
 from office.tasks.permissions import assigned_to
 from office.tasks.rules import Status
+from office.tasks.store import TO_JUDGE
 from office.tasks.tables import extensions, helpers, reports, tasks
 from tests.hub.auth.hall import CLERK, SON
 from tests.office.tasks.workshop import DAY, ROADS_OFFICIAL
@@ -77,3 +78,14 @@ def test_a_report_written_while_the_task_changes_hands_is_kept(shop):
     assert shop.read(task, "status", "body") == ("not_done", "Sở Xây dựng")
     assert shop.house.rows(helpers, "id") == []
     assert (work_of(shop, SON), work_of(shop, ROADS_OFFICIAL)) == ([], [task])
+
+
+def test_an_older_report_of_progress_leaves_a_finished_task_off_the_review_list(shop):
+    task = shop.give()
+    shop.report(task, claim="partly_done")
+    final, to_judge = shop.report(task), select(tasks.c.id).where(TO_JUDGE)
+    with shop.house.office.connect() as connection:
+        assert connection.scalars(to_judge).all() == [task]
+    shop.judge(final)
+    with shop.house.office.connect() as connection:
+        assert connection.scalars(to_judge).all() == []

@@ -43,6 +43,9 @@ def test_a_question_is_forwarded_answered_and_contested(backoffice):
     assert delegate.open(f"{OWN}/1/rule").status_code == 303
     assert "Chưa nêu trách nhiệm." in read(clerk, f"{OFFICE}/1")
     assert "Chờ Thường trực xem xét" in read(clerk, OFFICE)
+    shown = ["q=giam+doc+y+te", "tab=written_questions.tab_objected", "body=Sở Y tế"]
+    hidden = ["q=giao+thong", "tab=written_questions.stage_owed", "body=Sở Nội vụ"]
+    assert [it for it in shown + hidden if "CV-0001" in read(clerk, f"{OFFICE}?{it}")] == shown
 
 
 def test_a_question_on_paper_needs_a_respondent_and_a_past_day(backoffice):

@@ -49,7 +49,8 @@ def test_states_and_kinds() -> None:
     states = {"Chưa hoàn thành": "open", "HOAN THANH": "closed", "Mới": "new", "X9": None}
     states |= {"Không xử lý": "declined", "Trùng": "rejected", "In Progress": "open"}
     states |= dict.fromkeys(("Cơ bản hoàn thành", "Đã xử lý 70%", "Đã khắc phục tạm thời"), "open")
-    states |= dict.fromkeys(("Không hoàn thành", "Sẽ hoàn thành", "Đã xử lý nhưng tái diễn"))
+    states |= {"Không hoàn thành": "open"}
+    states |= dict.fromkeys(("Sẽ hoàn thành", "Đã xử lý nhưng tái diễn"))
     assert {it: rules.parse_status(it) for it in states} == states
     kinds = {"Đèn đường": "power", "road": "road", "Quản lý nhà nước": None, "Khác": "other"}
     assert {it: rules.kind_in(it) for it in kinds} == kinds

@@ -24,6 +24,7 @@ from tests.office.opinions.decisions.bodies import (
     step,
     without_button,
 )
+from tests.office.paperwork.issuing import issue_paper
 from tests.office.paperwork.test_editing import finished_in_word, upload
 from tests.office.profile.test_profile import save_profile
 
@@ -75,6 +76,26 @@ def test_a_tie_is_decided_by_the_chair_and_becomes_a_resolution(bodies):
     assert "Đỗ Văn Nam, Ủy viên Không tán thành Phiếu giấy" in notice
     assert "Cao Đình Quốc Sơn: Nhất trí / <b>cao" in notice
     assert "Phê chuẩn kết quả bầu" in said(clerk, "/office/decisions")
+
+
+@pytest.mark.slow
+def test_an_issued_resolution_offers_its_tasks_and_its_notice_still_waits(bodies):
+    clerk, work = bodies.clerk, "Giao Sở Tài chính báo cáo kết quả trước ngày 28/02/2040."
+    path = bodies.sent(question="Bổ sung dự toán", wording=f"Điều 1. {work}")
+    for person in HA, SON, LAN, NAM:
+        step(clerk, path, "paper", person=person, choice="for")
+    step(clerk, path, "declare")
+    giving = "/office/tasks/new?subject=written_resolution:1"
+    assert giving not in clerk.open(path).text
+    issue_paper(bodies.house, "written_resolution:1")
+    assert "Trình ký thông báo kết quả: Bổ sung dự toán" in said(clerk, "/office")
+    assert giving in clerk.open(path).text
+    assert "28/02/2040" in said(clerk, giving)
+    issue_paper(bodies.house, "written_result:1")
+    assert "thông báo kết quả" not in said(clerk, "/office")
+    queries = "q=du+toan", "tab=decisions.tab_ended", "q=dat+dai", "tab=decisions.stage_open"
+    listed = ["Bổ sung dự toán" in said(clerk, f"/office/decisions?{it}") for it in queries]
+    assert listed == [True, True, False, False]
 
 
 @pytest.mark.slow

@@ -6,7 +6,7 @@ import pytest
 
 from office.deadlines.rules import is_weekend
 from office.tasks.giving.dates import deadline_in
-from office.tasks.giving.splitter import cut
+from office.tasks.giving.splitter import cut, only_states
 from office.tasks.giving.texts import amount_in, product_of, title_of
 
 SINCE = date(2027, 7, 28)  # a Wednesday
@@ -133,3 +133,9 @@ def test_a_day_that_has_just_passed_is_not_moved_to_next_year():
             ("trước ngày 30/9", "2027-09-30"),
         ):
             assert str(deadline_in(words, since, lambda _: True).day) == day
+
+
+def test_the_closing_formula_asks_for_no_work():
+    closing = "Trên đây là kết luận giám sát; đề nghị UBND tỉnh chỉ đạo thực hiện./."
+    (paragraph,) = cut(closing)
+    assert [only_states(piece) for piece in paragraph.pieces] == [True]
