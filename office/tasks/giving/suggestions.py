@@ -137,7 +137,9 @@ class Proposer:
                 return None, say("giving.by_unread", words=deadline.words)
             day, basis = deadline.day, say("giving.by_words", words=deadline.words)
         else:
-            due = self._deadlines.due(f"task_{passage.origin.source}", self.today)
+            source = passage.origin.source
+            rule = Source.CONCLUSION if source == Source.MEETING else source
+            due = self._deadlines.due(f"task_{rule}", self.today)
             key = "giving.by_working_days" if due.rule.working else "giving.by_days"
             day = due.day
             basis = say(

@@ -418,7 +418,7 @@ def test_two_bodies_share_a_task_under_their_own_names_and_a_past_deadline_is_as
     clerk.start()
     clerk.web.open(path)
     assert "Giao Ban Pháp chế chủ trì, phối hợp với Sở Tài chính thực hiện" in clerk.web.text()
-    assert "trước ngày họp" in clerk.web.text()
+    assert "deadline lies before the meeting" in clerk.web.text()
     assert clerk.post(path, "submit") != ""
     clerk.issue(path, confirmed="on")
     bodies = [row.body for table in (tasks, helpers) for row in clerk.rows(table)]

@@ -81,7 +81,7 @@ def test_a_tie_is_decided_by_the_chair_and_becomes_a_resolution(bodies):
 @pytest.mark.slow
 def test_an_issued_resolution_offers_its_tasks_and_its_notice_still_waits(bodies):
     clerk, work = bodies.clerk, "Giao Sở Tài chính báo cáo kết quả trước ngày 28/02/2040."
-    path = bodies.sent(question="Bổ sung dự toán", wording=f"Điều 1. {work}")
+    path = bodies.sent(question="Bổ sung dự toán", wording=f"Điều 1. {work}\nĐiều 2. Đăng tin.")
     for person in HA, SON, LAN, NAM:
         step(clerk, path, "paper", person=person, choice="for")
     step(clerk, path, "declare")
