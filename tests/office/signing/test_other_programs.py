@@ -71,7 +71,7 @@ def test_a_signature_in_a_linearized_file_is_valid_on_any_page(page, findings):
     assert PdfFileReader(BytesIO(pdf), strict=False).total_revisions == 2
     assert findings(pdf) == ["valid", "nothing"]
     assert findings(sign(pdf, "Seal")) == ["valid", "stamps", "nothing"]
-    assert findings(pdf.replace(b"595", b"596")) == ["changed", "altered"]
+    assert findings(pdf.replace(b"0 595 ", b"0 596 ")) == ["changed", "altered"]
     turned = sign(pdf, "Seal", in_catalogue("/OpenAction", "<</S /Named /N /LastPage>>"))
     assert findings(turned) == ["changed", "overlaid", "nothing"]
 
@@ -80,7 +80,7 @@ def test_the_sha1_form_is_checked_and_never_trusted(findings, tmp_path):
     pdf = linearized(2, b"adbe.pkcs7.sha1")
     report = check_pdf(pdf, listing(tmp_path, "root", "issuer"))
     assert (report.verdict, report.signatures[0].weak_digest) == ("untrusted", True)
-    assert findings(pdf.replace(b"595", b"596")) == ["changed", "altered"]
+    assert findings(pdf.replace(b"0 595 ", b"0 596 ")) == ["changed", "altered"]
 
 
 def test_an_archive_may_renew_the_proofs_and_stamp_the_time(findings):

@@ -5,6 +5,8 @@ import os
 import tempfile
 import time
 import zipfile
+from threading import Thread
+from wsgiref.simple_server import make_server
 
 import httpx
 import pytest
@@ -104,3 +106,19 @@ def test_the_type_is_told_by_content_and_the_name_follows_it():
         "a.JPEG",
         "a.bat.txt",
     )
+
+
+def test_a_file_is_deleted_on_a_store_that_knows_no_bulk_delete():
+    asked = []
+
+    def answer(environ, respond):
+        asked.append((environ["REQUEST_METHOD"], environ["PATH_INFO"]))
+        respond("204 No Content" if asked[-1][0] == "DELETE" else "400 Bad Request", [])
+        return []
+
+    with make_server("127.0.0.1", 0, answer) as server:
+        server.timeout = PATIENCE
+        (serving := Thread(target=server.handle_request)).start()
+        open_store(Settings(**s3(server.server_port))).delete("ab/one")
+        serving.join(PATIENCE)
+    assert asked == [("DELETE", "/council/ab/one")]
