@@ -20,6 +20,7 @@ from office.documents.tables import VersionDetails, documents, openings, version
 from office.incoming.today import today as incoming_todos
 from office.kit.calendar_entries import CalendarEntry
 from office.kit.database.records import fetch_all
+from office.kit.notices.today import todos as failed_mail_todos
 from office.kit.registry import active_slices
 from office.kit.slice import MY
 from office.kit.today import Todo
@@ -52,7 +53,7 @@ def todos(request: PageRequest) -> list[Todo]:
     to_sign = signing_todos(request) if may_open(SIGNING) else ()
     assigned = incoming_todos(request, only_own=True) if may_open(f"{IN}/{{id}}") else ()
     return sorted(
-        (*of_user, *task_todos(request), *to_sign, *assigned),
+        (*of_user, *task_todos(request), *to_sign, *assigned, *failed_mail_todos(request, MY)),
         key=lambda todo: (not todo.urgent, todo.due or date.max, todo.hour or time.max),
     )
 
