@@ -39,7 +39,7 @@ def test_a_paper_is_numbered_at_issue_and_followed_to_its_recipients(backoffice)
     clerk, to = backoffice.clerk, "- Sở Y tế;\n- Sở Xây dựng;\n- Lưu: VT, KTNS."
     assert localtime(backoffice.now).date() == TODAY
     first, second = enter(clerk, "kết quả giám sát", recipients=to), enter(clerk, "hai")
-    assert "Số tiếp theo: 01/BC-HĐND 2 văn bản đã ký" in read(clerk, OUT)
+    assert "01/BC-HĐND Chờ cấp số: 2 văn bản không trình ký" in read(clerk, OUT)
     assert "Cấp số cho 2 văn bản đi" in read(clerk, "/office")
     do(clerk, second, "number")
     do(clerk, first, "number")
