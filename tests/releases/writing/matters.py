@@ -1,5 +1,6 @@
 """Gives the demonstration's council something to write each kind of paper about."""
 
+import re
 from datetime import date, timedelta
 
 from sqlalchemy import func, select
@@ -70,6 +71,8 @@ def submit_worded(office, path):
 
 def submit_minutes(office, session, **fields):
     page = f"/office/sessions/{session}/minutes"
+    if asked := re.search(r'name="compared"\s+value="([^"]+)"', office.clerk.open(page).text):
+        fields["compared"] = asked[1]
     office.send(page, f"{page}/submit", item=None, **fields)
     office.work("minutes.submitting")
 
