@@ -14,7 +14,7 @@ from hub.meeting.sitting.outline import outline_of
 from hub.meeting.sitting.schedule import Schedule
 from hub.meeting.state.election_state import Post
 from hub.meeting.state.meeting import Item
-from hub.meeting.state.vote_state import A_MOTION
+from hub.meeting.state.vote_state import A_MOTION, THE_DRAFT
 from hub.meeting.votes.vote_results import AnnulVote
 from hub.meeting.votes.vote_start import PrepareVote
 from hub.web.guard import build_middleware
@@ -67,7 +67,8 @@ class Hall(Electing):
         return self.round(post.id).result(y=in_favour)
 
     def adopts(self, title: str, item: str | None = "9", in_favour: int = 80) -> Self:
-        self.asked(PrepareVote(title=title, item=item, form=Form.NAMED, about=A_MOTION)).let_open()
+        about = A_MOTION if item in (None, "9") else THE_DRAFT
+        self.asked(PrepareVote(title=title, item=item, form=Form.NAMED, about=about)).let_open()
         return self.pressed(PRESENT_80[:in_favour]).closed().declared()
 
     def annuls(self, vote: str = "") -> Self:

@@ -24,8 +24,8 @@ from tests.hub.meeting.voting import PROCEDURE, without_subjects
 CONFIRMING = "Nghị quyết xác nhận kết quả bầu Ủy viên"
 
 
-def amended(hall: Council) -> str:
-    key = hall.do(ProposeAmendment(item="fees", text="Bỏ khoản 2", body="Ban"))
+def amended(hall: Council, item: str = "fees") -> str:
+    key = hall.do(ProposeAmendment(item=item, text="Bỏ khoản 2", body="Ban"))
     return hall.decide(PrepareVote(title="Sửa", about=Subject(kind=SubjectKind.AMENDMENT, of=key)))
 
 
@@ -164,3 +164,27 @@ def test_an_old_result_that_a_title_replaced_is_listed_until_that_vote_is_annull
     assert replaced_by_title(hall.meeting) == [(fees, confirmation)]
     hall.do(AnnulVote(vote=confirmation, reason=WHY))
     assert (hall.results.status[fees], replaced_by_title(hall.meeting)) == ("stands", [])
+
+
+def test_a_motion_among_several_drafts_has_and_keeps_no_amendment() -> None:
+    hall = Council()
+    amendment = amended(hall, "several")
+    motion = hall.decide(PrepareVote(title="Việc khác", item="several", about=A_MOTION))
+    assert adopted_amendments(hall.meeting, hall.meeting.votes[motion]) == {}
+    hall.do(AnnulVote(vote=amendment, reason=WHY))
+    assert hall.results.status[amendment] == "annulled"
+
+
+def test_a_relief_does_not_stand_for_the_election_that_its_item_owes() -> None:
+    hall = Council()
+    item = replace(hall.meeting.items["persons"], title="Bầu Ủy viên UBND tỉnh")
+    hall.meeting = replace(hall.meeting, items={**hall.meeting.items, "persons": item})
+    hall.decide(replace(relief("An"), item="persons"))
+    assert "persons" in progress(hall.meeting).owed
+
+
+def test_an_old_relief_under_a_resolution_does_not_decide_it() -> None:
+    hall = Council()
+    with without_subjects():
+        hall.decide(PrepareVote(title="Miễn nhiệm ông An", item="fees"))
+    assert hall.results.drafts == {}
