@@ -24,7 +24,7 @@ class ChangeLocation(Struct, frozen=True):
     gone: list[tuple[int, int]]  # page and index of the old version's words
 
 
-class _Finder:
+class WordFinder:
     """Finds clauses among a version's words, each after the one before."""
 
     def __init__(self, words: Words) -> None:
@@ -60,7 +60,7 @@ def locate_changes(lines: Sequence[ClauseDiff], old: Words, new: Words) -> Itera
 
     A pure removal gets a box without width, at the spot where the words stood.
     """
-    was, now = _Finder(old), _Finder(new)
+    was, now = WordFinder(old), WordFinder(new)
     for line in lines:
         moved = line.fate is Fate.MOVED
         gone = [] if moved else was.marked(line.before)

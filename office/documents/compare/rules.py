@@ -32,6 +32,17 @@ class Fate(StrEnum):
     MOVED = auto()
 
 
+class CellChange(Struct, frozen=True):
+    """A table's cell in both versions. It is placed in the new one, unless it was removed."""
+
+    row: str
+    column: str
+    old: str
+    new: str
+    page: int
+    y: int
+
+
 class ClauseDiff(Struct, frozen=True):
     """One clause in both versions. `key` stays the same whenever the two are compared."""
 
@@ -41,6 +52,8 @@ class ClauseDiff(Struct, frozen=True):
     before: list[Piece]
     after: list[Piece]
     key: str
+    cells: list[CellChange] = []
+    only_cells: bool = False  # nothing else of it differs
 
     @property
     def counts(self) -> bool:

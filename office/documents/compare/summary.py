@@ -13,6 +13,7 @@ from sqlalchemy import Connection, Engine, select
 
 from db.engine import write
 from hub.settings import Settings
+from office.documents.compare.cells import with_cells
 from office.documents.compare.locations import ChangeLocation, locate_changes
 from office.documents.compare.placing import place_both
 from office.documents.compare.reflow import Pages, reflow
@@ -77,7 +78,8 @@ def load_source(office: Engine, settings: Settings, rendition: int) -> Source:
 def compare_sources(old: Source, new: Source) -> tuple[list[ClauseDiff], bool]:
     """Return the lines of a comparison, and whether the words come from printed pages."""
     was, now, from_pages = _read(old, new)
-    return compare(was.clauses, now.clauses), from_pages
+    lines = compare(was.clauses, now.clauses)
+    return with_cells(lines, was.words, old.pages, now.words, new.pages), from_pages
 
 
 def lines_of(old: Pages, new: Pages) -> list[ClauseDiff]:

@@ -16,6 +16,8 @@ from office.kit.text import capfirst
 if TYPE_CHECKING:
     from office.kit.export import MarkedText
 
+MOST_CELLS = 5  # that are named beside one clause
+
 
 def label(language: str, clause: Clause) -> str:
     """Return where a clause is, as a lawyer cites it: `Điểm a khoản 2 Điều 3`."""
@@ -32,6 +34,18 @@ def describe_fate(language: str, line: ClauseDiff) -> str:
     if line.old and line.new and line.old.place != line.new.place:
         return text(language, "compare.was", fate=content, place=label(language, line.old))
     return content
+
+
+def name_cells(language: str, line: ClauseDiff) -> list[str]:
+    """Return the row and column of a clause's changed cells: `Dòng “Mầm non”, cột “Phường”`."""
+    names = [
+        text(language, "compare.cell", row=cell.row, column=cell.column)
+        if cell.column
+        else text(language, "compare.row", row=cell.row)
+        for cell in line.cells
+    ]
+    names = list(dict.fromkeys(names))
+    return [*names[:MOST_CELLS], "…"] if names[MOST_CELLS:] else names
 
 
 def stretches(
@@ -67,5 +81,5 @@ def _cells(language: str, line: ClauseDiff) -> list[str | MarkedText]:
     from office.kit.export import MarkedText
 
     places = (label(language, clause) for clause in (line.new, line.old) if clause)
-    place = f"{next(places)}\n{describe_fate(language, line)}"
+    place = "\n".join([next(places), *name_cells(language, line), describe_fate(language, line)])
     return [place, MarkedText(line.before, struck=True), MarkedText(line.after, struck=False)]

@@ -17,7 +17,7 @@ from hub.web.requests import PageRequest
 from office.documents.access import findable, reader_of, select_versions, version_in_office
 from office.documents.compare.rules import ClauseDiff
 from office.documents.compare.summary import compare_sources, load_source
-from office.documents.compare.table import as_table, describe_fate, label, stretches
+from office.documents.compare.table import as_table, describe_fate, label, name_cells, stretches
 from office.documents.compare.tables import responses
 from office.documents.tables import VersionDetails, versions
 from office.kit.changes import change
@@ -49,7 +49,11 @@ class VersionComparison(Struct, frozen=True):
 def index(request: PageRequest, refusal: UserError | None = None) -> Response:
     """Show the comparison, with a form for the response to each clause."""
     comparison, language = _load_comparison(request), request.user.language
-    payload = {"label": partial(label, language), "describe_fate": partial(describe_fate, language)}
+    payload = {
+        "label": partial(label, language),
+        "describe_fate": partial(describe_fate, language),
+        "name_cells": partial(name_cells, language),
+    }
     form = {"verdicts": VERDICTS, "longest": LONGEST, "typed": request.form, "refusal": refusal}
     runs = stretches(comparison.lines, {*comparison.answers, request.form.get("line", "")})
     count = sum(line.counts for line in comparison.lines)

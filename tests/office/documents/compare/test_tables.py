@@ -133,3 +133,11 @@ def test_changed_and_swapped_amounts_are_marked_and_nothing_else(
         for place in changes_between(tables[layout], new)
     ]
     assert marked == [["2.900.000"], [rows[11][3]], [rows[10][3]]]
+
+
+def test_a_changed_amount_is_named_by_its_row_and_column(tables: dict[str, Any]) -> None:
+    rows = rows_of(2)
+    lines, _ = compare_sources(tables["plain"], tables["edited"])
+    cells = [(cell.row, cell.column, cell.new) for line in lines for cell in line.cells]
+    amounts = {2: "2.900.000", 10: rows[11][3], 11: rows[10][3]}
+    assert cells == [(rows[at][1], HEAD[3], amount) for at, amount in amounts.items()]
