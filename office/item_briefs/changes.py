@@ -5,12 +5,17 @@ sentence that introduces a list.
 """
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from itertools import filterfalse
+from operator import itemgetter
 
-from office.documents.compare.clauses import Clause
-from office.documents.compare.rules import ClauseDiff, Fate, merged_words
+from msgspec.structs import replace
+
+from office.documents.compare.clauses import Clause, Place
+from office.documents.compare.rules import CellChange, ClauseDiff, Fate, merged_words
 from office.item_briefs.paragraphs import Paragraph
 from office.item_briefs.quotations import LONGEST, LONGEST_HEADING, Extract, Quotation
+from office.item_briefs.shapes import Piece
 
 MOST = 30
 OPENING = 40  # letters by which a clause is found on its page
@@ -19,37 +24,92 @@ OPENING = 40  # letters by which a clause is found on its page
 def select_changes(
     differences: Sequence[ClauseDiff], old: Sequence[Paragraph], new: Sequence[Paragraph]
 ) -> Extract:
-    """Quote the changed clauses: removals and changed figures first, and bare headings last."""
+    """Quote the changed clauses and table rows: removals and changed figures first, and bare
+    headings last.
+    """
     changed = [difference for difference in differences if difference.counts]
-    quotations = []
-    for difference in sorted(changed, key=_rank):
-        was, now = difference.old, difference.new
-        clause = now or was
+    is_scanned = any(paragraph.scanned for paragraph in (*old, *new))
+    ranked = [
+        (_rank(difference), quotation)
+        for difference in changed
+        if not difference.cells and (quotation := _quote_clause(difference, differences, old, new))
+    ]
+    rows = list(_quote_rows(changed))
+    ranked += [(_rank_of_row(row), row) for row in rows]
+    ranked.sort(key=itemgetter(0))
+    quotations = [replace(quotation, scanned=is_scanned) for _, quotation in ranked[:MOST]]
+    return Extract(quotations, len(rows) + sum(not other.only_cells for other in changed))
+
+
+def _quote_clause(
+    difference: ClauseDiff,
+    differences: Sequence[ClauseDiff],
+    old: Sequence[Paragraph],
+    new: Sequence[Paragraph],
+) -> Quotation | None:
+    """Quote a changed clause, unless it is too long or cannot be read without its layout."""
+    was, now = difference.old, difference.new
+    clause, paragraphs = now or was, new if now else old
+    assert clause is not None
+    is_fragment = not clause.place.level and not clause.text.endswith((".", ";", ":"))
+    if is_fragment or not 0 < len(clause.text) <= LONGEST or _joins_cells(clause, paragraphs):
+        return None
+    sides = (other.new if now else other.old for other in differences)
+    is_reworded = difference.fate is Fate.CHANGED
+    return Quotation(
+        pieces=merged_words(was.text, clause.text) if was and is_reworded else [(clause.text, "")],
+        lead=_lead_ins(clause, [other for other in sides if other]),
+        article=clause.place.article,
+        clause=clause.place.clause,
+        page=clause.page,
+        y=_height_on_page(clause, paragraphs),
+        fate=difference.fate,
+    )
+
+
+def _quote_rows(changed: Sequence[ClauseDiff]) -> Iterator[Quotation]:
+    """Quote each table row's changed cells under the row's name, each after its column's title."""
+    rows: dict[tuple[Place, Fate, int, int], list[CellChange]] = {}
+    for difference in changed:
+        clause = difference.new or difference.old
         assert clause is not None
-        is_cell = not clause.place.level and not clause.text.endswith((".", ";", ":"))
-        if is_cell or not clause.text or len(clause.text) > LONGEST:
-            continue
-        sides = (other.new if now else other.old for other in differences)
-        side = [other for other in sides if other]
-        paragraphs = new if now else old
-        if _joins_cells(clause, paragraphs):
-            continue
-        is_reworded = difference.fate is Fate.CHANGED and was is not None
-        quotations.append(
-            Quotation(
-                pieces=merged_words(was.text, clause.text)
-                if was and is_reworded
-                else [(clause.text, "")],
-                lead=_lead_ins(clause, side),
-                article=clause.place.article,
-                clause=clause.place.clause,
-                page=clause.page,
-                y=_height_on_page(clause, paragraphs),
-                scanned=any(paragraph.scanned for paragraph in (*old, *new)),
-                fate=difference.fate,
+        for cell in filterfalse(_is_renumbering, difference.cells):
+            fate = (
+                Fate.CHANGED if cell.old and cell.new else Fate.ADDED if cell.new else Fate.REMOVED
             )
+            rows.setdefault((clause.place, fate, cell.page, cell.y), []).append(cell)
+    for (place, fate, page, y), cells in rows.items():
+        pieces: list[Piece] = []
+        for cell in cells:
+            pieces.append(("\n" * bool(pieces) + (cell.column and f"{cell.column}: "), ""))
+            is_reworded = fate is Fate.CHANGED
+            pieces += (
+                merged_words(cell.old, cell.new) if is_reworded else [(cell.old or cell.new, "")]
+            )
+        quotation = Quotation(
+            pieces=[piece for piece in pieces if piece[0]],
+            lead=[cells[0].row],
+            article=place.article,
+            clause=place.clause,
+            page=page,
+            y=y,
+            has_table=fate is not Fate.REMOVED,  # a removed row is cited by its old version
+            fate=fate,
         )
-    return Extract(quotations[:MOST], len(changed))
+        if len(quotation.text) <= LONGEST:
+            yield quotation
+
+
+def _is_renumbering(cell: CellChange) -> bool:
+    """Return whether a cell only numbers its row."""
+    return cell.column.upper().replace(" ", "") in ("STT", "TT", "SỐTT")
+
+
+def _rank_of_row(row: Quotation) -> int:
+    """Return -1 for a row with a changed amount, 0 for a removed row, and 1 for any other."""
+    if any(mark and re.search(r"\d", text) for text, mark in row.pieces):
+        return -1
+    return 0 if row.fate == Fate.REMOVED else 1
 
 
 def _joins_cells(clause: Clause, paragraphs: Sequence[Paragraph]) -> bool:

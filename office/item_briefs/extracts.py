@@ -29,7 +29,7 @@ from office.kit.fingerprints import fingerprint_of
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.queue import active_args
 
-EDITION = 1  # raise it when the selection changes, and stored extracts are made again
+EDITION = 2  # raise it when the selection changes, and stored extracts are made again
 PARTS = {
     Kind.DRAFT_RESOLUTION: PartName.DECISIONS,
     Kind.VERIFICATION: PartName.APPRAISAL,

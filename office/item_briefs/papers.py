@@ -8,6 +8,7 @@ page pictures made from one uploaded file.
 
 from collections.abc import Iterator, Sequence
 from functools import partial
+from operator import itemgetter
 
 from msgspec.structs import replace
 from sqlalchemy import Connection, select
@@ -20,13 +21,16 @@ from office.documents.rules import MAIN_TEXTS, Kind, State
 from office.documents.tables import openings, versions
 from office.draft_board.revisions import text_read_for
 from office.item_briefs.extracts import PARTS, BriefVersion, load_extract
+from office.item_briefs.matters import Concern, concerns_of
 from office.item_briefs.quotations import Extract, Quotation
+from office.item_briefs.sections import MOST
 from office.item_briefs.shapes import Line, Part, PartName, Piece
 from office.item_briefs.tables import answers
 from office.kit.fingerprints import fingerprint_of
 from office.library.draft_check.versions import warnings_on
 
 SHOWN = 3
+_APPRAISED = (*MAIN_TEXTS, Kind.SUBMISSION)
 
 
 class ItemPapers:
@@ -56,13 +60,30 @@ class ItemPapers:
             if version.kind in MAIN_TEXTS and (changes := self._changes(version)):
                 yield changes
             if version.kind is Kind.VERIFICATION:
-                yield self._with_answers(self._selection(version), version)
+                yield self._appraisal(version)
             elif version.kind in PARTS:
-                yield self._selection(version)
+                yield self._selection(version, self._extract(version))
 
-    def _selection(self, version: BriefVersion) -> Part:
+    def _appraisal(self, version: BriefVersion) -> Part:
+        """Return the part that quotes an appraisal, beginning with what it says of this item.
+
+        What it says of other matters comes last, and is folded.
+        """
+        extract = self._extract(version)
+        titles = [other.title for other in self._newest if other.kind in _APPRAISED]
+        concerns = concerns_of(extract.quotations, titles)
+        ranked = sorted(zip(concerns, extract.quotations, strict=True), key=itemgetter(0))[:MOST]
+        own = sum(concern is not Concern.OTHER for concern, _ in ranked)
+        chosen = replace(extract, quotations=[quotation for _, quotation in ranked])
+        part = self._selection(version, chosen)
+        # This item's drafter owes no answer to the others.
+        others = [replace(line, is_point=False) for line in part.lines[own:]]
+        part = replace(part, lines=[*part.lines[:own], *others], shown=min(SHOWN, own))
+        return self._with_answers(part, version)
+
+    def _selection(self, version: BriefVersion, extract: Extract) -> Part:
         """Return the part that quotes a paper's selected clauses."""
-        name, extract = PARTS[version.kind], self._extract(version)
+        name = PARTS[version.kind]
         lines = [self._line(quotation, version) for quotation in extract.quotations]
         notes = [self._t("item_briefs.unread_pages")] if version.has_unread_pages else []
         notes += self._withdrawal_notes(version)

@@ -13,6 +13,7 @@ from office.item_briefs.paragraphs import BULLET, UNNUMBERED, Paragraph
 from office.item_briefs.quotations import LONGEST_HEADING, Extract, clause_at, quote
 
 MOST = 30
+MOST_APPRAISED = 400  # one report may appraise dozens of drafts, and each brief takes its own
 _CLOSING = re.compile(
     r"(?i)(?:(?:ý kiến|một số|các|những|nhận xét|đánh giá|kết luận|kiến nghị|đề nghị|đề xuất|và)"
     r"[ ,]+)*(?:kết luận|kiến nghị|đề nghị|đề xuất)(?: chung| cụ thể| thẩm tra| của Ban\b.*)?[.:]?"
@@ -60,7 +61,8 @@ def select_appraisal(paragraphs: Sequence[Paragraph]) -> Extract:
         return is_own and paragraph not in closing and not is_title
 
     found = _extract(
-        [*_clauses(paragraphs, closing.__contains__), *_clauses(paragraphs, recommends)]
+        [*_clauses(paragraphs, closing.__contains__), *_clauses(paragraphs, recommends)],
+        MOST_APPRAISED,
     )
     marked = [
         replace(quotation, is_point=not _TO_COUNCIL.search(quotation.text))
@@ -84,7 +86,7 @@ def select_shortcomings(paragraphs: Sequence[Paragraph]) -> Extract:
     wanted = {
         paragraph for paragraph in wanted if causes.isdisjoint([paragraph, *paragraph.ancestors])
     }
-    return _extract(list(_clauses(paragraphs, wanted.__contains__)))
+    return _extract(list(_clauses(paragraphs, wanted.__contains__)), MOST)
 
 
 def _is_heading(paragraph: Paragraph) -> bool:
@@ -132,7 +134,7 @@ def _clauses(
         yield clause
 
 
-def _extract(clauses: list[list[Paragraph]]) -> Extract:
+def _extract(clauses: list[list[Paragraph]], most: int) -> Extract:
     """Quote the first clauses that are not too long, and count them all."""
     quotations = [quotation for clause in clauses if (quotation := quote(clause))]
-    return Extract(quotations[:MOST], len(clauses))
+    return Extract(quotations[:most], len(clauses))

@@ -274,3 +274,20 @@ def test_an_open_page_drops_its_quotations_without_a_reload(office, papers, chro
             with ThreadPoolExecutor() as pool:  # the browser's driver has this thread's loop
                 pool.submit(asyncio.run, close_doors(office)).result()
         expect(page.locator("main")).not_to_contain_text("10 triệu", timeout=PATIENCE_MS)
+
+
+def test_an_appraisal_of_several_matters_begins_with_this_item(papers, delegate):
+    others = "".join(f"{n}. Đề nghị tuyển thêm {n} giáo viên.\n" for n in range(1, 16))
+    report = [
+        f"I. VỀ TÌNH HÌNH VĂN HÓA - XÃ HỘI\n{others}",
+        f"II. VỀ DỰ THẢO NGHỊ QUYẾT HỖ TRỢ LƯU HỌC SINH\n{others}",
+        "III. VỀ DỰ THẢO NGHỊ QUYẾT QUY ĐỊNH MỨC THU HỌC PHÍ\nĐề nghị làm rõ vùng.\n"
+        "IV. KIẾN NGHỊ\nBan đề nghị Hội đồng nhân dân thông qua.",
+    ]
+    add(papers, FIRST, title="Nghị quyết quy định mức thu học phí trên địa bàn tỉnh")
+    add(papers, report, Kind.VERIFICATION)
+    part = parts(delegate)["appraisal"]
+    assert texts(part)[: part["shown"]] == [
+        "Đề nghị làm rõ vùng.",
+        "Ban đề nghị Hội đồng nhân dân thông qua.",
+    ]
