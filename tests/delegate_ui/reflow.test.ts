@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { blocksOf } from "../../delegate_ui/src/documents/reflow/blocks.ts";
 import { graphicsOn } from "../../delegate_ui/src/documents/reflow/graphics.ts";
-import { type Anchor, heightAt, pixelsAt } from "../../delegate_ui/src/documents/reflow/places.ts";
+import { type Anchor, anchorsOf, heightAt, pixelsAt } from "../../delegate_ui/src/documents/reflow/places.ts";
 import type { Box } from "../../hub/client/documents/lines.ts";
 import { GRID, type Paragraph } from "../../hub/client/documents/shelf.ts";
 
@@ -83,4 +83,18 @@ test("a place on the page is found in the reflowed text, and back", () => {
 test("a short last line stays in its sentence, and a lettered point begins a new one", () => {
   const page = [line("a) nền đường rộng 12", 600), line("m;", 760), line("b) Cầu vượt", 900), line("c) Cống", 1060)];
   assert.deepEqual(cut(page, print(page)), ["text a) nền đường rộng 12 m;", "text b) Cầu vượt", "text c) Cống"]);
+});
+
+test("a last word that looks like a point's letter, or ends within the indent, stays in its sentence", () => {
+  const page = [line("1. Thu hồi đất", 600), line("ở.", 760), line("2. Xã Nghi", 900, 800), line("Lộc.", 1060)];
+  assert.deepEqual(cut(page, print(page)), ["text 1. Thu hồi đất ở.", "text 2. Xã Nghi Lộc."]);
+});
+
+test("a page's first block opens at its own top", () => {
+  const blocks: Anchor[] = [
+    [300, 12],
+    [412, 120],
+  ];
+  assert.equal(pixelsAt(anchorsOf(blocks, 2000), 300), 12);
+  assert.equal(pixelsAt(anchorsOf([[0, 12]], 2000), 0), 0);
 });

@@ -5,7 +5,7 @@ import { GRID } from "../../../hub/client/documents/shelf.ts";
 import { type Gestures, type Point, roomIn, watchPinches, watchSwipes } from "./gestures.ts";
 import { TEXT_SIZES, ZOOM_STEP, isReflowed, pageBeside, pagesShown, step, textSize } from "./layout.ts";
 import { type Reader, ZOOM } from "./reader.ts";
-import { type Anchor, heightAt, pixelsAt } from "./reflow/places.ts";
+import { type Anchor, anchorsOf, heightAt, pixelsAt } from "./reflow/places.ts";
 
 const MAP_ZOOM_STEP = 1.6;
 /** Of the frame's height; the rest stays in sight, so that no line is skipped. */
@@ -45,8 +45,8 @@ export function zoomStep(reader: Reader, way: 1 | -1): void {
 
 /** Pairs heights on the page with those in `sheets`: its two ends, and the top of each reflowed block. */
 function anchorsIn(sheets: HTMLElement): Anchor[] {
-  const blocks = [...sheets.querySelectorAll<HTMLElement>("[data-top]")].slice(1);
-  return [[0, 0], ...blocks.map((block): Anchor => [Number(block.dataset.top), block.offsetTop]), [GRID, sheets.offsetHeight]];
+  const blocks = [...sheets.querySelectorAll<HTMLElement>("[data-top]")];
+  return anchorsOf(blocks.map((block) => [Number(block.dataset.top), block.offsetTop]), sheets.offsetHeight);
 }
 
 /** `frame` scrolls, and `sheets` in it holds the pages. Returns what ends it. */

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from office.documents.content import GRID, Word
 
+INDENT = 3  # of a paragraph's first line at most, in heights of a line
 _NUMBER = r"(\d{1,2}(\.\d+)*\.|[a-zđ]\)|[IVX]+\.|[-–+•*✓☐])"
 _BEGINNING = re.compile(rf"({_NUMBER}|Điều \d+\w?[.:]) \S")
 
@@ -151,12 +152,14 @@ def _continues_paragraph(paragraph: list[Line], line: Line, page: Box) -> bool:
     sentence or belong to a paragraph whose first line is indented. A numbered line never does.
     """
     first, last, this = join_boxes(paragraph[0]), join_boxes(paragraph[-1]), join_boxes(line)
-    if not last.is_just_above(this) or _BEGINNING.match(this.text):
+    is_wide = last.right - last.left > 0.6 * (page.right - page.left)
+    # A very short line ends before the indented line above it begins.
+    above = last._replace(left=last.left - INDENT * last.height) if is_wide else last
+    if not above.is_just_above(this) or _BEGINNING.match(this.text):
         return False
     if this.text[0].islower():
         return True
     needed = line[0].right - line[0].left + this.height
-    is_wide = last.right - last.left > 0.6 * (page.right - page.left)
     if not is_wide or last.right + needed < page.right:  # the word would have had room
         return False
     return last.text[-1] not in ".:;?!" or this.left < first.left - this.height / 2

@@ -26,6 +26,8 @@ const PADDING = 12;
 const NARROWEST_PICTURE = 0.6 * GRID;
 /** The height of the margins in which a page's number stands. */
 const MARGIN = 0.09 * GRID;
+/** The letter of a point, as in "a) Xã". A word such as "ở." may look like one. */
+const POINT = /^[a-zđ](?:\)|\. )/u;
 const HEADING = /^(?:(?:Điều|Chương|Mục|Phần|Phụ lục) [\dIVXLC]+[a-zđ]?(?:[.:] |$)|[IVX]+\. )/u;
 
 /** Returns the blocks of a page. `graphics` are the boxes that its words do not account for. */
@@ -94,7 +96,10 @@ function rowsOf(parts: Part[]): Part[][] {
 /** Whether a part is the rest of a sentence. A short last line is often stored as a paragraph of its own. */
 function continues(block: Block, part: Part): boolean {
   const follows = block.kind === "text" && block.first + block.words.length === part.first;
-  return follows && !/[.;:!?]$/u.test(textOf(block.words)) && /^\p{Ll}(?![.)])/u.test(textOf(part.words));
+  if (!follows || /[.;:!?]$/u.test(textOf(block.words))) return false;
+  const text = textOf(part.words);
+  const endsWithinIndent = part.box[0] + part.box[2] <= block.box[0] && /^\S+[.;:]$/u.test(text);
+  return endsWithinIndent || (/^\p{Ll}/u.test(text) && !POINT.test(text));
 }
 
 function isRule({ words, box }: Part): boolean {

@@ -11,7 +11,7 @@ from hub.errors import UserError
 from office.documents.content import GRID
 from office.documents.rendering import ocr, pdf, photos
 from office.documents.rendering.__main__ import answer
-from office.documents.rendering.layout import Box, join_boxes, lines_of
+from office.documents.rendering.layout import Box, join_boxes, lines_of, paragraphs_of
 from office.documents.rendering.messages import RenderedPage
 from office.documents.rendering.tasks import Tasks
 from tests.machine import require
@@ -199,3 +199,9 @@ def test_the_child_answers_with_a_value_or_a_reason_and_never_quotes_the_file(ca
     broken = Tasks(io.BytesIO(), io.BytesIO(b"<tuyetmat"))
     assert answer(broken, "retype", []).refusal.key == "pipeline.damaged"
     assert "tuyetmat" not in capsys.readouterr().err
+
+
+def test_a_last_line_that_ends_within_the_indent_stays_in_its_paragraph():
+    first = [Box("1. Hoàn thành trước khi thu hồi đất", 113, 100, 547, 112)]
+    last = [Box("ở.", 85, 117, 96, 129)]
+    assert len(paragraphs_of([first, last], 595, 842)) == 1
