@@ -4,6 +4,7 @@ import type { JSX } from "preact";
 import { GRID, type Version } from "../../../../hub/client/documents/shelf.ts";
 import { Icon, type IconName } from "../../../../hub/client/parts/Icon.tsx";
 import { Key } from "../../../../hub/client/parts/Key.tsx";
+import { mayBeCleared } from "../offline/lasting.ts";
 import type { Sheet, Span } from "./anchors.ts";
 import type { Notebook } from "./notebook.ts";
 import type { Notes } from "./notes.ts";
@@ -69,7 +70,8 @@ function trouble({ outbox, refused, away }: Notebook): string | undefined {
   const waiting = outbox.waiting.value.filter(({ note }) => note?.kind !== "place");
   const why = waiting.map((edit) => refused.value.get(edit)).find(Boolean);
   if (waiting.length === 0 || !(why || away.value)) return undefined;
-  return outbox.unkept.value ? say("notebook.unkept") : why ?? say("notebook.unsent");
+  if (outbox.unkept.value) return say("notebook.unkept");
+  return [why ?? say("notebook.unsent"), mayBeCleared() && say("notebook.may_be_cleared")].filter(Boolean).join(" ");
 }
 
 /** Silent while all is well. */

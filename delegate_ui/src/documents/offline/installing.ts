@@ -1,6 +1,7 @@
 /** Makes the page an installable app that opens without the hub. */
 
 import { signal } from "@preact/signals";
+import { isInstalled, mayBeCleared } from "./lasting.ts";
 
 /** `refused`: the device does not trust the certificate, or the browser allows no service worker. */
 export const app = signal<"none" | "installing" | "ready" | "refused">("none");
@@ -36,8 +37,8 @@ export async function install(): Promise<void> {
     addEventListener("beforeinstallprompt", (event) => event.preventDefault());
     link("manifest", "/tablet.webmanifest");
     link("apple-touch-icon", "/static/doors/icon-192.png");
-    // Granted silently to an installed app; in a tab Firefox would ask.
-    if (matchMedia("(display-mode: standalone)").matches) void navigator.storage?.persist?.();
+    // An installed app and WebKit answer silently; in a tab Firefox would ask.
+    if (isInstalled() || mayBeCleared()) void navigator.storage?.persist?.();
   }
   app.value = (await register().catch(() => false)) ? "ready" : "refused";
 }
