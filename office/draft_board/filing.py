@@ -7,13 +7,14 @@ body's answer to such a task, with the papers attached. It counts once the offic
 
 import io
 from collections.abc import Iterator
+from textwrap import shorten
 
 from msgspec import Struct
 from sqlalchemy import select
 
 from office.documents.access import select_versions
 from office.documents.intake.archives import Piece
-from office.documents.intake.guessing.heading import read_heading
+from office.documents.intake.guessing.heading import read_heading, title_of_file
 from office.documents.intake.operations import Delivery, take
 from office.documents.operations import Facts, add_document, add_version, address
 from office.documents.pipeline.queue import start_rendition
@@ -33,6 +34,7 @@ from office.tasks.rules import ReportState
 from office.tasks.tables import TaskReport, reports, tasks
 
 ARCHIVES = ("zip", "rar", "7z")
+LONGEST_REASON = 500
 
 
 class UnpackArgs(Struct, frozen=True):
@@ -94,6 +96,7 @@ def _file_report(tx: Change, draft: BoardDraft, duty: Duty, report: TaskReport) 
     files = [file for file in files if file.type not in ARCHIVES]
     headings = [read_heading([], file.name) for file in files]
     kinds = file_kinds([heading.kind.value for heading in headings], main)
+    reason = shorten(report.text, LONGEST_REASON, placeholder="…") or say("draft_board.sent_again")
     for file, heading, kind in zip(files, headings, kinds, strict=True):
         if any(version.source == file.file for version in newest):
             continue
@@ -102,20 +105,23 @@ def _file_report(tx: Change, draft: BoardDraft, duty: Duty, report: TaskReport) 
         earlier = [
             entry
             for entry in replaceable
-            if entry.kind == kind and (is_single or entry.title == heading.title.value)
+            if entry.kind == kind
+            and (is_single or heading.title.value in (entry.title, title_of_file(entry.name)))
         ]
         if earlier:
             replaced = max(earlier, key=lambda entry: entry.id)
             replaceable.remove(replaced)
-            yield add_version(tx, replaced.document, rendition, say("draft_board.sent_again"))
+            yield add_version(tx, replaced.document, rendition, reason)
             continue
+        title = heading.title.value  # until its first page is read
+        if is_single:
+            key = f"main_{duty}" if kind is main else "submission"
+            title = say(f"draft_board.{key}", name=draft.name)
         facts = Facts(
             session=row.session_of_item,
             item=row.item,
             kind=kind,
-            title=say(f"draft_board.main_{duty}", name=draft.name)
-            if kind is main
-            else heading.title.value,
+            title=title,
             number=report.notation if kind is main and duty is Duty.APPRAISAL else "",
             body=report.body,
         )

@@ -27,6 +27,7 @@ from office.draft_board.queries import (
     load_dues,
 )
 from office.draft_board.rules import LIMITS, Duty
+from office.draft_board.titles import title_by_headings
 from office.kit.changes import Change, change
 from office.kit.database.live import read_live
 from office.kit.jobs import Job, JobKind, enqueue
@@ -75,6 +76,7 @@ def _follow_draft(tx: Change, draft: BoardDraft, dues: dict[Duty, Due]) -> None:
     if file_accepted(tx, draft):
         draft = get_draft(tx.connection, draft.row.id)
     row = draft.row
+    title_by_headings(tx, row)
     for duty, due in dues.items():
         _follow_deadline(tx, draft, duty, due)
     for duty in LIMITS:

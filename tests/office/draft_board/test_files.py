@@ -15,7 +15,7 @@ from office.documents.dossiers.paths import issue_path, item_path, list_path, wi
 from office.documents.operations import address, issue, mark_paper_item, move
 from office.documents.rules import State
 from office.documents.shelf.lists import count_published, shelf_of
-from office.documents.tables import documents, recipients, renditions, versions
+from office.documents.tables import documents, pages, recipients, renditions, versions
 from office.kit.rights.tables import post, unit
 from office.publishing.sessions.choices import on_offer
 from office.tasks.doing.links import LINKS
@@ -23,7 +23,7 @@ from office.tasks.reports import judge
 from office.tasks.tables import reports
 from tests.hub.web.guests import forms_of
 from tests.office.draft_board.council import BUDGET, LEGAL
-from tests.office.draft_board.test_board import BOARD, assigned, file_appraisal
+from tests.office.draft_board.test_board import BOARD, NAME, assigned, file_appraisal
 from tests.office.kit.files.sending import PDF
 from tests.office.kit.notices.test_mail import ADDRESS, MailServer
 from tests.office.tasks.doing.test_links import deliver, link_in
@@ -202,7 +202,7 @@ def test_a_draft_is_ready_only_when_every_voter_can_open_it(filed):
     assert send_to(council, [1, 2], to="named", circle=key).is_redirect
     assert {person for (person,) in council.house.rows(recipients, "person")} == {*MEMBERS}
     assert not any(says_ready(council).values())
-    assert "To trinh" not in council.said(f"{SESSION}/convening/preview")
+    assert "Tờ trình Nghị quyết" not in council.said(f"{SESSION}/convening/preview")
     assert "Chưa gửi đủ" in council.said("/office/documents/versions/2")
     assert "Đã ban hành" not in council.clerk.text()
     assert "82 đại biểu chưa mở được" in council.said(f"{LIST}?view=partial")
@@ -224,12 +224,12 @@ def test_a_draft_for_delegates_only_is_ready_until_another_delegate_joins(filed)
     council.go_to("2027-03-16")
     assert send_to(council, [1, 2], to="named", circle="delegates").is_redirect
     assert all(says_ready(council).values())
-    assert "To trinh" in council.said(f"{SESSION}/convening/preview")
+    assert "Tờ trình Nghị quyết" in council.said(f"{SESSION}/convening/preview")
     meeting = council.sessions.stored[1]
     newcomer = replace(meeting.people["A10"], id="A99", seat=None)
     council.sessions.stored[1] = replace(meeting, people={**meeting.people, "A99": newcomer})
     assert not any(says_ready(council).values())
-    assert "To trinh" not in council.said(f"{SESSION}/convening/preview")
+    assert "Tờ trình Nghị quyết" not in council.said(f"{SESSION}/convening/preview")
 
     correct_and_accept(council, link_to(council, "1:file"), {"du thao.pdf": PDF + b"2"})
     assert "Hãy chọn người nhận" in send_to(council, [3]).text
@@ -270,3 +270,28 @@ def test_a_withdrawn_draft_closes_for_its_readers_until_it_is_restored(filed):
     assert held() == (1, {}, [2], [2])
     council.send("/office/drafts/1/withdraw", reason="Thôi hẳn")
     assert held() == (0, {2: "Thôi hẳn"}, [], [])
+
+
+def test_handed_in_papers_get_real_titles_and_the_drafters_note(filed):
+    council, link = filed, link_to(filed, "1:file")
+    correct_and_accept(council, link, {"phu luc.pdf": PDF + b"1"})
+    printed = [[("PHỤ", 1850, 300, 190, 60), ("LỤC", 2060, 300, 190, 60)]]
+    printed += [
+        [(word, 1750 + 210 * at, 400, 190, 60) for at, word in enumerate(["Mức", "thu", "mới"])]
+    ]
+    with council.change() as tx:
+        rendition = tx.connection.scalar(select(renditions.c.id).filter_by(name="phu luc.pdf"))
+        picture = tx.connection.scalar(select(renditions.c.source).filter_by(id=rendition))
+        page = {"number": 1, "width": 1, "height": 1, "scanned": False, "paragraphs": printed}
+        tx.connection.execute(
+            pages.insert().values(rendition=rendition, picture=picture, thumbnail=picture, **page)
+        )
+    council.watch()
+    correct_and_accept(council, link, {"phu luc.pdf": PDF + b"2"})
+    titles = [title for _, _, title in council.dossier(1)]
+    assert titles == [f"Tờ trình {NAME}", NAME, "Mức thu mới"]
+    assert council.house.rows(versions, "document", "number", "reason")[-1] == (
+        3,
+        2,
+        "Sửa mức thu.",
+    )

@@ -152,7 +152,12 @@ def _title(
     free = (line for line in large if not line.starts(_NO_HEADLINE))
     if top := next((line for line in free if line.box.y < GRID / 3), None):
         return _join_title([top, *_title_lines(head, top)], sure=False)
-    return Guess(capfirst(" ".join(re.split(r"[\s_-]+", PurePath(name).stem)).strip()) or name)
+    return Guess(title_of_file(name))
+
+
+def title_of_file(name: str) -> str:
+    """Return a file's name as a title."""
+    return capfirst(" ".join(re.split(r"[\s_-]+", PurePath(name).stem)).strip()) or name
 
 
 def _kind_replaces_heading(kind: Kind, rest: TextLine) -> bool:
