@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterator
-from datetime import date, timedelta
+from datetime import date
 
 from sqlalchemy import Connection
 from sqlalchemy.exc import SQLAlchemyError
@@ -20,7 +20,7 @@ from hub.web.requests import PageRequest
 from office.convening.queries import load_notice_settings
 from office.convening.rules import events_of
 from office.deadlines.calculator import Deadlines
-from office.deadlines.rules import Due, Rule, rule_on
+from office.deadlines.rules import Due, Rule, last_day_before, rule_on
 from office.kit.roles import ORGANIZERS
 from office.kit.tables.words import normalize_text
 from office.kit.today import Todo
@@ -148,7 +148,10 @@ def is_regular_session(session: Session) -> bool:
 
 
 def _by_setting(deadlines: Deadlines, code: str, days: int, opening: date) -> Due:
-    """Return the deadline `days` before the opening. It cites the rule only if the days agree."""
+    """Return the last working day that is `days` before the opening.
+
+    It cites the rule only if the days agree.
+    """
     usual = rule_on(deadlines.rules, code, opening)
     rule = usual if days == usual.days else Rule(code, days, False, "")
-    return Due(opening - timedelta(days=days), rule)
+    return Due(last_day_before(opening, days, working=rule.working, works=deadlines.works), rule)

@@ -1,12 +1,15 @@
 """The outgoing register's to-dos for a clerk. `office.signing` adds those for signed papers."""
 
 from collections.abc import Collection, Iterator
+from datetime import date
 from functools import partial
 
-from sqlalchemy import func, select
+from sqlalchemy import Connection, func, select
 
 from hub.catalogue import text
 from hub.web.requests import PageRequest
+from office.deadlines.calculator import Deadlines
+from office.deadlines.rules import last_day
 from office.kit.rights import actor_of, may
 from office.kit.today import Todo
 from office.outgoing.operations import State
@@ -40,8 +43,13 @@ def today(request: PageRequest) -> Iterator[Todo]:
                     path=f"{OUT}/{row.id}",
                     act=t("registers.open"),
                     detail=f"{row.notation} {heading_of(row.series, row.title)}".strip(),
-                    due=row.day,
+                    due=row.day and _next_working_day(connection, row.day),
                 )
+
+
+def _next_working_day(connection: Connection, day: date) -> date:
+    """Return the last day for sending a paper that was issued on a day."""
+    return last_day(day, 1, working=True, works=Deadlines(connection).works)
 
 
 def waiting(request: PageRequest, besides: Collection[int] = ()) -> int:

@@ -15,6 +15,7 @@ from office.convening.session_deadlines import (
     notice_due,
 )
 from office.convening.tables import settings
+from office.deadlines.calculator import Deadlines
 from office.deadlines.tables import rules
 from office.kit.changes import change
 from tests.days import day_ahead
@@ -30,6 +31,14 @@ def test_only_a_regular_session_has_fifteen_days_for_documents(office_db, kind, 
     with office_db.connect() as connection:
         due = documents_due(connection, of_kind(kind), date(2026, 11, 18))
     assert due.day == date(2026, 11, day)
+
+
+def test_documents_are_due_on_the_same_working_day_as_the_drafts_files(office_db):
+    opening = date(2027, 1, 10)  # fifteen days after a Saturday
+    with office_db.connect() as connection:
+        due = documents_due(connection, of_kind("Thường lệ"), opening)
+        assert due.day == Deadlines(connection).before("draft_file", opening).day
+    assert due.day == date(2026, 12, 25)
 
 
 def of_kind(kind):

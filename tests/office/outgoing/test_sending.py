@@ -1,12 +1,15 @@
 """Sending follows the issue of a paper, and only a copy that reached its recipient is recorded."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 
 from hub.auth.service import Door
+from hub.clock import localtime
 from hub.meeting.kinds import Mark
 from hub.meeting.sitting.outline import Outline
+from office.deadlines.calculator import Deadlines
+from office.deadlines.rules import last_day_before
 from office.exchange.tables import inbox
 from office.kit.changes import change
 from office.kit.notices.tables import notice
@@ -179,3 +182,17 @@ def test_the_scan_goes_over_the_exchange_if_that_is_ticked(both, tick, arrived):
     rounds(us, them)
     assert us.rows(outgoing, "state") == [("issued",)]
     assert (len(them.rows(inbox, "id")), sent(us)) == (arrived, [us.other] * arrived)
+
+
+@pytest.mark.slow
+@on_sqlite
+def test_a_paper_is_late_only_after_the_next_working_day(council):
+    upload(council, paper := numbered(council, "Chính phủ"))
+    today = localtime(council.now).date()
+    with change(council.office, THE_HUB, council.now) as tx:
+        before = last_day_before(today, 1, working=True, works=Deadlines(tx.connection).works)
+    for day, is_late in ((before, False), (before - timedelta(days=7), True)):
+        with change(council.office, THE_HUB, council.now) as tx:
+            tx.update(outgoing, paper, day=day)
+        page = read(council.clerk, "/office")
+        assert (CHORE in page, "Quá hạn" in page) == (True, is_late)
