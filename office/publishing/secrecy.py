@@ -11,10 +11,12 @@ from sqlalchemy import Connection, select
 
 from db.engine import chunked
 from hub.errors import UserError
+from hub.web.requests import PageRequest
 from office.documents.tables import paper_items, renditions
 from office.kit.changes import Change
 from office.kit.jobs import enqueue
-from office.publishing.editions import EditionDraft, erase
+from office.publishing.editions import EditionDraft, erase, public_heads
+from office.publishing.sessions.public import SESSIONS
 from office.publishing.sessions.takedown import withdraw_abridged
 from office.publishing.tables import editions
 from office.record.transcripts.erasure import OVERWRITE
@@ -34,6 +36,17 @@ def on_erased(tx: Change) -> None:
     secret = set(tx.connection.scalars(_ERASED))
     rows = tx.connection.execute(select(*editions.c["id", "renditions"]))
     _erase(tx, [id for id, sources in rows if not secret.isdisjoint(sources)])
+
+
+def is_on_portal(request: PageRequest, session: int, item: str, files: Collection[int]) -> bool:
+    """Return whether a session's public version rests on an item or on one of some renditions."""
+    with request.site.office.connect() as connection:
+        heads = public_heads(connection, SESSIONS, [str(session)], request.now)
+        if not heads:
+            return False
+        query = select(*editions.c["items", "renditions"]).filter_by(id=heads[-1].id)
+        items, sources = connection.execute(query).one()
+    return [session, item] in items or not set(files).isdisjoint(sources)
 
 
 def refuse_secrets(connection: Connection, *drafts: EditionDraft) -> None:

@@ -1,5 +1,6 @@
 """Registers the overview of what is public, and the publishing of sessions."""
 
+from office.documents.dossiers.secrecy import IS_ON_PORTAL
 from office.documents.redaction.tables import public_copies
 from office.kit.changes import Change
 from office.kit.hooks import Section, Slot
@@ -65,6 +66,7 @@ SLICE = Slice(
         *today(request),
         *notifications.today(request),
     ],
+    hooks=[IS_ON_PORTAL.implement(secrecy.is_on_portal)],
     made_secret=secrecy.on_made_secret,
     changed=changed,
     erased=secrecy.on_erased,

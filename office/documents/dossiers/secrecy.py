@@ -5,7 +5,7 @@ The documents of a marked agenda item are hidden from everybody, but stay stored
 erased. A rendition is the PDF and the page pictures made from one uploaded file.
 """
 
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 from contextlib import suppress
 
 from sqlalchemy import select
@@ -25,12 +25,16 @@ from office.documents.tables import VersionDetails, documents, paper_items, vers
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
 from office.kit.database.records import fetch_all
+from office.kit.hooks import Hook
 from office.kit.jobs import Retry
 from office.kit.redaction import redact_rows
+from office.kit.registry import implementations_of
 from office.kit.shortcuts import truthy_or_404
 from office.session.access import SessionContext, get_session
 
 NAMELESS = {"title": "…", "number": "", "body": "", "day": None}
+# Tells whether a session's public version rests on an item or on some renditions.
+IS_ON_PORTAL: Hook[Callable[[PageRequest, int, str, Collection[int]], bool]] = Hook()
 
 
 def ask_about_document(request: PageRequest) -> Response:
@@ -38,7 +42,11 @@ def ask_about_document(request: PageRequest) -> Response:
     context = get_session(request)
     with request.site.office.connect() as connection:
         paper, version = get_version(connection, request, context)
-    return show_dossier(request, context, version.item, "secret", about=paper, version=version)
+    renditions = [other.rendition for other in paper.versions]
+    public = _is_on_portal(request, context, version.item, renditions)
+    return show_dossier(
+        request, context, version.item, "secret", about=paper, version=version, on_portal=public
+    )
 
 
 def erase_document(request: PageRequest) -> Response:
@@ -63,7 +71,9 @@ def erase_document(request: PageRequest) -> Response:
 
 def ask_about_item(request: PageRequest) -> Response:
     """Ask whether to mark an item, or, of a marked one, whether to erase what it hides."""
-    return show_dossier(request, get_session(request), _item(request), "paper")
+    context, item = get_session(request), _item(request)
+    public = _is_on_portal(request, context, item, ())
+    return show_dossier(request, context, item, "paper", on_portal=public)
 
 
 def change_item(request: PageRequest) -> Response:
@@ -89,6 +99,14 @@ def change_item(request: PageRequest) -> Response:
     return request.redirect(
         paths.after(back, _erase(request, renditions) if action == "erase" else str(action))
     )
+
+
+def _is_on_portal(
+    request: PageRequest, context: SessionContext, item: str, renditions: Collection[int]
+) -> bool:
+    """Return whether making these a secret would take the session off the portal."""
+    asked = implementations_of(IS_ON_PORTAL)
+    return any(rests_on(request, context.number, item, renditions) for rests_on in asked)
 
 
 def _item(request: PageRequest) -> str:

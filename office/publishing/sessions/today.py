@@ -57,6 +57,11 @@ def today(request: PageRequest) -> Iterator[Todo]:
     t = partial(text, request.user.language)
     for reason, id in results:
         if id not in request.user.hidden_meetings():
-            yield Todo(title=t(reason), path=page_of(id), act=t("publishing.session"))
+            yield Todo(
+                title=t(reason),
+                path=page_of(id),
+                act=t("publishing.session"),
+                urgent=reason == "publishing.todo_erased",  # citizens have lost the whole session
+            )
     if request.user.may(RECORD_KEEPERS):
         yield from outdated_files.today(request)

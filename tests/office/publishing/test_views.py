@@ -18,6 +18,7 @@ from tests.office.record.archive.issued import mark_secret
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
 SESSION = "/sessions/1"
+MARK, LEAVES = "/office/sessions/1/documents/items/nq/paper", "whole session leaves the portal"
 
 
 def test_slips_publish_nothing_and_a_withdrawal_takes_all_back(council: Council) -> None:
@@ -71,16 +72,20 @@ def test_a_state_secret_takes_its_versions_off_at_once(council: Council) -> None
     def statuses() -> list[int]:
         return [council.reads(f"{SESSION}?version={n}").status_code for n in (1, 2)]
 
+    assert LEAVES not in council.clerk.open(MARK).text
     council.publishes(council.previews(document=["2"]))
+    assert LEAVES in council.clerk.open("/office/sessions/1/documents/versions/2/secret").text
     seen = council.previews(document=None)
     assert council.left_out() == [("Chất vấn", "Documents")]
     council.publishes(seen)
     assert statuses() == [200, 200]
+    assert LEAVES in council.clerk.open(MARK).text
     erase(council.papers.office, council.papers.settings, 2)
     assert statuses() == [404, 200]
     mark_secret(council.office.hub.data, "nq")
     assert statuses() == [404, 404]
-    assert "publish the rest again" in council.clerk.open("/office").text
+    todos = council.clerk.open("/office").text
+    assert re.search(r"(?s)>\s*Now\s*<.{0,400}publish the rest again", todos)
 
 
 def test_the_clerk_is_offered_to_announce_a_meeting_and_needs_no_agenda_for_it(office) -> None:
