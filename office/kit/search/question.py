@@ -51,6 +51,7 @@ class Question(Struct, frozen=True, dict=True):
     related: dict[str, float]  # terms that add to a score, but are not missed where absent
     exact: list[str]  # quoted phrases and documents' numbers, as folded words
     spellings: dict[str, set[str]]  # of each folded word that was typed with diacritics
+    synonyms: frozenset[str] = frozenset()  # related terms that only raise a text that fits anyway
     too_long: bool = False  # so `text` is only its beginning
 
     @cached_property

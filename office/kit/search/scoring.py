@@ -44,7 +44,8 @@ class Scorer:
             (term.partition(JOINT)[0], term.rpartition(JOINT)[2], _phrase(term), weight)
             for term, weight in self.weights.items()
         ]
-        self._pairs = {_phrase(term) for term in self.weights if JOINT in term}
+        self._synonyms = set(map(_phrase, question.synonyms))
+        self._pairs = {_phrase(term) for term in self.weights if JOINT in term} - self._synonyms
         self._words = {word for term in self.weights for word in term.split(JOINT)}
         self._words.update(*question.spellings.values())
 
@@ -68,18 +69,22 @@ class Scorer:
             word for word in present & spellings.keys() if present.isdisjoint(spellings[word])
         }
         length = 1 - B + B * len(words) / self._mean_length
-        score = 0.0
+        own = by_synonyms = 0.0
         for first, last, phrase, weight in self._terms:
             if first not in present or last not in present:
                 continue
-            if phrase in self._pairs:
+            if phrase in self._pairs or phrase in self._synonyms:
                 count = text.count(phrase) if first in counts and last in counts else 0
             else:
                 count = counts.get(first, not first.isascii())  # diacritics are indexed once
             frequency = count / length + (first in in_title and phrase in title)
             doubt = OTHER_DIACRITICS if first in others or last in others else 1
-            score += doubt * weight * frequency * (K1 + 1) / (frequency + K1)
-        return score
+            gain = doubt * weight * frequency * (K1 + 1) / (frequency + K1)
+            if phrase in self._synonyms:
+                by_synonyms += gain
+            else:
+                own += gain
+        return own + min(own, by_synonyms) if own >= MIN_SCORE else own
 
     def exact_matches(self, terms: str) -> int:
         """Count the question's quoted phrases and documents' numbers that a text has."""

@@ -276,3 +276,18 @@ def test_an_act_that_is_erased_while_it_is_indexed_leaves_no_terms(
     index_rest(office_db, long_act)
     with office_db.connect() as connection:
         assert not connection.execute(select(passage_terms)).all()
+
+
+def test_a_legal_term_raises_an_article_but_finds_none_by_itself(office_db):
+    act = add(
+        office_db,
+        "57/2025/NQ-HĐND",
+        "Quy định thực hiện vùng phát thải thấp",
+        "Công bố vùng phát thải thấp\nCơ quan lập đề án công bố về vùng phát thải thấp.",
+        "Các biện pháp\nPhát triển vận tải công cộng và trạm sạc. Xe mô tô, xe gắn máy sử dụng "
+        "nhiên liệu hóa thạch bị cấm lưu thông trong vùng phát thải thấp theo khung giờ.",
+    )
+    question = "xe máy xăng có được đi vào vùng phát thải thấp không"
+    for text in (question, fold(question)):
+        assert places(office_db, text)[0] == (act, "2")
+    assert places(office_db, "uống hai lon bia chạy xe máy bị phạt bao nhiêu") == []
