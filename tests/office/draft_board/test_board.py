@@ -79,7 +79,10 @@ def test_a_draft_is_filed_and_appraised_by_dates_that_follow_the_session(assigne
     assert council.dossier(1) == []
     council.accept("1:file")
     council.watch()
-    filed = [(council.item, "submission", "To trinh"), (council.item, "draft_resolution", NAME)]
+    filed = [
+        (council.item, "submission", f"Tờ trình {NAME}"),
+        (council.item, "draft_resolution", NAME),
+    ]
     assert council.dossier(1) == filed
     council.said(item_path(1, council.item))
     assert "đưa vào hồ sơ" in council.clerk.text()
