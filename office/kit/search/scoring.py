@@ -44,8 +44,9 @@ class Scorer:
             (term.partition(JOINT)[0], term.rpartition(JOINT)[2], _phrase(term), weight)
             for term, weight in self.weights.items()
         ]
-        self._synonyms = set(map(_phrase, question.synonyms))
-        self._pairs = {_phrase(term) for term in self.weights if JOINT in term} - self._synonyms
+        self._synonyms = {_phrase(term): self.weights[term] for term in question.synonyms}
+        self._pairs = {_phrase(term) for term in self.weights if JOINT in term}
+        self._pairs -= self._synonyms.keys()
         self._words = {word for term in self.weights for word in term.split(JOINT)}
         self._words.update(*question.spellings.values())
 
@@ -69,22 +70,22 @@ class Scorer:
             word for word in present & spellings.keys() if present.isdisjoint(spellings[word])
         }
         length = 1 - B + B * len(words) / self._mean_length
-        own = by_synonyms = 0.0
+        score = 0.0
         for first, last, phrase, weight in self._terms:
-            if first not in present or last not in present:
+            if first not in present or last not in present or phrase in self._synonyms:
                 continue
-            if phrase in self._pairs or phrase in self._synonyms:
+            if phrase in self._pairs:
                 count = text.count(phrase) if first in counts and last in counts else 0
             else:
                 count = counts.get(first, not first.isascii())  # diacritics are indexed once
             frequency = count / length + (first in in_title and phrase in title)
             doubt = OTHER_DIACRITICS if first in others or last in others else 1
-            gain = doubt * weight * frequency * (K1 + 1) / (frequency + K1)
-            if phrase in self._synonyms:
-                by_synonyms += gain
-            else:
-                own += gain
-        return own + min(own, by_synonyms) if own >= MIN_SCORE else own
+            score += doubt * weight * frequency * (K1 + 1) / (frequency + K1)
+        return score
+
+    def synonym_score(self, terms: str) -> float:
+        """Return what a text gains by the question's synonyms, which `score` leaves out."""
+        return sum(weight for phrase, weight in self._synonyms.items() if phrase in terms)
 
     def exact_matches(self, terms: str) -> int:
         """Count the question's quoted phrases and documents' numbers that a text has."""

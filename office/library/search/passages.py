@@ -163,6 +163,7 @@ def _score(
         if not (exact or fits):
             continue
         score = row.words * (1 + HEADING * _heading_share(asked, row) ** 2)
+        score += min(row.words, scorer.synonym_score(row.terms))
         score += weight * similar.get(row.id, usual)
         if row.article in articles:
             score *= NAMED_ARTICLE
