@@ -102,7 +102,9 @@ async def test_space_stops_the_clock_after_the_mouse_has_pressed_the_gold_key(
     offered = await settled(page, "Yến")
     await page.keyboard.press("Space")
     await page.get_by_role("button", name="Tính giờ tiếp").wait_for()
-    assert await settled(page) == offered
+    await settled(page, "Mời phát biểu tiếp")
+    await page.keyboard.press("Space")
+    assert await settled(page, "Yến") == offered
 
 
 async def test_a_long_title_stands_whole_and_the_chair_prints(chamber: Chamber) -> None:

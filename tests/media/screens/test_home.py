@@ -138,6 +138,7 @@ async def is_cut(page: Page, chair: HybridScreen) -> None:
     await opens_microphone(page)
     await chair.ask(CutMicrophone(person=REMOTE))
     await page.get_by_text("Ngắt lúc").wait_for()
+    assert await page.locator(".edge .gold").count() == 0
     await fits(page, "cut")
     await key(page, "Gửi ý kiến bằng văn bản").click()
     await fits(page, "writing")
