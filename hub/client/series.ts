@@ -20,6 +20,11 @@ export function itemOf(vote: { readonly item?: string; readonly about?: SubjectS
   return kind === "consent" || aside ? undefined : vote?.item;
 }
 
+/** Whether a vote is on something other than procedure, the agenda, an amendment or a series. */
+export function isStandalone(about: SubjectShape | undefined): boolean {
+  return about === undefined || ["draft", "confirmation", "relief", "motion"].includes(about.kind);
+}
+
 export function partsOf(series: SeriesShape): readonly DraftShape[] {
   return series.order.flatMap((id) => series.parts[id] ?? []);
 }

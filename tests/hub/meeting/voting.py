@@ -1,19 +1,21 @@
 """The vocabulary of votes: a hall in which people are present, and a vote somewhere on its way."""
 
 from collections.abc import Iterable
+from contextlib import AbstractContextManager
 from typing import Self
+from unittest.mock import patch
 
 import pytest
 from msgspec.structs import replace
 
 from hub.errors import UserError
 from hub.meeting.base import HUB_ACTOR, Command
-from hub.meeting.kinds import AttendanceKind, Choice, Form
+from hub.meeting.kinds import AttendanceKind, Choice, Form, SubjectKind
 from hub.meeting.people import Person, Role
 from hub.meeting.rules.settings import Settings
 from hub.meeting.sitting.session import OpenSitting
 from hub.meeting.state.meeting import Attendance
-from hub.meeting.state.vote_state import Rule, Vote
+from hub.meeting.state.vote_state import A_MOTION, THE_DRAFT, Rule, Subject, Vote
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.hands import EnterHands
 from hub.meeting.votes.secret_ballots import DropSecretBallot, RecordCount
@@ -25,11 +27,24 @@ from tests.hub.meeting.sentences import CHAIR, CLERK, DELEGATES, Sitting85, peop
 FOR, AGAINST, ABSTAIN = Choice.FOR, Choice.AGAINST, Choice.ABSTAIN
 PRESENT_80 = DELEGATES[:80]
 TITLE = "Nghị quyết về phân bổ dự toán ngân sách"
+PROCEDURE = Subject(kind=SubjectKind.PROCEDURE)
 
 
 def council_of(size: int) -> tuple[str, ...]:
     """Return the numbers of a council of another size."""
     return tuple(f"A{number}" for number in range(1, size + 1))
+
+
+def with_subject(vote: PrepareVote) -> PrepareVote:
+    """Return a vote as the desk sends it: on its item's draft, or a motion outside any item."""
+    if vote.about or vote.repeats:
+        return vote
+    return replace(vote, about=THE_DRAFT if vote.item else A_MOTION)
+
+
+def without_subjects() -> AbstractContextManager[object]:
+    """Record a vote that states no subject as earlier releases did: with none."""
+    return patch("hub.meeting.votes.vote_start.unstated_subject", return_value=None)
 
 
 class Voting(Sitting85):
@@ -98,7 +113,7 @@ class Voting(Sitting85):
         """Let the clerk prepare a vote; the test is about it from now on."""
         self.vote_id = self.meeting.next_id
         prepare = PrepareVote(title=TITLE, form=form, **fields)  # type: ignore[arg-type]
-        self.ask(CLERK, prepare)
+        self.ask(CLERK, with_subject(prepare))
         return self
 
     def opened(self, form: Form = Form.NAMED, **fields: object) -> Self:
