@@ -28,6 +28,7 @@ from hub.meeting.speaking.microphones import CutMicrophone
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskFor
 from hub.meeting.state.meeting import Room
+from hub.meeting.state.vote_state import THE_DRAFT
 from hub.meeting.votes.amendments import WithdrawAmendment
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.vote_end import CloseVote
@@ -263,7 +264,7 @@ async def amending(walk: Walk) -> None:
 
 
 async def voting(walk: Walk) -> None:
-    asked = PrepareVote(title=TITLE, item=RESOLUTION, seconds=600)
+    asked = PrepareVote(title=TITLE, item=RESOLUTION, about=THE_DRAFT, seconds=600)
     vote = str((await walk.chair.ask(asked))["number"])
     await walk.look("prepared", hall=".nv", home=".nv", desk=".terms")
     await walk.chair.ask(OpenVote(vote=vote))
@@ -287,7 +288,7 @@ async def voting(walk: Walk) -> None:
 
 
 async def counting(walk: Walk) -> None:
-    asked = PrepareVote(title=TITLE, item=RESOLUTION, form=Form.PAPER)
+    asked = PrepareVote(title=TITLE, item=RESOLUTION, about=THE_DRAFT, form=Form.PAPER)
     vote = str((await walk.chair.ask(asked))["number"])
     await walk.chair.ask(OpenVote(vote=vote))
     await walk.look("paper", desk=".count")

@@ -13,6 +13,7 @@ from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.speaking.registration import OpenRegistration
 from hub.meeting.speaking.speakers import AskToSpeak
 from hub.meeting.state.meeting import Item, Seat, SeatPlan
+from hub.meeting.state.vote_state import THE_DRAFT
 from hub.meeting.votes.vote_start import PrepareVote
 from tests.browsing import grave, looks
 from tests.chair_console.chamber import LARGE, OPENED, SMALL, Chamber
@@ -112,7 +113,7 @@ async def test_the_longest_of_everything_has_room_in_both_languages(
     assert current is not None
     assert panel is not None
     assert panel["y"] < current["y"] < panel["y"] + panel["height"] - current["height"]
-    await chamber.ask(EVERYBODY[0], PrepareVote(title=LONGEST_TITLE, item="59"))
+    await chamber.ask(EVERYBODY[0], PrepareVote(title=LONGEST_TITLE, item="59", about=THE_DRAFT))
     desk = await chamber.screen(EVERYBODY[0], "desk")
     await chamber.ask(EVERYBODY[0], EndSpeech(speech=desk.parts["floor"]["speech"]["id"]))
     await page.locator(".now.roll").wait_for()

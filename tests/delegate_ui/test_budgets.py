@@ -22,6 +22,7 @@ from hub.meeting.sitting.sittings import SuspendSitting
 from hub.meeting.speaking.floor import EndSpeech, GiveFloorTo
 from hub.meeting.speaking.registration import OpenDebate, OpenRegistration
 from hub.meeting.speaking.speakers import AskFor
+from hub.meeting.state.vote_state import THE_DRAFT
 from hub.meeting.votes.vote_end import CloseVote
 from hub.meeting.votes.vote_results import DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote
@@ -172,7 +173,7 @@ async def debating(walk: Walk) -> None:
 
 
 async def voting(walk: Walk) -> None:
-    asked = PrepareVote(title=TITLE, item=RESOLUTION, seconds=600)
+    asked = PrepareVote(title=TITLE, item=RESOLUTION, about=THE_DRAFT, seconds=600)
     vote = str((await walk.chair.ask(asked))["number"])
     await walk.look("prepared", hall=".nv", home=".nv")
     await walk.chair.ask(OpenVote(vote=vote))

@@ -7,6 +7,7 @@ import pytest
 
 from hub.meeting.agenda.agenda import StartItem
 from hub.meeting.kinds import Choice, Form, Visibility
+from hub.meeting.state.vote_state import THE_DRAFT
 from hub.meeting.votes.hands import ConfirmCount, EnterHands
 from hub.meeting.votes.vote_end import CloseVote, ContinueVote
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
@@ -174,7 +175,9 @@ async def test_a_vote_that_has_passed_says_by_which_rule(hall: Hall) -> None:
 
 async def refused(hall: Hall, size: tuple[int, int]) -> Tablet:
     """Return a tablet whose secret ballot was refused: somebody on the way could listen."""
-    secret = PrepareVote(title=RESOLUTION_TITLE, item=RESOLUTION, form=Form.SECRET, seconds=600)
+    secret = PrepareVote(
+        title=RESOLUTION_TITLE, item=RESOLUTION, about=THE_DRAFT, form=Form.SECRET, seconds=600
+    )
     opened = (CHAIR, lambda meeting: OpenVote(vote=str(meeting.rooms["hall"].vote)))
     far = "http://hoitruong.example"
     await hall.open(*VOTING, (CHAIR, secret), opened, other_origin=far, secret_electronic=True)

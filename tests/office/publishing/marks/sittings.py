@@ -90,7 +90,7 @@ from hub.meeting.state.meeting import (
     Sitting,
 )
 from hub.meeting.state.question_state import IssueGroup, OfficeHolder
-from hub.meeting.state.vote_state import Rule, Subject
+from hub.meeting.state.vote_state import THE_DRAFT, Rule, Subject
 from hub.meeting.votes.amendments import ProposeAmendment, WithdrawAmendment
 from hub.meeting.votes.ballots import CastBallot
 from hub.meeting.votes.committee import ChooseCommittee
@@ -259,7 +259,10 @@ class Script:
 
     def _adopt(self, item: str) -> None:
         """Adopt a draft by name. The clerk enters one delegate's choice."""
-        vote = self.ask(CLERK, PrepareVote(title="Thông qua nghị quyết", item=item, rule=self.key))
+        vote = self.ask(
+            CLERK,
+            PrepareVote(title="Thông qua nghị quyết", item=item, about=THE_DRAFT, rule=self.key),
+        )
         self.ask(CHAIR, OpenVote(vote=vote))
         for who in VOTERS[:-1]:
             self.ask(who, CastBallot(vote=vote, choice=Choice.FOR))

@@ -5,6 +5,7 @@ from sqlalchemy import create_engine
 
 from hub.errors import UserError
 from hub.meeting.sitting.sittings import CloseSession, CloseSitting
+from hub.meeting.state.vote_state import THE_DRAFT
 from hub.meeting.votes.vote_results import AnnulVote, DeclareResult
 from hub.meeting.votes.vote_start import OpenVote, PrepareVote, RepeatVote
 from nghitruong.app.signed_results import refuse_signed
@@ -38,7 +39,10 @@ def test_only_the_result_that_a_signed_resolution_rests_on_is_final(office_db):
     replaced, both = (
         AnnulVote(vote=one, reason=WHY) for one in (first, hall.decide(RepeatVote(vote=first)))
     )
-    again, other = hall.do(ON_FEES), hall.do(PrepareVote(title="Nghị quyết", item="roads"))
+    again, other = (
+        hall.do(ON_FEES),
+        hall.do(PrepareVote(title="Nghị quyết", item="roads", about=THE_DRAFT)),
+    )
     for state in ("signing", "returned", "annulled"):
         add_paper(office_db, "resolution:1:fees", state)
     assert refusal(office_db, hall, both) is None
