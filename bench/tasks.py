@@ -16,10 +16,10 @@ from hub.settings import Settings
 from nghitruong.cli.demo import open_demonstration
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import Change, change
-from office.kit.hooks import Origin
 from office.kit.rights.bodies import Body
 from office.petitions.directory import Directory
 from office.tasks import operations, reports
+from office.tasks.passages import Origin
 from office.tasks.rules import Source, Status
 from tests.hub.served import a_hub
 

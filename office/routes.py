@@ -26,9 +26,10 @@ from office.kit.council.store import last_profile, load_profile
 from office.kit.files import viruses
 from office.kit.formats import parse_id
 from office.kit.forms.safety import handle_safely
+from office.kit.hooks import OWN_PAGE
 from office.kit.meeting_pages import for_meeting
 from office.kit.refusal_page import explain_lost_page, nearest_page
-from office.kit.registry import pages, slices
+from office.kit.registry import implementations_of, pages
 from office.kit.rendering import STATIC, render
 from office.kit.shortcuts import or_404
 from office.kit.slice import SESSION, Handler, Page
@@ -48,7 +49,7 @@ NEVER_WAITING = (
 def page_table(*public: str) -> AccessTable:
     """Return the guard's table with the office's pages, and `public` ones that need no role."""
     rules = ((page.path, allowed_at(page), page.doors) for page in pages())
-    own_pages = filter(None, (office_slice.own_page for office_slice in slices()))
+    own_pages = implementations_of(OWN_PAGE)
     return AccessTable(
         [*rules, *((path, ANYBODY, ()) for path in public)],
         own_pages,

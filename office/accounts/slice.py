@@ -4,8 +4,10 @@ from datetime import timedelta
 
 from office.accounts import account_views, device_views, holding_views, holdings, today
 from office.accounts.paths import DEVICES
+from office.kit.holdings import HOLDINGS
 from office.kit.holdings.handover import FIELDS, with_review
 from office.kit.jobs import JobKind
+from office.kit.notices.hooks import NOTICE_OUTDATED
 from office.kit.rights.closed_accounts import refresh_closed_accounts
 from office.kit.roles import ADMINISTRATOR, CARD_ISSUERS, OFFICE, OPERATORS, TECHNICAL
 from office.kit.slice import Area, Entry, Page, Slice
@@ -58,6 +60,8 @@ SLICE = Slice(
     ],
     today=today.today,
     manual="roster",
-    notice_outdated=holdings.notice_outdated,
-    holdings=holdings.HOLDINGS,
+    hooks=[
+        NOTICE_OUTDATED.implement(holdings.notice_outdated),
+        HOLDINGS.implement(holdings.HOLDINGS),
+    ],
 )

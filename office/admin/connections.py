@@ -16,10 +16,15 @@ from hub.errors import UserError
 from hub.settings import Settings
 from hub.web.requests import PageRequest
 from office.admin.pages import is_open_demonstration
-from office.kit.connections import ServiceConnection, record_error, record_success
+from office.kit.connections import (
+    SERVICE_CONNECTIONS,
+    ServiceConnection,
+    record_error,
+    record_success,
+)
 from office.kit.connections.tables import connection_status
 from office.kit.database.records import Record, fetch_first
-from office.kit.registry import active_slices
+from office.kit.registry import implementations_of
 
 
 class ConnectionStatus(Record, frozen=True):
@@ -42,7 +47,11 @@ class ConnectionSummary(Struct, frozen=True):
 
 def declared_connections() -> dict[str, ServiceConnection]:
     """Return the connections of the modules that are on, by name."""
-    return {service.name: service for slice_ in active_slices() for service in slice_.connections}
+    return {
+        service.name: service
+        for listed in implementations_of(SERVICE_CONNECTIONS)
+        for service in listed
+    }
 
 
 def summarize(

@@ -19,6 +19,8 @@ from office.admin.pages import (
     first_tab,
     menu_entries,
 )
+from office.kit.connections import SERVICE_CONNECTIONS
+from office.kit.hooks import MACRO_VALUES
 from office.kit.roles import ADMINISTRATOR
 from office.kit.shortcuts import redirect_to
 from office.kit.slice import Page, Slice
@@ -42,7 +44,11 @@ SLICE = Slice(
         admin_page(f"{PATH}/settings/{{group}}", settings_views.edit, settings_views.edit),
     ],
     entries=list(menu_entries()),
-    connections=[mail_views.CONNECTION, zalo_views.CONNECTION],
-    for_macros={"admin_labels": LABELS | {SERVER_JOBS_PATH: "jobs.title"}, "admin_cures": CURES},
+    hooks=[
+        SERVICE_CONNECTIONS.implement([mail_views.CONNECTION, zalo_views.CONNECTION]),
+        MACRO_VALUES.implement(
+            {"admin_labels": LABELS | {SERVER_JOBS_PATH: "jobs.title"}, "admin_cures": CURES}
+        ),
+    ],
     manual="administrator",
 )

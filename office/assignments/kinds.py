@@ -17,8 +17,11 @@ from hub.web.requests import PageRequest
 from office.assignments.contacts import people_of_assigner, people_of_lead_row
 from office.assignments.links import Links
 from office.kit.changes import Change
-from office.kit.registry import active_slices, slices
+from office.kit.hooks import Hook, Reach
+from office.kit.registry import implementations_of, slices
 from office.kit.rights import Actor
+
+ASSIGNMENT_KIND: Hook[AssignmentKind] = Hook(Reach.ACTIVE)
 
 
 class Worklist(Struct, frozen=True, kw_only=True):
@@ -114,5 +117,4 @@ class AssignmentKind(Struct, frozen=True):
 
 def assignment_kinds(*, with_off: bool = False) -> list[AssignmentKind]:
     """Return the kinds whose modules are switched on, or all."""
-    declared = (module.assignment for module in (slices() if with_off else active_slices()))
-    return [kind for kind in declared if isinstance(kind, AssignmentKind)]
+    return implementations_of(ASSIGNMENT_KIND, slices() if with_off else None)

@@ -2,8 +2,10 @@
 
 from office.assignments import addresses, holdings, hooks, lists
 from office.assignments.reminders import REMIND
-from office.kit.hooks import Section, Slot
+from office.kit.holdings import HOLDINGS
+from office.kit.hooks import OWN_PAGE, SECTIONS, Section, Slot
 from office.kit.live.sockets import changes_page
+from office.kit.notices.hooks import NOTICE_OUTDATED
 from office.kit.rights import OUTSIDE
 from office.kit.rights.groups import OFFICE
 from office.kit.slice import Area, Entry, Page, Slice
@@ -26,17 +28,28 @@ SLICE = Slice(
             order=2,
         ),
     ],
-    sections=[
-        Section(
-            Slot.UNIT_ROWS, "assignments/addresses.html", "address_cell", addresses.address_book
-        ),
-        Section(Slot.UNITS, "assignments/addresses.html", "other_bodies", addresses.other_bodies),
-        Section(Slot.UNIT, "assignments/addresses.html", "address_form", addresses.unit_section),
-    ],
     jobs=[REMIND, holdings.REVOKE_LEFT],
     today=lists.today,
-    notice_outdated=hooks.notice_outdated,
-    own_page=hooks.own_page,
     manual="doing-tasks",
-    holdings=holdings.HOLDINGS,
+    hooks=[
+        SECTIONS.implement(
+            [
+                Section(
+                    Slot.UNIT_ROWS,
+                    "assignments/addresses.html",
+                    "address_cell",
+                    addresses.address_book,
+                ),
+                Section(
+                    Slot.UNITS, "assignments/addresses.html", "other_bodies", addresses.other_bodies
+                ),
+                Section(
+                    Slot.UNIT, "assignments/addresses.html", "address_form", addresses.unit_section
+                ),
+            ]
+        ),
+        NOTICE_OUTDATED.implement(hooks.notice_outdated),
+        OWN_PAGE.implement(hooks.own_page),
+        HOLDINGS.implement(holdings.HOLDINGS),
+    ],
 )

@@ -6,6 +6,8 @@ from office.calendars import feed_views, holdings, views, week_views
 from office.calendars.calendar_entries import calendar_entries
 from office.calendars.paths import LINES, OWN, PATH, SECRET_PATH, WEEK
 from office.calendars.permissions import COUNCIL_STAFF, KEEP, PARTICIPANTS, STAFF, WEEK_READERS
+from office.kit.calendar_entries import CALENDAR_ENTRIES
+from office.kit.holdings import HOLDINGS
 from office.kit.roles import DELEGATES
 from office.kit.slice import Area, Entry, Page, Slice
 
@@ -39,7 +41,9 @@ SLICE = Slice(
         Entry(Area.MEETINGS, "calendars.add_line", f"{LINES}/new", parent=PATH, action=True),
         Entry(Area.MEETINGS, "calendars.feed", f"{PATH}/feed", parent=PATH, action=True),
     ],
-    calendar=calendar_entries,
     manual="calendar",
-    holdings=[holdings.MEETINGS, feed_views.FEEDS.holding("calendars.held_feed")],
+    hooks=[
+        CALENDAR_ENTRIES.implement(calendar_entries),
+        HOLDINGS.implement([holdings.MEETINGS, feed_views.FEEDS.holding("calendars.held_feed")]),
+    ],
 )

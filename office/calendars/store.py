@@ -16,10 +16,10 @@ from hub.web.users import Site
 from office.calendars.calendar_entries import is_invited
 from office.calendars.rules import wording_of
 from office.calendars.tables import AudienceChoice, choices
-from office.kit.calendar_entries import Audience, CalendarEntry, CalendarQuery
+from office.kit.calendar_entries import CALENDAR_ENTRIES, Audience, CalendarEntry, CalendarQuery
 from office.kit.changes import Change
 from office.kit.database.records import fetch_all
-from office.kit.registry import active_slices
+from office.kit.registry import implementations_of
 from office.kit.rights import actor_of
 
 
@@ -80,7 +80,7 @@ def forget_choice(tx: Change, key: str) -> None:
 
 def _collect(query: CalendarQuery) -> list[CalendarEntry]:
     """Return the entries of all active slices, in the order of their start."""
-    hooks = [slice_.calendar for slice_ in active_slices() if slice_.calendar]
+    hooks = implementations_of(CALENDAR_ENTRIES)
     with query.site.office.connect() as connection:
         entries = [entry for hook in hooks for entry in hook(connection, query)]
     return sorted(entries, key=lambda entry: (entry.starts, entry.key))

@@ -6,9 +6,13 @@ from office.citizen_inbox.operations import erase_secrets
 from office.citizen_inbox.rules import PATH
 from office.citizen_inbox.tracks import TRACKS
 from office.delegate_messages.access import CLERKS
-from office.kit.hooks import Section, Slot
+from office.kit.hooks import SECTIONS, SUBJECTS_ERASED, Section, Slot
 from office.kit.rights.groups import OFFICE_ONLY
 from office.kit.slice import Area, Entry, Page, Slice
+from office.letters.from_petition import PETITION_WRITER
+from office.letters.sealing import LETTER_ENTERED
+from office.submissions.subjects import ERASING_SENDER, REPORTER_ERASED
+from office.submissions.tracks import SUBMISSION_TRACKS
 
 STAFF, ONE = OFFICE_ONLY.allowed, f"{PATH}/{{id}}"
 
@@ -34,15 +38,19 @@ SLICE = Slice(
     ],
     jobs=[CLOSE_ENDED, erased_mentions.MEND],
     today=views.today,
-    submission_tracks=list(TRACKS.values()),
-    sections=[
-        Section(slot, "citizen_inbox/parts.html", "origin", views.origin_of)
-        for slot in (Slot.PETITION, Slot.LETTER, Slot.CASE)
+    hooks=[
+        SUBMISSION_TRACKS.implement(list(TRACKS.values())),
+        SECTIONS.implement(
+            [
+                Section(slot, "citizen_inbox/parts.html", "origin", views.origin_of)
+                for slot in (Slot.PETITION, Slot.LETTER, Slot.CASE)
+            ]
+        ),
+        SUBJECTS_ERASED.implement(erase_secrets),
+        PETITION_WRITER.implement(senders.petition_writer),
+        LETTER_ENTERED.implement(senders.letter_entered),
+        ERASING_SENDER.implement(erased_mentions.erasing_sender),
+        REPORTER_ERASED.implement(erasure.reporter_erased),
     ],
-    subjects_erased=erase_secrets,
-    petition_writer=senders.petition_writer,
-    letter_entered=senders.letter_entered,
-    erasing_sender=erased_mentions.erasing_sender,
-    reporter_erased=erasure.reporter_erased,
     manual="citizen-inbox",
 )

@@ -12,8 +12,11 @@ from office.consultations import (
 )
 from office.consultations.access import ANSWER, PATH
 from office.consultations.track import TRACK
+from office.documents.hooks import FILE_ERASED, MADE_SECRET
 from office.kit.roles import ORGANIZERS
 from office.kit.slice import Area, Entry, Page, Slice
+from office.kit.unit_merge import UNIT_MERGED
+from office.submissions.tracks import SUBMISSION_TRACKS
 
 ONE = f"{PATH}/{{id}}"
 BULK_FIELDS = comment_views.PAGE_SIZE + 20
@@ -52,9 +55,11 @@ SLICE = Slice(
     ],
     jobs=[summary.ISSUE],
     today=today.today,
-    submission_tracks=[TRACK],
-    merged=operations.hand_over,
-    made_secret=secrecy.on_made_secret,
-    erased=secrecy.on_erased,
+    hooks=[
+        SUBMISSION_TRACKS.implement([TRACK]),
+        UNIT_MERGED.implement(operations.hand_over),
+        MADE_SECRET.implement(secrecy.on_made_secret),
+        FILE_ERASED.implement(secrecy.on_erased),
+    ],
     manual="consultations",
 )

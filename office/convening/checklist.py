@@ -12,8 +12,8 @@ from hub.web.requests import PageRequest
 from office.convening.queries import issue_of
 from office.convening.registration import blank_labels
 from office.convening.views import draft
-from office.kit.hooks import ChecklistItem, Phase
 from office.session.access import SessionContext
+from office.session.start.hooks import ChecklistItem, Phase
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:

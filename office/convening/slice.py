@@ -14,10 +14,14 @@ from office.convening import (
 from office.convening.checklist import checklist
 from office.convening.failed_mail import FAILED_CANCELLATIONS, FAILED_MAIL
 from office.convening.today import today
-from office.kit.hooks import Section, Slot
+from office.documents.hooks import MADE_SECRET
+from office.kit.hooks import SECTIONS, Section, Slot
 from office.kit.notices.failures import MAIL_KINDS
 from office.kit.roles import DELEGATES, ORGANIZERS
 from office.kit.slice import MY, SESSION, Area, Entry, Page, Period, Slice
+from office.outgoing.hooks import BEFORE_SIGNING, PAPER_ISSUED, PAPER_PAGE
+from office.paperwork.drafts import DRAFT_LOADERS
+from office.session.start.hooks import CHECKLIST
 
 NOTICE = f"{SESSION}/convening"
 OWN = f"{MY}/convening/{{session}}"
@@ -71,17 +75,23 @@ SLICE = Slice(
             keywords="convening.absence_keywords",
         ),
     ],
-    hooks=[MAIL_KINDS.implement(lambda: [FAILED_MAIL, FAILED_CANCELLATIONS])],
     jobs=[mail.LETTERS, mail.CANCEL, mail.TRIAL, mail.REMIND],
     today=today,
-    sections=[
-        Section(Slot.PREPARATION, "deadlines/parts.html", "due_panel", session_deadlines.section)
-    ],
-    checklist=checklist,
-    papers={"convening": draft.load_notice},
-    made_secret=draft.withhold,
-    paper_page=views.paper_page,
     manual="convening",
-    before_signing=amending.check_signing,
-    issued=amending.issued,
+    hooks=[
+        SECTIONS.implement(
+            [
+                Section(
+                    Slot.PREPARATION, "deadlines/parts.html", "due_panel", session_deadlines.section
+                )
+            ]
+        ),
+        CHECKLIST.implement(checklist),
+        DRAFT_LOADERS.implement({"convening": draft.load_notice}),
+        MADE_SECRET.implement(draft.withhold),
+        PAPER_PAGE.implement(views.paper_page),
+        BEFORE_SIGNING.implement(amending.check_signing),
+        PAPER_ISSUED.implement(amending.issued),
+        MAIL_KINDS.implement(lambda: [FAILED_MAIL, FAILED_CANCELLATIONS]),
+    ],
 )

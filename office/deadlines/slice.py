@@ -3,6 +3,7 @@
 from office.deadlines import edit_views, limits, year
 from office.deadlines.days_off import day_off_note
 from office.deadlines.edit_views import CALENDAR_PATH, LIMITS_PATH
+from office.kit.hooks import MACRO_VALUES
 from office.kit.rights.groups import OFFICE_ONLY
 from office.kit.slice import Area, Entry, Page, Slice
 
@@ -27,6 +28,6 @@ SLICE = Slice(
             keywords="deadlines.days_keywords",
         ),
     ],
-    for_macros={"day_off_note": day_off_note},
+    hooks=[MACRO_VALUES.implement({"day_off_note": day_off_note})],
     manual="council",
 )

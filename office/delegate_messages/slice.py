@@ -16,13 +16,14 @@ from office.delegate_messages.tables import ReceivedMessage, messages
 from office.delegate_messages.track import TRACK
 from office.kit.changes import Change
 from office.kit.database.records import fetch_all
-from office.kit.holdings import Departure, Held, Holding
-from office.kit.hooks import Section, Slot
+from office.kit.holdings import HOLDINGS, Departure, Held, Holding
+from office.kit.hooks import SECTIONS, Section, Slot
 from office.kit.roles import DELEGATES
 from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 from office.kit.tables.cells import format_value
 from office.publishing.sessions.public import delegate_key
+from office.submissions.tracks import SUBMISSION_TRACKS
 
 ONE, OWN = f"{PATH}/{{id}}", f"{OWN_PATH}/{{id}}"
 
@@ -95,10 +96,16 @@ SLICE = Slice(
     ],
     jobs=[NOTIFY, REMIND],
     today=today.today,
-    sections=[
-        Section(Slot.PREPARATION, "delegate_messages/parts.html", "planned", today.count_planned)
-    ],
-    submission_tracks=[TRACK],
     manual="voter-messages",
-    holdings=[HOLDING],
+    hooks=[
+        SECTIONS.implement(
+            [
+                Section(
+                    Slot.PREPARATION, "delegate_messages/parts.html", "planned", today.count_planned
+                )
+            ]
+        ),
+        SUBMISSION_TRACKS.implement([TRACK]),
+        HOLDINGS.implement([HOLDING]),
+    ],
 )

@@ -38,6 +38,7 @@ from hub.meeting.state.host_state import BodyKind, Host
 from hub.web.access import InAnySession
 from hub.web.requests import PageRequest
 from office.documents.closed import closed_in_loaded, is_closed, is_stored_as_closed
+from office.documents.hooks import APPRAISED_ITEMS, ASSIGNED_ITEMS
 from office.documents.rules import FILE_KINDS, MAIN_TEXTS, Kind, State
 from office.documents.tables import (
     VersionWithOutline,
@@ -51,7 +52,7 @@ from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
 from office.kit.hooks import Hook
-from office.kit.registry import implementations_of, slices
+from office.kit.registry import implementations_of
 from office.kit.rights.actors import post_in_force
 from office.kit.rights.tables import post, unit
 from office.kit.roles import ORGANIZERS
@@ -272,11 +273,12 @@ def _items_to_appraise(reader: Reader) -> Iterator[Select[*tuple[Any, ...]]]:
     An item is either on the agenda of a meeting that they attend, or assigned to a unit in which
     they hold a post.
     """
-    for entry in slices():
-        if (linked := entry.appraised_items) is not None and reader.appraises_in:
+    if reader.appraises_in:
+        for linked in implementations_of(APPRAISED_ITEMS):
             link = linked.selected_columns
             yield linked.where(link.opens_file, link.session.in_(reader.appraises_in))
-        if (assigned := entry.assigned_items) is not None and reader.day:
+    if reader.day:
+        for assigned in implementations_of(ASSIGNED_ITEMS):
             holds_post = post.c.person == reader.person, post_in_force(reader.day)
             units = select(post.c.unit).join(unit).where(*holds_post).correlate(None)
             yield assigned.where(assigned.selected_columns.unit.in_(units))

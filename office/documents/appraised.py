@@ -13,9 +13,10 @@ from sqlalchemy import ColumnElement, Connection, func, or_, select
 
 from hub.meeting.state.meeting import Meeting
 from office.documents.access import IN_FILE, MEMBERS, SHELF, may_appraise
+from office.documents.hooks import APPRAISED_ITEMS, ASSIGNED_ITEMS
 from office.documents.rules import State
 from office.documents.tables import documents, recipients, versions
-from office.kit.registry import slices
+from office.kit.registry import implementations_of
 
 AppraisedItems = dict[tuple[int, str], str]
 
@@ -24,9 +25,8 @@ def appraised_items(connection: Connection, session: int) -> AppraisedItems:
     """Map the council's session and item to the item of this meeting that appraises it."""
     return {
         (row.plenary, row.draft): row.item
-        for entry in slices()
-        if entry.appraised_items is not None
-        for row in connection.execute(entry.appraised_items.filter_by(session=session))
+        for linked in implementations_of(APPRAISED_ITEMS)
+        for row in connection.execute(linked.filter_by(session=session))
     }
 
 
@@ -64,9 +64,14 @@ def _items_readable_before_issue(
     """Return the council's items whose unissued papers all members of a meeting may read."""
     units = [body.unit for body in meeting.host.bodies] if meeting.host else []
     queries = []
-    for entry in slices():
-        if (linked := entry.appraised_items) is not None and may_appraise(meeting.host, MEMBERS):
-            queries.append(linked.filter_by(session=session, opens_file=True))
-        if (assigned := entry.assigned_items) is not None and len(units) == 1:
-            queries.append(assigned.where(assigned.selected_columns.unit == units[0]))
+    if may_appraise(meeting.host, MEMBERS):
+        queries += [
+            linked.filter_by(session=session, opens_file=True)
+            for linked in implementations_of(APPRAISED_ITEMS)
+        ]
+    if len(units) == 1:
+        queries += [
+            assigned.where(assigned.selected_columns.unit == units[0])
+            for assigned in implementations_of(ASSIGNED_ITEMS)
+        ]
     return {(row.plenary, row.draft) for query in queries for row in connection.execute(query)}

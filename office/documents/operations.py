@@ -16,11 +16,12 @@ from hub.meeting.agenda.agenda_tree import with_parts
 from hub.meeting.state.meeting import Meeting
 from office.documents.access import of_rejected_file
 from office.documents.compare.summary import COUNT_CHANGES, CountArgs
+from office.documents.hooks import MADE_SECRET
 from office.documents.rules import Kind, State, check_step
 from office.documents.tables import documents, paper_items, recipients, renditions, versions
 from office.kit.changes import Change
 from office.kit.jobs import enqueue
-from office.kit.registry import secrecy_slices
+from office.kit.registry import implementations_of
 
 
 class Facts(Struct, frozen=True, kw_only=True):
@@ -110,9 +111,8 @@ def mark_paper_item(tx: Change, session: int, meeting: Meeting, item: str) -> in
     if known := tx.connection.scalar(select(paper_items.c.id).filter_by(**key)):
         return int(known)
     mark: int = tx.insert(paper_items, **key)
-    for entry in secrecy_slices():
-        if entry.made_secret:
-            entry.made_secret(tx, session, {item, *with_parts(meeting, item)})
+    for erase_copies in implementations_of(MADE_SECRET):
+        erase_copies(tx, session, {item, *with_parts(meeting, item)})
     return mark
 
 

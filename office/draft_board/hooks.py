@@ -25,7 +25,6 @@ from office.draft_board.rules import OFFICE_STEPS, Duty, Step
 from office.kit.changes import Change
 from office.kit.files.evidence import Evidence
 from office.kit.files.tables import attachments
-from office.kit.hooks import ChecklistItem, Phase
 from office.kit.redaction import redact_rows
 from office.kit.rights.tables import Unit
 from office.kit.roles import ORGANIZERS_AND_CHAIR
@@ -41,6 +40,7 @@ from office.record.resolutions.effect import Effects
 from office.record.resolutions.tables import resolutions
 from office.session.access import SessionContext
 from office.session.agenda import agenda_items
+from office.session.start.hooks import ChecklistItem, Phase
 from office.supervision.tables import supervisions
 from office.tasks.giving.secrecy import forget
 from office.tasks.requests import PREFIX, accepted_reports

@@ -4,18 +4,26 @@ from functools import partial
 
 from hub.web.access import ANYBODY
 from office.documents.access import REJECTED_FILES, WITHDRAWN_BUSINESS
+from office.documents.hooks import ASSIGNED_ITEMS, MADE_SECRET
 from office.draft_board import appraisal, edit_views, hooks, notice, views
 from office.draft_board.filing import UNPACK
 from office.draft_board.follow import FOLLOW, WATCH
 from office.draft_board.queries import ASSIGNED, CORRECTABLE
-from office.kit.hooks import Section, Slot
+from office.invitations.queries import AGENDA_START
+from office.kit.changes import CHANGED
+from office.kit.hooks import SECTIONS, Section, Slot
 from office.kit.roles import ORGANIZERS, ORGANIZERS_AND_CHAIR
 from office.kit.slice import Area, Entry, Page, Period, Slice
+from office.kit.unit_merge import UNIT_MERGED
+from office.outgoing.hooks import PAPER_ANNULLED, PAPER_ISSUED
+from office.paperwork.drafts import DRAFT_LOADERS
 from office.record.life.draft_items import KEY, WITHDRAWN_DRAFTS_PAPERS
 from office.record.life.rules import DRAFTS
+from office.session.start.hooks import CHECKLIST
 from office.tasks.doing.links import LINKS
 from office.tasks.doing.pages import work_pages
 from office.tasks.rejected_files import rejected_files
+from office.tasks.store import CORRECTABLE_SUBJECTS
 
 DRAFT_PAGE = f"{DRAFTS}/{{id}}"
 REPORT, LINKED = "appraisals/{document}", f"{LINKS.keys.path}/{{key}}"
@@ -37,7 +45,6 @@ SLICE = Slice(
         *work_pages(f"/{REPORT}", appraisal.send_document),
         *LINKS.logged([Page(f"{LINKED}/{REPORT}", ANYBODY, appraisal.send_document, doors=())]),
     ],
-    sections=[Section(Slot.WORK, "draft_board/appraisals.html", "reports", appraisal.load_section)],
     entries=[
         Entry(
             Area.MEETINGS,
@@ -56,19 +63,22 @@ SLICE = Slice(
         ),
     ],
     jobs=[FOLLOW, WATCH, UNPACK],
+    manual="documents",
     hooks=[
+        SECTIONS.implement(
+            [Section(Slot.WORK, "draft_board/appraisals.html", "reports", appraisal.load_section)]
+        ),
+        DRAFT_LOADERS.implement({notice.PAPER: notice.load_notice}),
+        CHECKLIST.implement(hooks.checklist),
+        AGENDA_START.implement(hooks.agenda_start),
+        ASSIGNED_ITEMS.implement(ASSIGNED),
+        CORRECTABLE_SUBJECTS.implement(CORRECTABLE),
+        CHANGED.implement(hooks.changed),
+        PAPER_ISSUED.implement(hooks.issued),
+        PAPER_ANNULLED.implement(hooks.annulled),
+        UNIT_MERGED.implement(hooks.merged),
+        MADE_SECRET.implement(hooks.made_secret),
         WITHDRAWN_BUSINESS.implement(WITHDRAWN_DRAFTS_PAPERS),
         REJECTED_FILES.implement(partial(rejected_files, KEY)),
     ],
-    papers={notice.PAPER: notice.load_notice},
-    manual="documents",
-    checklist=hooks.checklist,
-    agenda_start=hooks.agenda_start,
-    assigned_items=ASSIGNED,
-    correctable_subjects=CORRECTABLE,
-    changed=hooks.changed,
-    issued=hooks.issued,
-    annulled=hooks.annulled,
-    merged=hooks.merged,
-    made_secret=hooks.made_secret,
 )

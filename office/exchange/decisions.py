@@ -13,6 +13,7 @@ from hub.catalogue import text
 from hub.clock import localtime
 from office.exchange.edxml.statuses import StatusCode
 from office.exchange.erasure import erase_package
+from office.exchange.hooks import ANSWER_DUE, DOCUMENT_RETURNED
 from office.exchange.organs.directory import Directory
 from office.exchange.outbox import send_status, update_package
 from office.exchange.store import list_enclosures
@@ -27,15 +28,10 @@ from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.database.rows import Values
 from office.kit.files.attachments import attach
-from office.kit.hooks import Choice
+from office.kit.registry import implementations_of
 from office.kit.rights.bodies import Body
 from office.kit.tables.words import normalize_text
 from office.registers.notation import tidy_notation
-from office.tasks.giving.sources import passages_of
-from office.tasks.operations import NewTask, cancel, give
-from office.tasks.review.operations import was_offered
-from office.tasks.store import IS_OPEN, TASKS
-from office.tasks.tables import Task
 
 URGENCY = tuple(URGENCIES)  # by priority
 
@@ -91,23 +87,9 @@ def accept(tx: Change, package: InboxMessage, lead: Body | None) -> int:
             {"assignee": "", "handler": lead.body, "due": package.due},
         )
     if package.due:
-        _give_task(tx, package, entry, lead)
+        for give_task in implementations_of(ANSWER_DUE):
+            give_task(tx, package, entry, lead)
     return entry
-
-
-def _give_task(tx: Change, package: InboxMessage, entry: int, lead: Body | None) -> None:
-    """Create the task to answer a document. Without a lead unit, it goes to the clerk."""
-    assert package.due, "only a document with a deadline gets a task"
-    (passage,) = passages_of(tx.connection, f"document:{entry}", None)
-    task = NewTask(
-        title=text("vi", "exchange.task", code=package.code, subject=package.subject),
-        lead=lead or Body(text("vi", "exchange.office")),
-        person="" if lead else tx.by.actor,
-        due=package.due,
-        product=text("vi", "exchange.task_product"),
-        given_on=min(package.due, localtime(tx.now).date()),
-    )
-    give(tx, passage.origin, task)
 
 
 def refuse(tx: Change, package: InboxMessage, reason: str) -> None:
@@ -147,23 +129,14 @@ def agree_to_recall(tx: Change, package: InboxMessage) -> None:
 
 
 def _close(tx: Change, package: InboxMessage, state: State, reason: str) -> None:
-    """Give a package its final state, and mark its entry in the register as returned.
-
-    The entry's open tasks are cancelled, unless the user chose to keep them or to decide later.
-    """
+    """Give a package its final state, and mark its entry in the register as returned."""
     update_package(tx.connection, package.id, state=state, reason=reason)
     if package.incoming:
         entry = book.read_paper(tx.connection, package.incoming)
         outcome = " · ".join(filter(None, (entry.outcome, reason)))
         book.amend(tx, entry, state=Handling.RETURNED, outcome=outcome)
-        if tx.choice in (Choice.LATER, Choice.KEEP):
-            return
-        open_tasks = TASKS.filter_by(subject=f"document:{package.incoming}").where(IS_OPEN)
-        ending = fetch_all(tx.connection, Task, open_tasks)
-        if tx.request and "dependents_shown" in tx.request.form:
-            ending = [task for task in ending if was_offered(tx.connection, tx.request, task)]
-        for task in ending:
-            cancel(tx, task.id, reason)
+        for end_work in implementations_of(DOCUMENT_RETURNED):
+            end_work(tx, package.incoming, reason)
 
 
 class _Progress(InboxMessage, frozen=True):

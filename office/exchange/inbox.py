@@ -17,16 +17,17 @@ from office.exchange.commune_totals import take_totals
 from office.exchange.edxml.messages import Document, DocumentReference, Organ, Purpose, Status
 from office.exchange.edxml.statuses import StatusCode
 from office.exchange.erasure import erase_package
+from office.exchange.hooks import PETITION_PASSING
 from office.exchange.level_messages import LevelMessage, PassedPetition, Reply
 from office.exchange.organs.directory import Directory
 from office.exchange.outbox import send_status, update_package
-from office.exchange.passing import commune, province
 from office.exchange.receipts import paper_cited, record_status
 from office.exchange.tables import InboxMessage, State, enclosures, inbox
 from office.kit.changes import Change
 from office.kit.confirm import MAX_REASON_LENGTH
 from office.kit.database.records import fetch_all
 from office.kit.database.rows import Values
+from office.kit.registry import implementations_of
 from office.kit.tables.cells import tidy
 
 DOCUMENTS = (State.WAITING, State.ACCEPTED, State.REFUSED, State.RECALLED, State.REPLACED)
@@ -38,6 +39,7 @@ class Arrival:
 
     def __init__(self, tx: Change, id: int, sender: Organ, own_id: str) -> None:
         self._tx, self._id = tx, id
+        (self._passing,) = implementations_of(PETITION_PASSING)
         directory = Directory(tx.connection, localtime(tx.now).date())
         self._sender_codes, self._our_codes = (
             directory.codes_of(sender.id),
@@ -51,7 +53,7 @@ class Arrival:
         if status.code is StatusCode.RECALL_ASKED:
             self._take_recall(status.about, status.description)
         else:
-            is_news = commune.take_status(self._tx, status) or record_status(
+            is_news = self._passing.take_status(self._tx, status) or record_status(
                 self._tx, status, self._sender_codes
             )
             state = State.NOTED if is_news else State.IGNORED
@@ -63,9 +65,9 @@ class Arrival:
         if not package.addressee or document.business.purpose is not Purpose.NEW:
             return False
         if isinstance(data, PassedPetition):
-            state = province.take_petition(self._tx, package, data)
+            state = self._passing.take_petition(self._tx, package, data)
         elif isinstance(data, Reply):
-            state = commune.take_reply(self._tx, document, data)
+            state = self._passing.take_reply(self._tx, document, data)
         else:
             state = take_totals(self._tx, package, data)
         if state:

@@ -24,7 +24,6 @@ from office.exchange.edxml.messages import (
 )
 from office.exchange.outbox import queue
 from office.kit.changes import Change
-from office.petitions.rules import Result
 
 DATA_FILE, TEXT_FILE = "nghitruong.json", "noi-dung.txt"
 MAX_BYTES = 1 << 20
@@ -33,6 +32,9 @@ TOTALS = ("sessions", "resolutions", "petitions", "overdue")
 ShortText = Annotated[str, Meta(max_length=2000)]
 LongText = Annotated[str, Meta(max_length=200_000)]
 Revision = Annotated[int, Meta(ge=1, lt=1 << 62)]
+ResultName = Annotated[
+    str, Meta(pattern=r"\A(resolved|in_progress|planned|explained|not_resolved)\Z")
+]
 Total = Annotated[int, Meta(ge=0, le=10_000_000)]
 
 
@@ -52,7 +54,7 @@ class PassedAnswer(Struct, frozen=True, kw_only=True):
     text: LongText
     notation: ShortText = ""
     day: date | None = None
-    result: Result | None = None
+    result: ResultName | None = None
     result_due: date | None = None
     reason: LongText = ""  # why it cannot be resolved
 

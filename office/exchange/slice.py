@@ -8,10 +8,12 @@ from office.exchange.rechecks import RECHECK
 from office.exchange.rounds import ROUND
 from office.exchange.status import statuses_of
 from office.exchange.tables import PATH, WITHDRAWN
+from office.kit.connections import SERVICE_CONNECTIONS
 from office.kit.files.attachments import MAX_ATTACHMENTS
-from office.kit.hooks import DeliveryChannel, Section, Slot
+from office.kit.hooks import MACRO_VALUES, SECTIONS, SUBJECTS_ERASED, Section, Slot
 from office.kit.slice import Area, Entry, Page, Slice
 from office.kit.text import format_timestamp
+from office.outgoing.hooks import DELIVERY_CHANNEL, PAPER_ANNULLED, DeliveryChannel
 from office.registers.permissions import KEEP
 
 KEEPERS, IN, OUT = KEEP.allowed, f"{PATH}/in/{{id}}", f"{PATH}/out/{{id}}"
@@ -40,26 +42,32 @@ SLICE = Slice(
     entries=[Entry(Area.DOCUMENTS, "exchange.title", PATH, overview.waiting, order=5)],
     jobs=[ROUND, RECHECK, axis_list.FETCH, axis_list.REFRESH],
     today=overview.today,
-    connections=[CONNECTION],
     manual="exchange",
-    for_macros={"exchange_moment": format_timestamp},
-    annulled=operations.on_annulled,
-    subjects_erased=erase_papers,
-    sections=[
-        Section(
-            Slot.INCOMING_ARRIVAL,
-            "exchange/parts.html",
-            "came_by_axis",
-            inbox_views.package_of_entry,
-        )
+    hooks=[
+        SERVICE_CONNECTIONS.implement([CONNECTION]),
+        MACRO_VALUES.implement({"exchange_moment": format_timestamp}),
+        PAPER_ANNULLED.implement(operations.on_annulled),
+        SUBJECTS_ERASED.implement(erase_papers),
+        SECTIONS.implement(
+            [
+                Section(
+                    Slot.INCOMING_ARRIVAL,
+                    "exchange/parts.html",
+                    "came_by_axis",
+                    inbox_views.package_of_entry,
+                )
+            ]
+        ),
+        DELIVERY_CHANNEL.implement(
+            DeliveryChannel(
+                template="exchange/parts.html",
+                load=outbox_views.offer,
+                history=exchange_events,
+                statuses=statuses_of,
+                withdrawn=WITHDRAWN,
+                reaches=operations.reached_lines,
+                send=operations.send_at_issue,
+            )
+        ),
     ],
-    delivery_channel=DeliveryChannel(
-        template="exchange/parts.html",
-        load=outbox_views.offer,
-        history=exchange_events,
-        statuses=statuses_of,
-        withdrawn=WITHDRAWN,
-        reaches=operations.reached_lines,
-        send=operations.send_at_issue,
-    ),
 )

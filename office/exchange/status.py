@@ -17,7 +17,7 @@ from office.exchange.organs.directory import Directory
 from office.exchange.receipts import COPIES, SentCopy, is_stopped
 from office.exchange.tables import copies
 from office.kit.database.records import fetch_all
-from office.kit.hooks import DeliveryStatus, RecipientStatus
+from office.outgoing.hooks import DeliveryStatus, RecipientStatus
 from office.outgoing.recipients import Delivery
 from office.outgoing.tables import PaperRecipient, outgoing
 

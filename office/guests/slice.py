@@ -12,7 +12,7 @@ from office.kit.rights import HEADS, INSIDE, Policy
 from office.kit.rights.tables import Unit
 from office.kit.roles import ORGANIZERS
 from office.kit.slice import Area
-from office.kit.unit_merge import reassign_rows
+from office.kit.unit_merge import UNIT_MERGED, reassign_rows
 
 GUESTS = Register(
     name="guests",
@@ -47,4 +47,5 @@ def move_guests(tx: Change, old_unit: Unit, new_unit: Unit) -> dict[str, int]:
 
 
 DEMO_ROWS = Path(__file__).with_name("demo.csv")
-SLICE = replace(register_slice(GUESTS, Area.MEETINGS, demo=DEMO_ROWS), merged=move_guests)
+_REGISTER = register_slice(GUESTS, Area.MEETINGS, demo=DEMO_ROWS)
+SLICE = replace(_REGISTER, hooks=[*_REGISTER.hooks, UNIT_MERGED.implement(move_guests)])

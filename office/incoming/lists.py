@@ -11,7 +11,6 @@ from office.incoming.book import IMPORTER, UNDOING, clock_doubt, next_serial
 from office.incoming.tables import READ, IncomingPaper, State, incoming
 from office.kit.acts import get_action_summary, submission_key, undoable_changes
 from office.kit.changes import change
-from office.kit.hooks import Tab
 from office.kit.lists import ListColumn
 from office.kit.rendering import render
 from office.kit.rights import actor_of, permitted
@@ -19,6 +18,7 @@ from office.kit.search.sources import Hit, joined
 from office.registers.books import IN, Book, count_of, page_of, path_of, year_of
 from office.registers.exports import Printer
 from office.registers.permissions import OVERSEE
+from office.registers.tabs import Tab
 
 STATE = ListColumn(
     "state", "registers.state", {state: f"incoming.state_{state}" for state in State}

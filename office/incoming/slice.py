@@ -4,10 +4,12 @@ from office.incoming import assignment_views, entry_views, holdings, lists, pape
 from office.incoming.book import IMPORTER
 from office.incoming.tables import READ, incoming
 from office.incoming.today import today
+from office.kit.holdings import HOLDINGS
 from office.kit.search.sources import TableSearch
 from office.kit.slice import Area, Entry, Page, Slice
 from office.registers.books import IN
 from office.registers.permissions import KEEP, OVERSEE
+from office.registers.tabs import REGISTER_TABS
 
 READERS, KEEPERS, ONE = READ.allowed, KEEP.allowed, f"{IN}/{{id}}"
 
@@ -35,6 +37,5 @@ SLICE = Slice(
     search=[TableSearch("incoming.title", incoming, lists.hit_of, lists.readable)],
     today=today,
     manual="registers",
-    register_tabs=lists.tabs,
-    holdings=[holdings.HOLDING],
+    hooks=[REGISTER_TABS.implement(lists.tabs), HOLDINGS.implement([holdings.HOLDING])],
 )

@@ -3,7 +3,7 @@
 An announcement is the stored name, time and place that a meeting's invitees were last told.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Sequence
 
 from sqlalchemy import ColumnElement, Connection, select
 
@@ -16,13 +16,19 @@ from office.invitations.rules import ATTENDING, Reply
 from office.invitations.tables import Announcement, Invitation, announcements, invitations
 from office.kit.database.records import fetch_all, fetch_first
 from office.kit.fingerprints import fingerprint_of
-from office.kit.registry import active_slices
+from office.kit.hooks import Hook, Reach
+from office.kit.registry import implementations_of
 from office.kit.rights.ability import Action, find_unable
 from office.kit.rights.actors import post_in_force
 from office.kit.rights.tables import post, unit
 from office.meetings.operations import SITTING, host_of
 from office.meetings.permissions import may_manage
 from office.roster.queries import delegates_on
+
+# Called with the keys of bodies. Yields the matters that start their next agenda, or titles.
+AGENDA_START: Hook[Callable[[PageRequest, Sequence[str]], Iterable[Matter | str]]] = Hook(
+    Reach.ACTIVE
+)
 
 
 class InvitationDetails(Announcement, frozen=True):
@@ -159,9 +165,8 @@ def agenda_start(request: PageRequest, bodies: Sequence[str]) -> list[Matter]:
     Other packages supply it through their `agenda_start` hook. If one yields only a title, the
     matter's key (its subject) is derived from that.
     """
-    hooks = filter(None, (entry.agenda_start for entry in active_slices()))
     return [
         Matter(f"title:{fingerprint_of(matter)}", matter) if isinstance(matter, str) else matter
-        for hook in hooks
+        for hook in implementations_of(AGENDA_START)
         for matter in hook(request, bodies)
     ]

@@ -7,9 +7,12 @@ from office.invitations.failed_mail import FAILED_MAIL
 from office.invitations.notifications import follow_members
 from office.invitations.paths import LINKED, MEETINGS, OWN
 from office.invitations.today import today
+from office.kit.hooks import MACRO_VALUES
 from office.kit.notices.failures import MAIL_KINDS
+from office.kit.notices.hooks import NOTICE_OUTDATED
 from office.kit.slice import Area, Entry, Page, Slice
 from office.meetings.permissions import MAY_ORGANIZE
+from office.meetings.refresh import MEMBERS_CHANGED
 
 STAFF = InAnySession(MAY_ORGANIZE)
 MEETING = MEETINGS + "/{session}"
@@ -54,11 +57,13 @@ SLICE = Slice(
             keywords="invitations.new_keywords",
         ),
     ],
-    hooks=[MAIL_KINDS.implement(lambda: [FAILED_MAIL])],
     jobs=[mail.OUTBOX.job, mail.RETRY],
     today=today,
-    members_changed=follow_members,
-    notice_outdated=mail.has_own_mail,
-    for_macros={"meeting_place": format_place},
+    hooks=[
+        MEMBERS_CHANGED.implement(follow_members),
+        NOTICE_OUTDATED.implement(mail.has_own_mail),
+        MACRO_VALUES.implement({"meeting_place": format_place}),
+        MAIL_KINDS.implement(lambda: [FAILED_MAIL]),
+    ],
     manual="invitations",
 )

@@ -5,9 +5,11 @@ from msgspec.structs import replace
 from hub.web.access import SEAT_DOOR
 from office.documents.access import GUESTS, KEEPERS, MEMBERS, READERS
 from office.documents.closed import closed_marker
+from office.documents.hooks import FILE_ERASED, MADE_SECRET
 from office.item_briefs import operations, views
 from office.item_briefs.extracts import PREPARE, prepare_issued
 from office.item_briefs.operations import follow_rejoined
+from office.kit.changes import CHANGED
 from office.kit.live.sockets import changes_page
 from office.kit.slice import MY, SESSION, Page, Slice
 from office.petitions.likeness.belongings import PART_REJOINED
@@ -29,9 +31,11 @@ SLICE = Slice(
         Page(f"{SESSION}/documents/briefs/pdf", KEEPERS, views.handout),
     ],
     jobs=[PREPARE],
-    changed=prepare_issued,
-    erased=operations.forget_erased,
-    made_secret=operations.forget_item,
-    hooks=[PART_REJOINED.implement(follow_rejoined)],
+    hooks=[
+        CHANGED.implement(prepare_issued),
+        FILE_ERASED.implement(operations.forget_erased),
+        MADE_SECRET.implement(operations.forget_item),
+        PART_REJOINED.implement(follow_rejoined),
+    ],
     manual="briefs",
 )

@@ -1,13 +1,15 @@
 """The types of the `calendar` hook, by which a feature package adds events to the calendar."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Iterable, Mapping
 from datetime import date
 from enum import IntEnum
 
 from msgspec import Struct
+from sqlalchemy import Connection
 
 from hub.meeting.people import Role
 from hub.web.users import Site
+from office.kit.hooks import Hook, Reach
 from office.kit.rights.rules import Actor
 
 
@@ -59,3 +61,9 @@ class CalendarEntry(Struct, frozen=True, kw_only=True):
     readable: bool = False  # the actor may know of it anyway
     shareable: bool = False  # the actor may choose its audience
     choice: int = 0  # set by the calendar: the id of the last choice of audience
+
+
+# Yields a slice's events on some days, for the calendars and the weekly schedule.
+CALENDAR_ENTRIES: Hook[Callable[[Connection, CalendarQuery], Iterable[CalendarEntry]]] = Hook(
+    Reach.ACTIVE
+)

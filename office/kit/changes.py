@@ -30,11 +30,14 @@ from office.kit.database.rows import Values, change_digest, decode, encode, prim
 from office.kit.database.tables import changed_rows, changes
 from office.kit.doubles import check_new_row
 from office.kit.edit_conflicts import check_overwrite, choice_name, editing
-from office.kit.registry import secrecy_slices, slices
+from office.kit.hooks import Hook
+from office.kit.registry import implementations_of, secrecy_slices
 from office.kit.search.index import index, index_new
 
 Id = int | str
 _LATEST_CHANGE = select(changes.c.id, changes.c.digest).order_by(changes.c.id.desc()).limit(1)
+# Called at the end of every change, whose `touched` says what it wrote.
+CHANGED: Hook[Callable[[Change], None]] = Hook()
 
 
 class Stale(UserError):
@@ -244,9 +247,8 @@ def change(engine: Engine, acting_user: ActingUser, now: int) -> Iterator[Change
 
 def _call_hooks(tx: Change) -> None:
     """Call every slice's `changed` hook, if the change has written anything."""
-    for office_slice in slices() if tx.touched else ():
-        if office_slice.changed:
-            office_slice.changed(tx)
+    for changed in implementations_of(CHANGED) if tx.touched else ():
+        changed(tx)
 
 
 @contextmanager

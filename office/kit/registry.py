@@ -5,18 +5,27 @@ off. A withdrawn slice is one that `SLICES` no longer lists. A subject is the ke
 `petition:12`.
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from functools import cache
 from importlib import import_module
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
-
-from sqlalchemy import Select
+from typing import TYPE_CHECKING
 
 from hub.web.requests import PageRequest
 from office.kit.council.profile import current_profile
 from office.kit.demo_hooks import demo_hooks
-from office.kit.hooks import Choice, DeliveryChannel, Dependent, Hook, Section, Slot
+from office.kit.hooks import (
+    DEPENDENTS,
+    MACRO_VALUES,
+    SECTIONS,
+    SUBJECTS_ERASED,
+    Choice,
+    Dependent,
+    Hook,
+    Reach,
+    Section,
+    Slot,
+)
 from office.kit.jobs import JobKind
 from office.slices import MODULES, SECRECY_SLICES, SHARED_SLICES, SLICES
 
@@ -69,10 +78,14 @@ def _load(package: str) -> Slice:
     return office_slice
 
 
-def implementations_of[FunctionT](hook: Hook[FunctionT]) -> list[FunctionT]:
-    """Return the functions with which slices implement a hook, in the order of the slices."""
-    entries = (entry for office_slice in slices() for entry in office_slice.hooks)
-    return [entry.function for entry in entries if entry.hook is hook]
+def implementations_of[T](hook: Hook[T], among: Iterable[Slice] | None = None) -> list[T]:
+    """Return what the slices in a hook's reach, or these slices, add to it, in their order."""
+    if among is None:
+        reached = {Reach.LISTED: slices, Reach.ACTIVE: active_slices, Reach.SECRECY: secrecy_slices}
+        among = reached[hook.reach]()
+    return [
+        entry.value for office_slice in among for entry in office_slice.hooks if entry.hook is hook
+    ]
 
 
 def pages() -> list[Page]:
@@ -92,7 +105,7 @@ def manual_pages() -> dict[str, str]:
 def macro_context() -> dict[str, object]:
     """Return the values that the slices add to every template's context."""
     return {
-        name: value for office_slice in slices() for name, value in office_slice.for_macros.items()
+        name: value for values in implementations_of(MACRO_VALUES) for name, value in values.items()
     }
 
 
@@ -111,8 +124,8 @@ def load_sections(request: PageRequest, slot: Slot, subject: str) -> list[tuple[
     """
     return [
         (section, value)
-        for office_slice in active_slices()
-        for section in office_slice.sections
+        for sections in implementations_of(SECTIONS)
+        for section in sections
         if section.slot is slot and (value := section.load(request, subject)) is not None
     ]
 
@@ -126,32 +139,18 @@ def load_dependents(request: PageRequest, subjects: Collection[str]) -> tuple[li
     subjects = [subject for subject in subjects if subject]
     found = [
         dependent
-        for office_slice in slices()
-        if subjects and office_slice.dependents
-        for dependent in office_slice.dependents(request, subjects)
+        for find in implementations_of(DEPENDENTS)
+        if subjects
+        for dependent in find(request, subjects)
     ]
     choice = request.form.get("dependents", "")
     return found, "" if choice == Choice.ASK else choice
 
 
-def delivery_channel() -> DeliveryChannel | None:
-    """Return the channel that sends outgoing papers, if a slice has one."""
-    return next(
-        filter(None, (office_slice.delivery_channel for office_slice in active_slices())), None
-    )
-
-
-def corrected_papers() -> list[Select[Any]]:
-    """Return the queries for the ids of issued papers that a corrected version replaces."""
-    queries = (office_slice.corrected_papers for office_slice in slices())
-    return [query for query in queries if query is not None]
-
-
 def erase_subjects(tx: Change, subjects: Collection[str]) -> None:
     """Make every slice erase what it has copied from these subjects."""
-    for office_slice in secrecy_slices():
-        if office_slice.subjects_erased:
-            office_slice.subjects_erased(tx, subjects)
+    for erase in implementations_of(SUBJECTS_ERASED):
+        erase(tx, subjects)
 
 
 def folders(name: str) -> dict[str, Path]:

@@ -4,13 +4,19 @@ A unit is a body such as a department or commune. Rows name it by its id in `uni
 name in `body`.
 """
 
+from collections.abc import Callable, Mapping
 from typing import Any
 
 from sqlalchemy import ColumnElement, Row, Table, or_, select
 
 from office.kit.changes import Change
 from office.kit.derived_columns import derived_values
+from office.kit.hooks import Hook
 from office.kit.rights.tables import Unit
+
+# Called with a unit and its successor, inside the change that merges them, which may be undone.
+# Transfers the unit's open work, and returns the counts by catalogue key.
+UNIT_MERGED: Hook[Callable[[Change, Unit, Unit], Mapping[str, int]]] = Hook()
 
 
 def belongs_to_body(table: Table, body: Unit) -> ColumnElement[bool]:

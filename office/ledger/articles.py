@@ -11,7 +11,6 @@ from hub.meeting.agenda.purposes import plain
 from office.kit.changes import Change
 from office.kit.council.profile import module_on
 from office.kit.database.records import fetch_first
-from office.kit.hooks import Passage
 from office.kit.rights import Actor
 from office.kit.tables.cells import tidy
 from office.ledger.suggestions import Link
@@ -21,6 +20,7 @@ from office.outgoing.tables import OutgoingPaper
 from office.record.resolutions.articles import OPEN, SubmittedResolution, articles_of
 from office.record.resolutions.tables import resolutions
 from office.tasks.giving.sources import SOURCES
+from office.tasks.passages import Passage
 from office.tasks.rules import Source
 
 

@@ -8,7 +8,8 @@ from typing import NamedTuple
 from sqlalchemy import select
 
 from hub.web.requests import PageRequest
-from office.kit.hooks import Section, Slot
+from office.documents.hooks import MADE_SECRET
+from office.kit.hooks import SECTIONS, Section, Slot
 from office.kit.slice import Area, Entry, Page, Slice
 from office.ledger import articles, tasks, views
 from office.ledger.operations import follow_rejoined
@@ -17,8 +18,11 @@ from office.ledger.sync import FOLLOW, WATCH
 from office.ledger.tables import questions
 from office.ledger.verdicts import judged_promises, promise_results
 from office.ledger.views import THREAD
+from office.outgoing.hooks import PAPER_ISSUED
 from office.petitions.likeness.belongings import PART_REJOINED
 from office.petitions.permissions import KEEP, READ
+from office.session.questioning.promise_results import PROMISE_RESULTS
+from office.tasks.passages import SOURCE_TABLES, TASK_SOURCES
 from office.tasks.rules import OPEN
 
 
@@ -70,16 +74,24 @@ SLICE = Slice(
     ],
     jobs=[FOLLOW, WATCH, tasks.FORGET],
     today=views.today,
-    hooks=[PART_REJOINED.implement(follow_rejoined)],
     manual="ledger",
-    made_secret=tasks.made_secret,
-    issued=articles.link_articles,
-    task_sources={"promise": tasks.promise_passages, "resolution": articles.resolution_passages},
-    source_tables={"promise": ["ledger_promise"]},
-    promise_results=promise_results,
-    sections=[
-        Section(Slot.TERM_END, "ledger/term_end.html", "still_owed", still_owed),
-        Section(Slot.PROMISES, "giving/parts.html", "promise_cell", tasks.promise_tasks),
-        Section(Slot.TASK_ORIGIN, "ledger/task_origin.html", "thread_steps", tasks.thread_steps),
+    hooks=[
+        MADE_SECRET.implement(tasks.made_secret),
+        PAPER_ISSUED.implement(articles.link_articles),
+        TASK_SOURCES.implement(
+            {"promise": tasks.promise_passages, "resolution": articles.resolution_passages}
+        ),
+        SOURCE_TABLES.implement({"promise": ["ledger_promise"]}),
+        PROMISE_RESULTS.implement(promise_results),
+        SECTIONS.implement(
+            [
+                Section(Slot.TERM_END, "ledger/term_end.html", "still_owed", still_owed),
+                Section(Slot.PROMISES, "giving/parts.html", "promise_cell", tasks.promise_tasks),
+                Section(
+                    Slot.TASK_ORIGIN, "ledger/task_origin.html", "thread_steps", tasks.thread_steps
+                ),
+            ]
+        ),
+        PART_REJOINED.implement(follow_rejoined),
     ],
 )

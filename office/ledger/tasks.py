@@ -18,7 +18,6 @@ from hub.web.requests import PageRequest
 from office.kit.changes import Change, change
 from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
-from office.kit.hooks import Origin, Passage
 from office.kit.jobs import Job, JobKind, Retry, enqueue
 from office.kit.jobs.args import SessionArgs
 from office.kit.rights import Actor
@@ -33,6 +32,7 @@ from office.record.resolutions.articles import resolution_of
 from office.record.resolutions.store import HUB
 from office.tasks.giving.queries import AssignedTasks, parts_of
 from office.tasks.giving.secrecy import forget, subjects_with_prefix
+from office.tasks.passages import Origin, Passage
 from office.tasks.rules import Source
 from office.tasks.tables import tasks
 

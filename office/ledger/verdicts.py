@@ -14,12 +14,12 @@ from hub.meeting.sitting.terms import distinct_names
 from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_all
 from office.kit.formats import format_number
-from office.kit.hooks import PromiseResult, PromiseResults
 from office.kit.subjects import PartKey
 from office.kit.tables.cells import format_value
 from office.ledger.rules import Judgement, Verdict, Work, count_verdicts, judge_promise
 from office.ledger.tables import FROM_HEARING, Promise, promises
 from office.ledger.work import work_for
+from office.session.questioning.promise_results import PromiseResult, PromiseResults
 from office.tasks.rules import status_on
 
 SHAPES = {

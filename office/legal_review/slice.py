@@ -5,21 +5,28 @@ from datetime import date
 
 from sqlalchemy import Connection, Text, cast, select
 
-from office.kit.hooks import Section, Slot, SupervisionWork
+from office.documents.hooks import MADE_SECRET
+from office.invitations.queries import AGENDA_START
+from office.kit.changes import CHANGED
+from office.kit.hooks import SECTIONS, SUBJECTS_ERASED, Section, Slot
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.slice import Area, Entry, Page, Slice
+from office.kit.unit_merge import UNIT_MERGED
 from office.legal_review import agenda, arrivals, operations, papers, today, views
 from office.legal_review.acts import CHECK
 from office.legal_review.queries import FINDING, SUBMISSION, WRITE, say
 from office.legal_review.rules import PATH
 from office.legal_review.tables import findings
 from office.library.permissions import KEEP, READ
+from office.outgoing.hooks import PAPER_ANNULLED, PAPER_ISSUED
 from office.outgoing.issuers import issuer_name
 from office.outgoing.operations import State
 from office.outgoing.tables import outgoing
+from office.paperwork.drafts import DRAFT_LOADERS
 from office.paperwork.secrecy import WITHHELD
 from office.record.life.rules import LIBRARY
 from office.registers.books import IN
+from office.supervision.year.work import SUPERVISION_WORK, SupervisionWork
 
 FINDING_PAGE = f"{PATH}/findings/{{id}}"
 
@@ -61,20 +68,28 @@ SLICE = Slice(
             keywords="legal_review.keywords",
         )
     ],
-    sections=[
-        Section(Slot.ACT, "legal_review/parts.html", "review", views.section),
-        Section(Slot.INCOMING, "legal_review/arrivals.html", "to_library", arrivals.section),
-    ],
-    papers={FINDING: papers.finding_draft, SUBMISSION: papers.submission_draft},
     jobs=[CHECK],
     today=today.today,
     manual="library",
-    agenda_start=agenda.agenda_start,
-    supervision_work=list_work,
-    issued=papers.issued,
-    annulled=papers.annulled,
-    changed=operations.refuse_removal,
-    merged=operations.hand_over,
-    made_secret=papers.made_secret,
-    subjects_erased=arrivals.erase_acts,
+    hooks=[
+        SECTIONS.implement(
+            [
+                Section(Slot.ACT, "legal_review/parts.html", "review", views.section),
+                Section(
+                    Slot.INCOMING, "legal_review/arrivals.html", "to_library", arrivals.section
+                ),
+            ]
+        ),
+        DRAFT_LOADERS.implement(
+            {FINDING: papers.finding_draft, SUBMISSION: papers.submission_draft}
+        ),
+        AGENDA_START.implement(agenda.agenda_start),
+        SUPERVISION_WORK.implement(list_work),
+        PAPER_ISSUED.implement(papers.issued),
+        PAPER_ANNULLED.implement(papers.annulled),
+        CHANGED.implement(operations.refuse_removal),
+        UNIT_MERGED.implement(operations.hand_over),
+        MADE_SECRET.implement(papers.made_secret),
+        SUBJECTS_ERASED.implement(arrivals.erase_acts),
+    ],
 )

@@ -4,6 +4,7 @@ A petition is a voter's request, which every delegate may read. A complaint or d
 among the letters instead, where its writer's details are encrypted ("sealed").
 """
 
+from collections.abc import Callable
 from functools import partial
 from typing import Any
 
@@ -15,7 +16,8 @@ from hub.settings import Settings
 from hub.web.requests import PageRequest
 from office.kit.acts import run_idempotent
 from office.kit.changes import Change
-from office.kit.registry import secrecy_slices
+from office.kit.hooks import Hook, Reach
+from office.kit.registry import implementations_of
 from office.kit.rendering import render
 from office.letters import store as letters
 from office.letters.earlier_petitions import close_as_moved
@@ -30,6 +32,9 @@ from office.petitions.rules import Source as PetitionSource
 from office.petitions.tables import Petition
 from office.petitions.triage import queue
 from office.privacy.reporters import writer_in
+
+# Called with a petition that is about to become a letter. Returns the id of its sealed writer.
+PETITION_WRITER: Hook[Callable[[Change, Settings, int], int | None]] = Hook(Reach.SECRECY)
 
 
 def to_letters(request: PageRequest) -> Response:
@@ -90,7 +95,7 @@ def _move(request: PageRequest, data: dict[str, Any], tx: Change) -> int:
 
 def _known_sender(tx: Change, settings: Settings, petition: int) -> int | None:
     """Return the id of the sealed writer that another module keeps for this petition, if any."""
-    hooks = (entry.petition_writer for entry in secrecy_slices() if entry.petition_writer)
+    hooks = implementations_of(PETITION_WRITER)
     return next(filter(None, (hook(tx, settings, petition) for hook in hooks)), None)
 
 

@@ -7,14 +7,17 @@ or by an upgrade of the software; `seal` then does the work. A protected writer 
 identity is secret, usually because they denounce somebody.
 """
 
+from collections.abc import Callable
+
 from sqlalchemy import select
 
 from hub.settings import Settings
 from office.documents.pipeline.traces import overwrite_deleted
 from office.kit.changes import Change, history
 from office.kit.database.records import fetch_first
+from office.kit.hooks import Hook, Reach
 from office.kit.jobs import JobKind, enqueue
-from office.kit.registry import secrecy_slices
+from office.kit.registry import implementations_of
 from office.letters import store
 from office.letters.earlier_petitions import seal_petitions
 from office.letters.forms import placeholder
@@ -27,6 +30,8 @@ from office.letters.traces import erase_edits, replace_notes, replace_summaries
 OVERWRITE = JobKind(
     "triage.overwriting", lambda job: overwrite_deleted(job.office), attempts=30, quiet=True
 )
+# Called with a letter that is new, or whose writer has become protected.
+LETTER_ENTERED: Hook[Callable[[Change, Settings, int], None]] = Hook(Reach.SECRECY)
 
 
 def letter_entered(tx: Change, settings: Settings, letter: int) -> None:
@@ -78,9 +83,8 @@ def seal(tx: Change, settings: Settings, letter_id: int) -> None:
             mask_again(connection, letter.writer)
         if texts:
             enqueue(connection, OVERWRITE)
-    for office_slice in secrecy_slices():
-        if office_slice.letter_entered:
-            office_slice.letter_entered(tx, settings, letter_id)
+    for seal_copies in implementations_of(LETTER_ENTERED):
+        seal_copies(tx, settings, letter_id)
 
 
 def seal_notes(tx: Change, settings: Settings, writer: int) -> None:

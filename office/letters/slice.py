@@ -6,12 +6,13 @@ from sqlalchemy import Connection
 
 from hub.auth.posts import DELEGATION_POSTS
 from hub.catalogue import text
-from office.kit.changes import Change
-from office.kit.holdings import Departure, Held, Holding
+from office.kit.changes import CHANGED, Change
+from office.kit.holdings import HOLDINGS, Departure, Held, Holding
+from office.kit.hooks import DEPENDENTS
 from office.kit.rights.tables import Unit
 from office.kit.search.sources import OwnSearch, TableSearch
 from office.kit.slice import Area, Entry, Page, Slice
-from office.kit.unit_merge import select_rows
+from office.kit.unit_merge import UNIT_MERGED, select_rows
 from office.letters import (
     amending,
     annulment,
@@ -46,6 +47,14 @@ from office.letters.rules import State
 from office.letters.sealing import OVERWRITE
 from office.letters.store import PATH
 from office.letters.tables import Letter, letters, permits
+from office.outgoing.hooks import (
+    BEFORE_SIGNING,
+    PAPER_ANNULLED,
+    PAPER_ISSUED,
+    PAPER_PAGE,
+    PAPER_WITHDRAWN,
+)
+from office.paperwork.drafts import DRAFT_LOADERS
 from office.petitions.permissions import KEEP as KEEP_PETITIONS
 from office.registers.permissions import KEEP as KEEP_REGISTERS
 
@@ -142,15 +151,17 @@ SLICE = Slice(
         OwnSearch("letters.by_writer", today.by_writer, {}),
     ],
     today=today.today,
-    papers={papers.SUBJECT: paper_views.load_draft},
-    paper_page=detail_views.paper_page,
     manual="letters",
-    merged=merged,
-    changed=mask_changed_papers,
-    before_signing=paper_views.check_numbering,
-    issued=amending.issued,
-    annulled=annulment.paper_voided,
-    withdrawn=annulment.paper_voided,
-    dependents=annulment.dependents,
-    holdings=[HOLDING],
+    hooks=[
+        DRAFT_LOADERS.implement({papers.SUBJECT: paper_views.load_draft}),
+        PAPER_PAGE.implement(detail_views.paper_page),
+        UNIT_MERGED.implement(merged),
+        CHANGED.implement(mask_changed_papers),
+        BEFORE_SIGNING.implement(paper_views.check_numbering),
+        PAPER_ISSUED.implement(amending.issued),
+        PAPER_ANNULLED.implement(annulment.paper_voided),
+        PAPER_WITHDRAWN.implement(annulment.paper_voided),
+        DEPENDENTS.implement(annulment.dependents),
+        HOLDINGS.implement([HOLDING]),
+    ],
 )

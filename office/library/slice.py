@@ -10,6 +10,7 @@ from office.library.own_resolutions import read_on_issue
 from office.library.search import act_views, views
 from office.library.search.results import find_hits
 from office.library.texts import INDEX_REST
+from office.outgoing.hooks import PAPER_ISSUED
 from office.record.life.tables import entered
 from office.record.resolutions.tables import texts
 
@@ -27,7 +28,7 @@ SLICE = Slice(
     entries=[Entry(Area.DOCUMENTS, "fulltext.title", SEARCH, order=4)],
     manual="documents",
     jobs=[CATCH_UP, INDEX_REST],
-    issued=read_on_issue,
+    hooks=[PAPER_ISSUED.implement(read_on_issue)],
     search=[
         OwnSearch(
             "library.act",

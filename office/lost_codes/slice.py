@@ -8,7 +8,7 @@ from hub.auth import accounts
 from hub.web.requests import PageRequest
 from office.delegate_messages.access import CLERKS
 from office.feedback.tables import reporters
-from office.kit.hooks import Section, Slot
+from office.kit.hooks import SECTIONS, Section, Slot
 from office.kit.slice import Area, Entry, Page, Slice
 from office.kit.subjects import Subject
 from office.lost_codes import views
@@ -47,12 +47,16 @@ def reissues_of(request: PageRequest, subject: str) -> list[Reissue] | None:
 SLICE = Slice(
     pages=[Page(PATH, CLERKS, views.page, views.page)],
     entries=[Entry(Area.VOTERS, "lost_codes.title", PATH, parent="/office/inbox", action=True)],
-    sections=[
-        Section(Slot.ERASURE, "lost_codes/parts.html", "others", others_of),
-        *(
-            Section(slot, "lost_codes/parts.html", "reissued", reissues_of)
-            for slot in (Slot.SUBMISSION, Slot.LETTER, Slot.CASE)
-        ),
+    hooks=[
+        SECTIONS.implement(
+            [
+                Section(Slot.ERASURE, "lost_codes/parts.html", "others", others_of),
+                *(
+                    Section(slot, "lost_codes/parts.html", "reissued", reissues_of)
+                    for slot in (Slot.SUBMISSION, Slot.LETTER, Slot.CASE)
+                ),
+            ]
+        )
     ],
     manual="citizen-inbox",
 )

@@ -5,7 +5,7 @@ one. A body is a unit whose members meet, or a team that another package supplie
 """
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Sequence
 from datetime import date
 from typing import Any
 
@@ -16,7 +16,8 @@ from hub.meeting.rules.settings import USUAL_SETTINGS
 from hub.meeting.state.host_state import Body, BodyKind, BodyRules, Host, Threshold
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import fetch_all
-from office.kit.registry import slices
+from office.kit.hooks import Hook
+from office.kit.registry import implementations_of
 from office.kit.rights.actors import post_is_held, post_is_staffed, suspended_on
 from office.kit.rights.tables import HeldPost, post, unit
 from office.kit.tables.words import normalize_text
@@ -28,6 +29,8 @@ from office.session.settings.store import COUNCIL, saved_rules
 
 UNIT_KINDS = [kind.value for kind in BodyKind if kind is not BodyKind.TEAM]
 _INVITED_KINDS = ("peoples_committee", "department")
+# Yields the bodies of a day that can meet although they are no unit.
+TEAMS: Hook[Callable[[Connection, date], Iterable[Body]]] = Hook()
 
 
 class _PostInUnit(HeldPost, frozen=True):
@@ -54,7 +57,7 @@ def list_bodies(connection: Connection, day: date) -> dict[str, Body]:
         for row in units
         if row.kind in UNIT_KINDS
     ]
-    for hook in filter(None, (entry.teams for entry in slices())):
+    for hook in implementations_of(TEAMS):
         bodies.extend(hook(connection, day))
     bodies.sort(key=lambda body: list(BodyKind).index(body.kind))
     suspended = set(connection.scalars(suspended_on(day)))

@@ -5,6 +5,7 @@ its delegates from the roster, the dated register of delegates.
 """
 
 import logging
+from collections.abc import Callable
 from datetime import date
 from functools import cache, partial
 from typing import Any
@@ -19,7 +20,8 @@ from hub.meeting.sitting.outline import Outline
 from hub.meeting.sitting.schedule import Schedule, first_day
 from hub.web.users import Site
 from office.kit.database.tables import changed_rows
-from office.kit.registry import slices
+from office.kit.hooks import Hook
+from office.kit.registry import implementations_of
 from office.meetings.operations import list_clerks, update_meeting
 from office.meetings.queries import list_bodies, other_delegates
 from office.meetings.rules import is_outdated
@@ -40,6 +42,8 @@ TRANSIENT = (
     "doors.too_many_open",
     "doors.session_opening",
 )
+# Called with a body's meeting after the hub has given it the members of its day.
+MEMBERS_CHANGED: Hook[Callable[[Site, int], None]] = Hook()
 
 
 class MemberRefresher:
@@ -119,7 +123,7 @@ def _replan(site: Site, number: int, rules: RuleSet) -> None:
 def _reload_members(site: Site, number: int, **changes: Any) -> None:
     """Plan a body's meeting again with its day's members, and call the `members_changed` hooks."""
     update_meeting(site, HUB_ACTOR, number, **changes)
-    for hook in filter(None, (entry.members_changed for entry in slices())):
+    for hook in implementations_of(MEMBERS_CHANGED):
         hook(site, number)
 
 

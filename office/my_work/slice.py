@@ -1,6 +1,7 @@
 """Registers a delegate's home page, their notices, and the to-dos for the tablet."""
 
 from hub.web.access import ACCOUNT_HOLDERS, DEPUTIES, SEAT_DOOR, InAnySession, WithPin
+from office.kit.hooks import OWN_PAGE
 from office.kit.notices.mail import OWN_PATH as NOTICES
 from office.kit.notices.today import OWN_DISMISS, dismiss
 from office.kit.roles import DELEGATES
@@ -23,6 +24,6 @@ SLICE = Slice(
         Page(OWN_DISMISS, ACCOUNT_HOLDERS, post=dismiss, doors=SEAT_DOOR),
         Page(f"{NOTICES}/{{notice}}", ACCOUNT_HOLDERS, notice_views.detail, doors=SEAT_DOOR),
     ],
-    own_page=own_page,
+    hooks=[OWN_PAGE.implement(own_page)],
     manual="my-work",
 )

@@ -1,5 +1,6 @@
 """Registers the pages on which news and standing pages are written and approved."""
 
+from office.documents.hooks import MADE_SECRET
 from office.kit.slice import Area, Entry, Page, Slice
 from office.news import editor_views, views
 from office.news.jobs import FOLLOW_SITTINGS, FORGET_PHOTOS
@@ -41,6 +42,6 @@ SLICE = Slice(
     ],
     jobs=[FOLLOW_SITTINGS, FORGET_PHOTOS],
     today=today,
-    made_secret=on_made_secret,
+    hooks=[MADE_SECRET.implement(on_made_secret)],
     manual="news",
 )

@@ -17,7 +17,6 @@ from hub.clock import localtime
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
 from office.kit.database.records import Record, fetch_all
-from office.kit.hooks import Tab
 from office.kit.lists import ListColumn
 from office.kit.lists.listing import TitledColumn
 from office.kit.rendering import render
@@ -39,6 +38,7 @@ from office.outgoing.tables import OutgoingPaper, outgoing
 from office.registers.books import OUT, REFUSED, WAITING, Book, count_of, page_of, path_of, year_of
 from office.registers.exports import Printer
 from office.registers.permissions import OVERSEE
+from office.registers.tabs import Tab
 
 KINDS = {value: f"outgoing.type_{value}" for value in TYPE_CODES if value != NORMATIVE}
 ISSUER = TitledColumn("series", "outgoing.body")

@@ -26,8 +26,15 @@ from office.kit.derived_columns import derived_values
 from office.kit.notices import notify
 from office.kit.notices.inbox import mark_read
 from office.kit.notices.tables import notice
-from office.kit.registry import slices
-from office.kit.slice import SigningNote
+from office.kit.registry import implementations_of
+from office.outgoing.hooks import (
+    BEFORE_SIGNING,
+    PAPER_ANNULLED,
+    PAPER_ISSUED,
+    PAPER_WITHDRAWN,
+    SIGNING_NOTES,
+    SigningNote,
+)
 from office.outgoing.recipients import add_recipients, addressees
 from office.outgoing.series import (
     RESOLUTION,
@@ -113,9 +120,8 @@ def check_signing(office: Engine, settings: Settings, paper: int) -> None:
 
     It may take seconds, so call it outside a change.
     """
-    for office_slice in slices():
-        if office_slice.before_signing:
-            office_slice.before_signing(office, settings, paper)
+    for hook in implementations_of(BEFORE_SIGNING):
+        hook(office, settings, paper)
 
 
 def check_issuing(office: Engine, settings: Settings, paper: OutgoingPaper) -> None:
@@ -126,12 +132,7 @@ def check_issuing(office: Engine, settings: Settings, paper: OutgoingPaper) -> N
 
 def signing_notes(request: PageRequest, paper: int) -> list[SigningNote]:
     """Return what the slices want a signer to know about a paper."""
-    return [
-        note
-        for office_slice in slices()
-        if office_slice.signing_notes
-        for note in office_slice.signing_notes(request, paper)
-    ]
+    return [note for hook in implementations_of(SIGNING_NOTES) for note in hook(request, paper)]
 
 
 def add_signature(tx: Change, paper: int, field: str, before: str, after: str) -> None:
@@ -191,9 +192,8 @@ def give_back(tx: Change, paper: int, reason: str) -> None:
     title = title_of(withdrawn.series, withdrawn.title)
     for person in sorted(signed_by(tx.connection, paper) - {tx.by.actor}):
         notify(tx.connection, person, VOID_NOTICE, tx.now, link=link, title=title)
-    for office_slice in slices():
-        if office_slice.withdrawn:
-            call_in_workspace(workspace_of(withdrawn.series), office_slice.withdrawn, tx, withdrawn)
+    for hook in implementations_of(PAPER_WITHDRAWN):
+        call_in_workspace(workspace_of(withdrawn.series), hook, tx, withdrawn)
 
 
 def issue(tx: Change, paper_id: int, allotment: Allotment, sealed: str | None) -> None:
@@ -236,9 +236,8 @@ def annul(tx: Change, paper: int, reason: str) -> None:
     series = _require_state(tx, paper, State.ISSUED, State.NUMBERED).series
     tx.update(outgoing, paper, state=State.ANNULLED, reason=_require_reason(reason))
     annulled = get_or_404(tx.connection, OutgoingPaper, paper)
-    for office_slice in slices():
-        if office_slice.annulled:
-            call_in_workspace(workspace_of(series), office_slice.annulled, tx, annulled)
+    for hook in implementations_of(PAPER_ANNULLED):
+        call_in_workspace(workspace_of(series), hook, tx, annulled)
 
 
 def insert_paper(tx: Change, values: Values) -> int:
@@ -272,9 +271,8 @@ def _issue(tx: Change, paper: OutgoingPaper, **values: Any) -> None:
     amend(tx, paper, state=State.ISSUED, kept_by=paper.kept_by or kept_by, **values)
     add_recipients(tx, paper.id, names)
     issued = get_or_404(tx.connection, OutgoingPaper, paper.id)
-    for office_slice in slices():
-        if office_slice.issued:
-            call_in_workspace(workspace_of(paper.series), office_slice.issued, tx, issued)
+    for hook in implementations_of(PAPER_ISSUED):
+        call_in_workspace(workspace_of(paper.series), hook, tx, issued)
 
 
 def _require_state(tx: Change, paper_id: int, *states: State) -> OutgoingPaper:

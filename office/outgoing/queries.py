@@ -17,8 +17,7 @@ from hub.web.users import known_outlines
 from office.documents.tables import paper_items
 from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
-from office.kit.hooks import DeliveryStatus
-from office.kit.registry import corrected_papers, delivery_channel, secrecy_slices
+from office.kit.registry import implementations_of
 from office.kit.rights.groups import DELEGATION_STAFF
 from office.kit.roles import RECORD_READERS
 from office.kit.search.sources import Hit, joined
@@ -28,6 +27,12 @@ from office.kit.tables.cells import format_value
 from office.kit.tables.words import normalize_text
 from office.outgoing.closed import is_closed_paper
 from office.outgoing.errata import NEEDLESS_ERRATA
+from office.outgoing.hooks import (
+    CORRECTED_PAPERS,
+    WITHHELD_PAPERS,
+    DeliveryStatus,
+    delivery_channel,
+)
 from office.outgoing.operations import CORRECTION, IN_BOOK, STANDING, State
 from office.outgoing.recipients import Delivery, addressees, deliveries_of
 from office.outgoing.series import DELEGATION, LETTER, kind_of
@@ -62,8 +67,7 @@ class RegisterLine(OutgoingPaper, frozen=True):
 
 def not_withheld() -> list[ColumnElement[bool]]:
     """Return the conditions that leave out papers whose PDF nobody may see."""
-    queries = (office_slice.withheld_papers for office_slice in secrecy_slices())
-    return [outgoing.c.id.not_in(query) for query in queries if query is not None]
+    return [outgoing.c.id.not_in(query) for query in implementations_of(WITHHELD_PAPERS)]
 
 
 def hidden(request: PageRequest) -> ColumnElement[bool]:
@@ -176,7 +180,9 @@ def lines_of(
         statuses = channel.statuses(connection, recipients, language)
     else:
         statuses = {id: DeliveryStatus() for id in recipients}
-    corrected = {id for query in corrected_papers() for id in connection.scalars(query)}
+    corrected = {
+        id for query in implementations_of(CORRECTED_PAPERS) for id in connection.scalars(query)
+    }
     for id in statuses.keys() & corrected:
         statuses[id].replaced = statuses[id].replaced or text(language, "outgoing.superseded")
     if any(paper.kind == LETTER for paper in papers):

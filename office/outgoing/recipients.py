@@ -16,10 +16,11 @@ from office.kit.changes import Change
 from office.kit.database.records import fetch_all
 from office.kit.doubles import wording
 from office.kit.formats import parse_list
-from office.kit.registry import corrected_papers, delivery_channel
+from office.kit.registry import implementations_of
 from office.kit.tables.cells import format_value, tidy
 from office.kit.tables.words import normalize_text
 from office.outgoing.errata import NEEDLESS_ERRATA
+from office.outgoing.hooks import CORRECTED_PAPERS, delivery_channel
 from office.outgoing.tables import PaperRecipient, deliveries, outgoing
 
 MOST_RECIPIENTS = 300
@@ -108,7 +109,7 @@ def with_delivery(state: Delivery) -> ColumnElement[bool]:
     """
     having = select(deliveries.c.outgoing).filter_by(state=state)
     condition = (outgoing.c.state == "issued") & outgoing.c.id.in_(having)
-    for corrected in (*corrected_papers(), NEEDLESS_ERRATA):
+    for corrected in (*implementations_of(CORRECTED_PAPERS), NEEDLESS_ERRATA):
         condition &= outgoing.c.id.not_in(corrected)
     if channel := delivery_channel():
         condition &= outgoing.c.id.not_in(channel.withdrawn)

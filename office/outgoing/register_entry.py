@@ -19,11 +19,9 @@ from hub.web.requests import PageRequest
 from office.kit.changes import Revision
 from office.kit.files.attachments import AttachmentPanel
 from office.kit.files.tables import AttachedFile
-from office.kit.hooks import DeliveryChannel
 from office.kit.lists import ListColumn
 from office.kit.register.history import format_history
-from office.kit.registry import delivery_channel
-from office.kit.slice import SigningNote
+from office.outgoing.hooks import DeliveryChannel, SigningNote, delivery_channel
 from office.outgoing.ink import needs_ink
 from office.outgoing.numbers import unused_series
 from office.outgoing.operations import State, signing_notes

@@ -11,8 +11,8 @@ from hub.settings import Settings
 from hub.web.requests import PageRequest
 from office.kit.changes import Change
 from office.kit.database.records import get_or_404
-from office.kit.registry import delivery_channel
 from office.outgoing.closed import rests_on_closed
+from office.outgoing.hooks import delivery_channel
 from office.outgoing.in_accounts import find_reach, may_send_automatically
 from office.outgoing.ink import is_trial
 from office.outgoing.reached import note_sent

@@ -21,9 +21,10 @@ from office.kit.council.workspace import (
     for_delegation,
 )
 from office.kit.database.records import Record, fetch_all
-from office.kit.registry import slices
+from office.kit.registry import implementations_of
 from office.kit.rights.tables import INSIDE_KINDS, Unit, unit
 from office.kit.tables.words import normalize_text
+from office.outgoing.hooks import TYPED_NUMBERS
 from office.outgoing.tables import codes, outgoing, starts
 from office.registers.days import doubt_about
 from office.registers.notation import NumberKey, number_key
@@ -193,10 +194,9 @@ class UsedNumbers:
                 self.registered.setdefault(key, []).append(paper)
         self.typed: set[NumberKey] = set()
         year = date(day.year, 1, 1), date(day.year, 12, 31)
-        for entry in slices():
-            if (typed := entry.typed_numbers) is not None:
-                rows = connection.execute(typed.where(typed.selected_columns.day.between(*year)))
-                self.typed.update(self.key_of(row.notation) for row in rows)
+        for typed in implementations_of(TYPED_NUMBERS):
+            rows = connection.execute(typed.where(typed.selected_columns.day.between(*year)))
+            self.typed.update(self.key_of(row.notation) for row in rows)
 
     def code_of(self, series: str) -> str:
         """Return the code of a series' body, or the council's if that unit was deleted."""

@@ -3,6 +3,8 @@
 from msgspec.structs import replace
 
 from hub.web.access import ACCOUNT_HOLDERS, SEAT_DOOR
+from office.documents.hooks import MADE_SECRET
+from office.kit.holdings import HOLDINGS
 from office.kit.search.sources import TableSearch
 from office.kit.slice import Area, Entry, Page, Slice
 from office.outgoing import (
@@ -17,10 +19,12 @@ from office.outgoing import (
     scans,
     today,
 )
+from office.outgoing.hooks import PAPER_ISSUED
 from office.outgoing.queries import findable, hit_of
 from office.outgoing.tables import outgoing
 from office.registers.books import OUT, REFUSED
 from office.registers.permissions import KEEP, OVERSEE
+from office.registers.tabs import REGISTER_TABS
 
 READERS, KEEPERS, ONE = OVERSEE.allowed, KEEP.allowed, f"{OUT}/{{id}}"
 
@@ -56,8 +60,10 @@ SLICE = Slice(
     search=[TableSearch("outgoing.title", outgoing, hit_of, findable)],
     today=today.today,
     manual="registers",
-    issued=in_accounts.on_issued,
-    made_secret=paper.erase_secret_items,
-    register_tabs=lists.tabs,
-    holdings=[holdings.HOLDING],
+    hooks=[
+        PAPER_ISSUED.implement(in_accounts.on_issued),
+        MADE_SECRET.implement(paper.erase_secret_items),
+        REGISTER_TABS.implement(lists.tabs),
+        HOLDINGS.implement([holdings.HOLDING]),
+    ],
 )

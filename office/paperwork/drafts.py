@@ -9,7 +9,7 @@ sealed person is one whose name may not be stored in a paper.
 from collections.abc import Callable, Mapping
 from datetime import date
 from functools import partial
-from typing import Literal, cast
+from typing import Literal
 
 from msgspec import Struct
 
@@ -17,7 +17,8 @@ from hub.catalogue import LANGUAGES, text
 from hub.web.requests import PageRequest
 from office.kit.changes import Change
 from office.kit.council.workspace import for_delegation
-from office.kit.registry import active_slices
+from office.kit.hooks import Hook, Reach
+from office.kit.registry import implementations_of
 from office.kit.subjects import Subject
 from office.official.document import Annex, Block, Official, Signer
 from office.outgoing.series import COUNCIL, DELEGATION
@@ -26,6 +27,8 @@ PATH = "/office/papers"
 say = partial(text, LANGUAGES[0])  # papers are in Vietnamese, whoever makes them
 FACTS_HERE = "[Phần lấy từ hồ sơ]"  # a line of a text, in whose place the facts stand
 FieldType = Literal["text", "lines", "place", "body", "date", "time"]
+# By the kind of subject.
+DRAFT_LOADERS: Hook[Mapping[str, DraftLoader]] = Hook(Reach.ACTIVE)
 
 
 class RecordField(Struct, frozen=True):
@@ -115,9 +118,9 @@ def load_draft(request: PageRequest, subject: str) -> PaperDraft | None:
     Return None if no active module words such papers, or the user may not read this one.
     """
     kind, key = Subject.parse(subject)
-    for office_slice in active_slices():
-        if kind in office_slice.papers:
-            return cast("DraftLoader", office_slice.papers[kind])(request, key)
+    for loaders in implementations_of(DRAFT_LOADERS):
+        if kind in loaders:
+            return loaders[kind](request, key)
     return None
 
 

@@ -19,9 +19,10 @@ from hub.errors import UserError
 from hub.web.rendering import error_message
 from hub.web.requests import PageRequest
 from office.kit.changes import Change
-from office.kit.registry import corrected_papers
+from office.kit.registry import implementations_of
 from office.kit.roles import ORGANIZERS_AND_CHAIR
 from office.kit.today import Todo
+from office.outgoing.hooks import CORRECTED_PAPERS
 from office.outgoing.operations import State
 from office.outgoing.tables import OutgoingPaper, outgoing
 from office.paperwork.answers import ChangeRequest, decode_answers
@@ -71,7 +72,9 @@ def queued_updates(connection: Connection, *where: ColumnElement[bool]) -> list[
         select(journal_updates, *outgoing.c["session", "notation", "link"])
         .join_from(journal_updates, outgoing)
         .where(outgoing.c.state == State.ISSUED, *where)
-        .where(*(outgoing.c.id.not_in(corrected) for corrected in corrected_papers()))
+        .where(
+            *(outgoing.c.id.not_in(corrected) for corrected in implementations_of(CORRECTED_PAPERS))
+        )
         .order_by(journal_updates.c.paper)
     )
     return [

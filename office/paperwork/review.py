@@ -18,8 +18,8 @@ from hub.errors import UserError
 from hub.web.requests import PageRequest
 from hub.web.typed_text import one_line, within
 from office.kit.formats import format_days_off, parse_lines, to_iso_date, to_iso_datetime
-from office.kit.slice import SigningNote
 from office.kit.text import capfirst
+from office.outgoing.hooks import SigningNote
 from office.paperwork.answers import NEW_TASK, Answers, ChangeRequest, FieldKey
 from office.paperwork.comparison import Comparison, Difference
 from office.paperwork.drafts import RecordField

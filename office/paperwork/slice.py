@@ -1,10 +1,12 @@
 """Registers the page of a paper."""
 
 from office.documents.compare.rules import diff_words
+from office.kit.hooks import MACRO_VALUES, SUBJECTS_ERASED
 from office.kit.rights import INSIDE
 from office.kit.rights.groups import LEADERS, OFFICE
 from office.kit.slice import Page, Slice
 from office.official.inline_styles import cells_of
+from office.outgoing.hooks import CORRECTED_PAPERS, PAPER_PAGE, SIGNING_NOTES, WITHHELD_PAPERS
 from office.outgoing.operations import CORRECTION
 from office.paperwork import (
     corrections,
@@ -17,7 +19,7 @@ from office.paperwork import (
     views,
     word,
 )
-from office.paperwork.drafts import PATH, paper_path
+from office.paperwork.drafts import DRAFT_LOADERS, PATH, paper_path
 
 ONE = f"{PATH}/{{kind}}/{{key}}"
 READERS = OFFICE | LEADERS | INSIDE  # the module that words a paper checks the rest
@@ -38,20 +40,24 @@ SLICE = Slice(
         Page(f"{ONE}/correct", READERS, post=views.correct),
     ],
     jobs=[secrecy.ERASE],
-    papers={CORRECTION: corrections.load_correction},
-    for_macros={
-        "paperwork_path": paper_path,
-        "cells_of": cells_of,
-        "describe_request": review.describe_request,
-        "diff_words": diff_words,
-        "inked": drawing.marked_runs,
-        "picture_url": drawing.picture_url,
-    },
     today=journal_queue.today,
     manual="signing",
-    paper_page=views.paper_page,
-    signing_notes=views.signing_notes,
-    subjects_erased=store.erase_texts,
-    corrected_papers=corrections.CORRECTED,
-    withheld_papers=secrecy.WITHHELD,
+    hooks=[
+        DRAFT_LOADERS.implement({CORRECTION: corrections.load_correction}),
+        MACRO_VALUES.implement(
+            {
+                "paperwork_path": paper_path,
+                "cells_of": cells_of,
+                "describe_request": review.describe_request,
+                "diff_words": diff_words,
+                "inked": drawing.marked_runs,
+                "picture_url": drawing.picture_url,
+            }
+        ),
+        PAPER_PAGE.implement(views.paper_page),
+        SIGNING_NOTES.implement(views.signing_notes),
+        SUBJECTS_ERASED.implement(store.erase_texts),
+        CORRECTED_PAPERS.implement(corrections.CORRECTED),
+        WITHHELD_PAPERS.implement(secrecy.WITHHELD),
+    ],
 )

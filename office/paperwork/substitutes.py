@@ -9,7 +9,7 @@ from hub.errors import UserError
 from hub.web.requests import PageRequest
 from hub.web.typed_text import one_line, within
 from office.kit.changes import Change
-from office.kit.slice import SigningNote
+from office.outgoing.hooks import SigningNote
 from office.outgoing.operations import UNISSUED
 from office.outgoing.tables import outgoing
 from office.paperwork.tables import substitutions

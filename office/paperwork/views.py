@@ -24,12 +24,12 @@ from office.kit.files.content import read_stored_file, send_file
 from office.kit.fingerprints import fingerprint_of
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
-from office.kit.slice import SigningNote
 from office.kit.subjects import Subject
 from office.official.document import Block, Official
 from office.official.files import MAKERS, read_returned
 from office.official.finishing import finish
 from office.official.prose import words_of
+from office.outgoing.hooks import SigningNote
 from office.outgoing.operations import UNISSUED, State, give_back
 from office.outgoing.series import workspace_of
 from office.outgoing.tables import OutgoingPaper

@@ -1,10 +1,14 @@
 """Registers the page of a session's personnel business."""
 
+from office.documents.hooks import MADE_SECRET
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.slice import SESSION, Area, Entry, Page, Slice
+from office.paperwork.drafts import DRAFT_LOADERS
 from office.personnel import operations, papers, today, views
 from office.personnel.queries import SUBJECT
+from office.record.resolutions.composed import COMPOSE_RESOLUTION
 from office.roster.permissions import KEEPERS
+from office.session.start.hooks import CHECKLIST
 
 PATH = f"{SESSION}/personnel"
 MATTER = f"{PATH}/items/{{matter}}"
@@ -30,10 +34,12 @@ SLICE = Slice(
         )
     ],
     jobs=[operations.ERASE],
-    papers={SUBJECT: views.load_request},
-    compose_resolution=papers.compose_resolution,
     today=today.today,
-    checklist=today.checklist,
-    made_secret=operations.made_secret,
+    hooks=[
+        DRAFT_LOADERS.implement({SUBJECT: views.load_request}),
+        COMPOSE_RESOLUTION.implement(papers.compose_resolution),
+        CHECKLIST.implement(today.checklist),
+        MADE_SECRET.implement(operations.made_secret),
+    ],
     manual="elections",
 )

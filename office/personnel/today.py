@@ -16,7 +16,6 @@ from hub.meeting.kinds import ItemKind, Mark, Stage
 from hub.meeting.people import Role
 from hub.meeting.state.meeting import Meeting
 from hub.web.requests import PageRequest
-from office.kit.hooks import ChecklistItem, Phase
 from office.kit.roles import ORGANIZERS, RECORD_KEEPERS
 from office.kit.today import Todo
 from office.paperwork.drafts import paper_path
@@ -27,6 +26,7 @@ from office.personnel.roster import Update
 from office.personnel.rules import Decision, files_for, read_decisions
 from office.roster.permissions import KEEPERS
 from office.session.access import SessionContext
+from office.session.start.hooks import ChecklistItem, Phase
 
 # Older sessions are not opened for a to-do. Their checklist still shows what is left.
 RECENT = 90 * 24 * 3600 * SECOND

@@ -5,6 +5,7 @@ from typing import Any
 from msgspec.structs import replace
 from sqlalchemy import Row
 
+from office.kit.hooks import SUBJECTS_ERASED
 from office.kit.lists.page import MAX_FORM_FIELDS
 from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.slice import Area, Entry, Page, Slice
@@ -53,5 +54,5 @@ SLICE = Slice(
     search=[TableSearch("petitions.title", petitions, _hit, list_views.visible)],
     today=today,
     manual="petitions",
-    subjects_erased=erase_quotes,
+    hooks=[SUBJECTS_ERASED.implement(erase_quotes)],
 )

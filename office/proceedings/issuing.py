@@ -16,7 +16,7 @@ from hub.catalogue import text
 from hub.web.requests import PageRequest
 from office.kit.changes import Change
 from office.kit.database.records import fetch_all, fetch_first
-from office.kit.hooks import Dependent, Origin, Passage
+from office.kit.hooks import Dependent
 from office.kit.jobs import enqueue
 from office.kit.jobs.args import PaperArgs
 from office.kit.rights import Actor
@@ -43,6 +43,7 @@ from office.proceedings.wording import say
 from office.tasks import store
 from office.tasks.giving.sources import passages_of
 from office.tasks.operations import NewTask, cancel, give
+from office.tasks.passages import Origin, Passage
 from office.tasks.review.marks import changes_of, citation_of
 from office.tasks.review.operations import propose, update
 from office.tasks.review.queries import open_tasks

@@ -16,7 +16,7 @@ from hub.settings import Settings
 from hub.web.requests import PageRequest
 from office.kit.database.live import read_live
 from office.kit.database.records import Record, fetch_all
-from office.kit.slice import SigningNote
+from office.outgoing.hooks import SigningNote
 from office.outgoing.operations import State
 from office.outgoing.tables import outgoing
 from office.paperwork.journal_updates import check_requests

@@ -3,9 +3,20 @@
 from sqlalchemy import select
 
 from hub.web.access import OWN_DOOR
-from office.kit.hooks import Section, Slot
+from office.documents.hooks import APPRAISED_ITEMS, MADE_SECRET
+from office.invitations.queries import AGENDA_START
+from office.kit.hooks import DEPENDENTS, SECTIONS, Section, Slot
 from office.kit.slice import Page, Slice
 from office.meetings.permissions import MANAGERS
+from office.outgoing.hooks import (
+    BEFORE_SIGNING,
+    CORRECTED_PAPERS,
+    PAPER_ANNULLED,
+    PAPER_ISSUED,
+    PAPER_PAGE,
+    SIGNING_NOTES,
+)
+from office.paperwork.drafts import DRAFT_LOADERS
 from office.paperwork.word import MOST_FIELDS
 from office.proceedings import (
     agenda,
@@ -22,6 +33,7 @@ from office.proceedings.papers import OWN_FILE, PATH
 from office.proceedings.preparation_views import SURVEYS, edit_survey, remove_survey
 from office.proceedings.tables import duties, targets
 from office.proceedings.today import today
+from office.tasks.passages import SOURCE_TABLES, TASK_SOURCES
 
 ONE = f"{PATH}/{{name}}"
 
@@ -37,25 +49,38 @@ SLICE = Slice(
         Page(f"{SURVEYS}/{{id}}", MANAGERS, edit_survey, edit_survey),
         Page(f"{SURVEYS}/{{id}}/remove", MANAGERS, post=remove_survey),
     ],
-    sections=[
-        Section(Slot.MEETING, "proceedings/preparation.html", "section", preparation_views.section),
-        Section(Slot.MEETING, "proceedings/section.html", "overview", views.overview),
-        Section(Slot.INVITATION, "proceedings/section.html", "files", views.overview),
-    ],
     jobs=[appraisals.FILE_APPRAISAL, secrecy.ERASE],
     today=today,
-    papers={preparation.PLAN: preparation.load_plan, preparation.SURVEY: preparation.load_notice},
     manual="meeting-papers",
-    agenda_start=agenda.agenda_start,
-    appraised_items=select(*targets.c["session", "item", "plenary", "draft", "opens_file"]),
-    corrected_papers=CORRECTED,
-    paper_page=views.paper_page,
-    before_signing=signature_checks.check_signing,
-    signing_notes=signature_checks.signing_notes,
-    issued=issuing.follow_edition,
-    annulled=issuing.follow_edition,
-    task_sources={"meeting": issuing.conclusion_passages},
-    source_tables={"meeting": [duties.name]},
-    dependents=issuing.dependents,
-    made_secret=secrecy.made_secret,
+    hooks=[
+        SECTIONS.implement(
+            [
+                Section(
+                    Slot.MEETING,
+                    "proceedings/preparation.html",
+                    "section",
+                    preparation_views.section,
+                ),
+                Section(Slot.MEETING, "proceedings/section.html", "overview", views.overview),
+                Section(Slot.INVITATION, "proceedings/section.html", "files", views.overview),
+            ]
+        ),
+        DRAFT_LOADERS.implement(
+            {preparation.PLAN: preparation.load_plan, preparation.SURVEY: preparation.load_notice}
+        ),
+        AGENDA_START.implement(agenda.agenda_start),
+        APPRAISED_ITEMS.implement(
+            select(*targets.c["session", "item", "plenary", "draft", "opens_file"])
+        ),
+        CORRECTED_PAPERS.implement(CORRECTED),
+        PAPER_PAGE.implement(views.paper_page),
+        BEFORE_SIGNING.implement(signature_checks.check_signing),
+        SIGNING_NOTES.implement(signature_checks.signing_notes),
+        PAPER_ISSUED.implement(issuing.follow_edition),
+        PAPER_ANNULLED.implement(issuing.follow_edition),
+        TASK_SOURCES.implement({"meeting": issuing.conclusion_passages}),
+        SOURCE_TABLES.implement({"meeting": [duties.name]}),
+        DEPENDENTS.implement(issuing.dependents),
+        MADE_SECRET.implement(secrecy.made_secret),
+    ],
 )

@@ -8,7 +8,6 @@ from sqlalchemy import func, select
 from hub.catalogue import text
 from hub.meeting.kinds import Stage
 from hub.web.requests import PageRequest
-from office.kit.hooks import ChecklistItem, Phase
 from office.publishing.editions import State
 from office.publishing.sessions.jobs import page_of
 from office.publishing.sessions.public import SESSIONS
@@ -16,6 +15,7 @@ from office.publishing.sessions.resolutions import count_unpublished
 from office.publishing.status import find_newest_head
 from office.publishing.tables import acts
 from office.session.access import SessionContext
+from office.session.start.hooks import ChecklistItem, Phase
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:

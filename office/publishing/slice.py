@@ -1,9 +1,10 @@
 """Registers the overview of what is public, and the publishing of sessions."""
 
 from office.documents.dossiers.secrecy import IS_ON_PORTAL
+from office.documents.hooks import FILE_ERASED, MADE_SECRET
 from office.documents.redaction.tables import public_copies
-from office.kit.changes import Change
-from office.kit.hooks import Section, Slot
+from office.kit.changes import CHANGED, Change
+from office.kit.hooks import SECTIONS, Section, Slot
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.publishing import hold_views, notifications, secrecy, views
@@ -21,6 +22,7 @@ from office.publishing.sessions.jobs import PREPARE
 from office.publishing.sessions.journal_notes import CATCH_UP
 from office.publishing.sessions.meeting_papers import SHARE_PAPER, file_paper
 from office.publishing.sessions.today import today
+from office.session.start.hooks import CHECKLIST
 
 OF_SESSION = f"{SESSION}/publishing"
 TICKS = 5000
@@ -56,20 +58,28 @@ SLICE = Slice(
             order=16,
         ),
     ],
-    sections=[
-        Section(Slot.PAPER, "publishing/paper_section.html", "publication", paper_section.load),
-        Section(Slot.MEETING, "publishing/body_access.html", "access", session.meeting_access),
-    ],
     jobs=[PREPARE, CATCH_UP, MEND, AUDIT, SHARE_PAPER, PUBLISH_ACTS, WITHDRAW_ACTS],
     today=lambda request: [
         *hold_views.today(request),
         *today(request),
         *notifications.today(request),
     ],
-    hooks=[IS_ON_PORTAL.implement(secrecy.is_on_portal)],
-    made_secret=secrecy.on_made_secret,
-    changed=changed,
-    erased=secrecy.on_erased,
-    checklist=checklist,
+    hooks=[
+        SECTIONS.implement(
+            [
+                Section(
+                    Slot.PAPER, "publishing/paper_section.html", "publication", paper_section.load
+                ),
+                Section(
+                    Slot.MEETING, "publishing/body_access.html", "access", session.meeting_access
+                ),
+            ]
+        ),
+        MADE_SECRET.implement(secrecy.on_made_secret),
+        CHANGED.implement(changed),
+        FILE_ERASED.implement(secrecy.on_erased),
+        CHECKLIST.implement(checklist),
+        IS_ON_PORTAL.implement(secrecy.is_on_portal),
+    ],
     manual="publishing",
 )

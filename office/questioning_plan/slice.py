@@ -3,10 +3,13 @@
 from functools import partial
 
 from office.documents.access import REJECTED_FILES
-from office.kit.hooks import Section, Slot
+from office.documents.hooks import MADE_SECRET
+from office.kit.changes import CHANGED
+from office.kit.hooks import SECTIONS, Section, Slot
 from office.kit.rights import Policy
 from office.kit.roles import QUESTION_TIME_ROLES, RECORD_KEEPERS
 from office.kit.slice import SESSION, Page, Slice
+from office.paperwork.drafts import DRAFT_LOADERS
 from office.questioning_plan import papers, requests, secrecy, views
 from office.tasks.rejected_files import rejected_files
 from office.tasks.requests import PREFIX
@@ -22,15 +25,17 @@ SLICE = Slice(
         Page(f"{PATH}/resolution/assessment", RECORD_KEEPERS, post=views.save_assessment),
         Page(f"{PATH}/resolution/file", RECORD_KEEPERS, post=views.file_draft),
     ],
-    sections=[Section(Slot.QUESTIONING, "questioning_plan/parts.html", "part", views.section)],
-    hooks=[
-        REJECTED_FILES.implement(partial(rejected_files, requests.REPORTS)),
-        SOURCE_READERS.implement(lambda: _READERS),
-    ],
-    papers=papers.LOADERS,
     jobs=[requests.FOLLOW, secrecy.ERASE],
     today=views.today,
     manual="questioning",
-    changed=requests.file_reports,
-    made_secret=secrecy.made_secret,
+    hooks=[
+        SECTIONS.implement(
+            [Section(Slot.QUESTIONING, "questioning_plan/parts.html", "part", views.section)]
+        ),
+        DRAFT_LOADERS.implement(papers.LOADERS),
+        CHANGED.implement(requests.file_reports),
+        MADE_SECRET.implement(secrecy.made_secret),
+        REJECTED_FILES.implement(partial(rejected_files, requests.REPORTS)),
+        SOURCE_READERS.implement(lambda: _READERS),
+    ],
 )

@@ -15,14 +15,14 @@ from hub.errors import NotFound
 from hub.web.requests import PageRequest
 from office.kit.formats import parse_id
 from office.kit.forms.fields import YEARS
-from office.kit.hooks import Tab
 from office.kit.jobs import JobKind
 from office.kit.jobs.display import recent_jobs
 from office.kit.lists import Listing, ListPage
 from office.kit.lists.listing import Selection
-from office.kit.registry import active_slices
+from office.kit.registry import implementations_of
 from office.kit.rights import actor_of, may
 from office.registers.permissions import KEEP
+from office.registers.tabs import REGISTER_TABS, Tab
 
 IN, OUT = "/office/incoming", "/office/outgoing"
 WAITING, REFUSED = f"{OUT}/waiting", f"{OUT}/refused"
@@ -85,9 +85,8 @@ def page_of(
 def _tabs(connection: Connection, request: PageRequest, year: int) -> list[Tab]:
     """Return the tabs of all registers, that of incoming papers first."""
     tabs: list[Tab] = []
-    for office_slice in active_slices():
-        if office_slice.register_tabs:
-            tabs += office_slice.register_tabs(connection, request, year)
+    for tabs_of in implementations_of(REGISTER_TABS):
+        tabs += tabs_of(connection, request, year)
     return sorted(tabs, key=lambda tab: not tab.path.startswith(IN))
 
 

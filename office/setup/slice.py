@@ -1,6 +1,7 @@
 """Registers the first-run guide."""
 
 from hub.auth.first_run import GUIDE, is_guided
+from office.kit.hooks import MACRO_VALUES
 from office.kit.roles import ADMINISTRATOR
 from office.kit.slice import Area, Entry, Page, Slice
 from office.setup import views
@@ -12,7 +13,7 @@ SLICE = Slice(
         Page(f"{GUIDE}/end", ADMINISTRATOR, post=views.end),
     ],
     entries=[Entry(Area.SETTINGS, "setup.title", GUIDE, parent="/office/council", action=True)],
-    for_macros={"is_guided": is_guided},
+    hooks=[MACRO_VALUES.implement({"is_guided": is_guided})],
     today=views.today,
     manual="first-run",
 )

@@ -19,8 +19,8 @@ from office.kit.formats import parse_id
 from office.kit.hooks import Section, Slot
 from office.kit.processes import apart
 from office.kit.registry import load_sections
-from office.kit.slice import SigningNote
 from office.kit.text import format_timestamp
+from office.outgoing.hooks import SigningNote
 from office.outgoing.ink import needs_ink
 from office.outgoing.operations import State, signing_notes
 from office.outgoing.register_entry import RegisterEntry, load_entry

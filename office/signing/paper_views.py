@@ -15,9 +15,10 @@ from hub.web.rendering import may_see
 from hub.web.requests import PageRequest, error_status
 from office.kit.council.workspace import call_in_workspace
 from office.kit.formats import parse_id
-from office.kit.registry import active_slices
+from office.kit.registry import active_slices, implementations_of
 from office.kit.rendering import render
 from office.kit.shortcuts import or_404
+from office.outgoing.hooks import PAPER_PAGE
 from office.outgoing.operations import STANDING, State
 from office.outgoing.paper import run_step
 from office.outgoing.queries import get_paper
@@ -72,10 +73,10 @@ def _source_link(request: PageRequest, paper: OutgoingPaper) -> str:
     rule = request.site.pages.rule_for(urlsplit(paper.link).path)
     if rule is None or not may_see(request.site, request.user, paper.link):
         return ""
-    for entry in active_slices():
-        if entry.paper_page and any(page.path == rule.path for page in entry.pages):
-            path = call_in_workspace(workspace_of(paper.series), entry.paper_page, request, paper)
-            return paper.link if path else ""
+    owners = (it for it in active_slices() if any(page.path == rule.path for page in it.pages))
+    for hook in implementations_of(PAPER_PAGE, owners):
+        path = call_in_workspace(workspace_of(paper.series), hook, request, paper)
+        return paper.link if path else ""
     return paper.link
 
 
@@ -83,7 +84,7 @@ def _drafting_page(request: PageRequest, paper: OutgoingPaper) -> str | None:
     """Return the address of the slice's page that shows this paper to the user, or None."""
     if paper.state not in (State.ENTERED, *STANDING):  # that page has gone on to the next edition
         return None
-    hooks = (entry.paper_page for entry in active_slices() if entry.paper_page)
+    hooks = implementations_of(PAPER_PAGE)
     paths = (call_in_workspace(workspace_of(paper.series), hook, request, paper) for hook in hooks)
     return next(
         (path for path in paths if path and may_see(request.site, request.user, path)), None

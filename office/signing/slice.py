@@ -10,7 +10,7 @@ from hub.catalogue import text
 from hub.web.access import ANYBODY, TECHNICAL, InAnySession
 from hub.web.rendering import may_see
 from hub.web.requests import PageRequest
-from office.kit.hooks import ChecklistItem, Phase
+from office.kit.connections import SERVICE_CONNECTIONS
 from office.kit.roles import OFFICE_AND_DESK
 from office.kit.slice import Area, Entry, Page, Slice
 from office.outgoing.operations import STANDING, State
@@ -21,6 +21,7 @@ from office.outgoing.tables import outgoing
 from office.registers.books import OUT, WAITING
 from office.registers.permissions import KEEP, OVERSEE
 from office.session.access import SessionContext
+from office.session.start.hooks import CHECKLIST, ChecklistItem, Phase
 from office.signing import actions, certificate_views, outside, paper_views, pictures, views
 from office.signing.connections import REMOTE, TIME
 from office.signing.papers import ISSUERS, PATH, SIGNERS
@@ -136,9 +137,11 @@ SLICE = Slice(
         # Its button is below the lists, so others need it in the menu.
         Entry(Area.DOCUMENTS, "signing.check", CHECK, parent=OUT, shown=_lacks_lists),
     ],
-    connections=[PLUGIN, REMOTE, TIME],
     today=today,
-    checklist=checklist,
     manual="signing",
-    hooks=[SIGNED_UPLOAD.implement(outside.check_upload)],
+    hooks=[
+        SERVICE_CONNECTIONS.implement([PLUGIN, REMOTE, TIME]),
+        CHECKLIST.implement(checklist),
+        SIGNED_UPLOAD.implement(outside.check_upload),
+    ],
 )

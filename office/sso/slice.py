@@ -4,7 +4,7 @@ from sqlalchemy import Engine
 
 from hub.settings import Settings
 from hub.web.access import ACCOUNT_HOLDERS, ANYBODY, OWN_DOOR
-from office.kit.connections import ServiceConnection
+from office.kit.connections import SERVICE_CONNECTIONS, ServiceConnection
 from office.kit.slice import Page, Slice
 from office.sso import urls, views
 
@@ -24,15 +24,19 @@ SLICE = Slice(
         Page("/account/sso/link", ACCOUNT_HOLDERS, post=views.link, doors=OWN_DOOR),
         Page("/account/sso/unlink", ACCOUNT_HOLDERS, post=views.unlink, doors=OWN_DOOR),
     ],
-    connections=[
-        ServiceConnection(
-            name=views.CONNECTION,
-            title="doors.sso",
-            about="sso.about",
-            is_set_up=lambda settings: settings.has_sso,
-            test=check_provider,
-            template="sso/connection.html",
-            load=lambda _, settings: urls.redirect_uris(settings),
+    hooks=[
+        SERVICE_CONNECTIONS.implement(
+            [
+                ServiceConnection(
+                    name=views.CONNECTION,
+                    title="doors.sso",
+                    about="sso.about",
+                    is_set_up=lambda settings: settings.has_sso,
+                    test=check_provider,
+                    template="sso/connection.html",
+                    load=lambda _, settings: urls.redirect_uris(settings),
+                )
+            ]
         )
     ],
     manual="roster",

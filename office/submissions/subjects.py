@@ -7,7 +7,7 @@ Several reporters may share one.
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable, Sequence
 from datetime import date
 
 from msgspec import Struct
@@ -24,7 +24,8 @@ from office.feedback.store import find_by_code
 from office.feedback.tables import Reporter, cases, reporters
 from office.kit.changes import Change
 from office.kit.database.records import fetch_all, fetch_first
-from office.kit.registry import secrecy_slices
+from office.kit.hooks import Hook, Reach
+from office.kit.registry import implementations_of
 from office.kit.subjects import Subject as ParsedSubject
 from office.submissions import store
 from office.submissions.codes import submission_in
@@ -34,6 +35,10 @@ from office.submissions.tracks import tracks
 
 SUBMISSION, REPORTER = "submission", "reporter"
 _REPORT_LINK = re.compile(r"/feedback/([0-9]+)")
+# Called with `submission` or `reporter` and its id, before that is erased on request.
+# This hook and the next return the keys that explain what stays.
+ERASING_SENDER: Hook[Callable[[Change, Settings, str, int], Sequence[str]]] = Hook(Reach.SECRECY)
+REPORTER_ERASED: Hook[Callable[[Change, Settings, int], Sequence[str]]] = Hook(Reach.SECRECY)
 
 
 class RequestSubject(Struct, frozen=True):
@@ -114,11 +119,11 @@ def find(
 
 def erase(tx: Change, settings: Settings, subject: RequestSubject) -> list[str]:
     """Erase a subject, and return the catalogue keys that say what was erased and what stays."""
-    hooks = filter(None, (entry.erasing_sender for entry in secrecy_slices()))
+    hooks = implementations_of(ERASING_SENDER)
     mentions = [key for masking in hooks for key in masking(tx, settings, subject.kind, subject.id)]
     if subject.kind == REPORTER:
         outcome = erase_reporter(tx, subject.id)
-        for hook in filter(None, (entry.reporter_erased for entry in secrecy_slices())):
+        for hook in implementations_of(REPORTER_ERASED):
             outcome += hook(tx, settings, subject.id)
     else:
         submission = store.get(tx.connection, subject.id)

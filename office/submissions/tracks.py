@@ -9,8 +9,11 @@ from sqlalchemy import Connection
 
 from hub.settings import Settings
 from office.kit.changes import Change
-from office.kit.registry import slices
+from office.kit.hooks import Hook
+from office.kit.registry import implementations_of
 from office.submissions.tables import Submission
+
+SUBMISSION_TRACKS: Hook[Sequence[Track]] = Hook()
 
 
 class AnswerFile(Struct, frozen=True):
@@ -77,5 +80,6 @@ class Track(Struct, frozen=True, kw_only=True):
 @cache
 def tracks() -> dict[str, Track]:
     """Return the tracks of all slices by name."""
-    declared = (track for slice_ in slices() for track in slice_.submission_tracks)
-    return {track.name: track for track in declared if isinstance(track, Track)}
+    return {
+        track.name: track for listed in implementations_of(SUBMISSION_TRACKS) for track in listed
+    }

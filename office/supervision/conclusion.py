@@ -14,7 +14,7 @@ from hub.catalogue import text
 from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_all
 from office.kit.formats import parse_id
-from office.kit.hooks import Dependent, Origin, Passage
+from office.kit.hooks import Dependent
 from office.kit.rights import Actor
 from office.kit.subjects import Subject
 from office.kit.tables.cells import format_value
@@ -26,6 +26,7 @@ from office.supervision.rules import Kind, conclusion_subject, outline_subject
 from office.supervision.visits.rules import State
 from office.supervision.visits.tables import FieldVisit, visits
 from office.tasks import store as task_store
+from office.tasks.passages import Origin, Passage
 from office.tasks.review.queries import open_tasks
 from office.tasks.rules import Source
 from office.tasks.tables import tasks

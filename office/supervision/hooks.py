@@ -16,7 +16,6 @@ from hub.clock import localtime
 from office.deadlines.calculator import Deadlines
 from office.kit.changes import Change
 from office.kit.database.records import fetch_all
-from office.kit.hooks import Origin
 from office.kit.notices import notify
 from office.kit.notices.tables import notice
 from office.kit.notices.withdrawal import retire_notices
@@ -33,6 +32,7 @@ from office.supervision.rules import Kind, outline_subject
 from office.supervision.tables import supervisions
 from office.tasks import operations
 from office.tasks.operations import NewTask
+from office.tasks.passages import Origin
 from office.tasks.rules import Source, Status
 from office.tasks.store import COUNTED, IS_OPEN, TASKS, amend
 from office.tasks.tables import Task, tasks

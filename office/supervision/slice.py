@@ -4,12 +4,15 @@ from sqlalchemy import select
 
 from hub.web.access import ANYBODY
 from office.kit.changes import Change
-from office.kit.hooks import Section, Slot
+from office.kit.hooks import DEPENDENTS, SECTIONS, Section, Slot
 from office.kit.live.sockets import changes_page
 from office.kit.rights.groups import LEADERS, OFFICE
 from office.kit.rights.tables import Unit
 from office.kit.slice import Area, Entry, Page, Slice
-from office.kit.unit_merge import belongs_to_body, reassign_rows, select_rows
+from office.kit.unit_merge import UNIT_MERGED, belongs_to_body, reassign_rows, select_rows
+from office.meetings.queries import TEAMS
+from office.outgoing.hooks import PAPER_ANNULLED, PAPER_ISSUED, TYPED_NUMBERS
+from office.paperwork.drafts import DRAFT_LOADERS
 from office.supervision import (
     actions,
     amending,
@@ -29,6 +32,7 @@ from office.supervision.tables import SupervisedBody, bodies, papers, supervisio
 from office.supervision.teams import list_teams, teams_with_leavers
 from office.tasks.doing.links import LINKS
 from office.tasks.doing.pages import work_pages
+from office.tasks.passages import SOURCE_TABLES, TASK_SOURCES
 
 READERS, KEEPERS = READ.allowed, KEEP.allowed
 ONE = f"{PATH}/{{id}}"
@@ -85,15 +89,23 @@ SLICE = Slice(
     ],
     search=today.SEARCH,
     today=today.today,
-    papers={"supervision": drafts.load_draft},
     manual="supervision",
-    teams=list_teams,
-    sections=[Section(Slot.TERM_END, "supervision/term_end.html", "teams", teams_with_leavers)],
-    merged=merged,
-    typed_numbers=select(papers.c.notation, papers.c.day).filter_by(outgoing=None),
-    issued=amending.issued,
-    annulled=hooks.annulled,
-    task_sources={"conclusion": conclusion.passages, "outline": conclusion.outline_passages},
-    source_tables=dict.fromkeys(("conclusion", "outline"), ("supervision_paper", "outgoing_paper")),
-    dependents=conclusion.dependents,
+    hooks=[
+        DRAFT_LOADERS.implement({"supervision": drafts.load_draft}),
+        TEAMS.implement(list_teams),
+        SECTIONS.implement(
+            [Section(Slot.TERM_END, "supervision/term_end.html", "teams", teams_with_leavers)]
+        ),
+        UNIT_MERGED.implement(merged),
+        TYPED_NUMBERS.implement(select(papers.c.notation, papers.c.day).filter_by(outgoing=None)),
+        PAPER_ISSUED.implement(amending.issued),
+        PAPER_ANNULLED.implement(hooks.annulled),
+        TASK_SOURCES.implement(
+            {"conclusion": conclusion.passages, "outline": conclusion.outline_passages}
+        ),
+        SOURCE_TABLES.implement(
+            dict.fromkeys(("conclusion", "outline"), ("supervision_paper", "outgoing_paper"))
+        ),
+        DEPENDENTS.implement(conclusion.dependents),
+    ],
 )

@@ -17,7 +17,6 @@ from office.assignments.contacts import people_of_lead
 from office.kit.changes import Change, history
 from office.kit.database.records import fetch_first
 from office.kit.derived_columns import derived_values, empty_text_values
-from office.kit.hooks import Origin
 from office.kit.notices.tables import notice
 from office.kit.notices.withdrawal import retire_notices
 from office.kit.numbering import take_number
@@ -28,6 +27,7 @@ from office.kit.rights.groups import GROUPS
 from office.kit.rights.tables import unit
 from office.tasks import notifications, store
 from office.tasks.detail.rules import status_after_reopening
+from office.tasks.passages import Origin
 from office.tasks.rules import OPEN, UNDECIDED, ExtensionState, Source, Status, check_open, code_of
 from office.tasks.tables import Task, extensions, helpers, tasks
 

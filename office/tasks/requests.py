@@ -17,9 +17,9 @@ from sqlalchemy import Connection, Row, select
 from db.engine import chunked
 from office.kit.changes import Change
 from office.kit.database.records import fetch_all
-from office.kit.hooks import Origin
 from office.tasks import notifications, operations, store
 from office.tasks.operations import NewTask
+from office.tasks.passages import Origin
 from office.tasks.rules import OPEN, ReportState, Source, Status, status_on
 from office.tasks.tables import Task, reports, tasks
 

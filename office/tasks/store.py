@@ -4,13 +4,14 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from sqlalchemy import ColumnElement, Connection, case, func, select
+from sqlalchemy import ColumnElement, Connection, Select, case, func, select
 
 from office.kit.changes import Change
 from office.kit.council.cached_sql import cached_sql
 from office.kit.database.records import Record, fetch_all, fetch_first, get_or_404
 from office.kit.derived_columns import derived_values
-from office.kit.registry import slices
+from office.kit.hooks import Hook
+from office.kit.registry import implementations_of
 from office.kit.shortcuts import or_404
 from office.tasks.rules import ENDING, OPEN, SUSPENDING, UNDECIDED, ReportState, Status
 from office.tasks.tables import (
@@ -62,6 +63,8 @@ BACKLOG = (
     & (tasks.c.due < tasks.c.imported_on)
     & (tasks.c.due < func.coalesce(HANDED_IN_ON, tasks.c.imported_on))
 )
+# The `subject` of each task whose lead may send corrected files once it is done.
+CORRECTABLE_SUBJECTS: Hook[Select[*tuple[Any, ...]]] = Hook()
 
 
 class TaskSummary(Record, frozen=True):
@@ -132,9 +135,7 @@ def is_correctable(connection: Connection, task: Task) -> bool:
 
     Each part of the office that gives tasks says for which of its sources (`subject`) that is so.
     """
-    queries = (entry.correctable_subjects for entry in slices())
     return task.status == Status.DONE and any(
         connection.scalar(query.where(query.selected_columns.subject == task.subject))
-        for query in queries
-        if query is not None
+        for query in implementations_of(CORRECTABLE_SUBJECTS)
     )

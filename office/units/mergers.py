@@ -14,9 +14,10 @@ from office.kit.changes import Change, history
 from office.kit.database.records import fetch_all, get_or_404
 from office.kit.notices import notify
 from office.kit.notices.withdrawal import delete_unread
-from office.kit.registry import slices
+from office.kit.registry import implementations_of
 from office.kit.rights.actors import people_in_units, post_is_held
 from office.kit.rights.tables import OUTSIDE_KINDS, HeldPost, Unit, post, unit
+from office.kit.unit_merge import UNIT_MERGED
 from office.units.appointments import POST, appoint, drop_void_notices
 from office.units.tables import Merger, mergers
 
@@ -80,8 +81,8 @@ def merge(tx: Change, id: int, into: int, day: date, *, with_people: bool) -> No
     eve = min(day - timedelta(days=1), old.last_day or day)
     moved = Counter({"units.moved_people": _carry_over(tx, old, into) if with_people else 0})
     tx.update(unit, id, last_day=eve)
-    for entry in slices():
-        moved.update(entry.merged(tx, old, heir) if entry.merged else {})
+    for hand_over in implementations_of(UNIT_MERGED):
+        moved.update(hand_over(tx, old, heir))
     tx.insert(mergers, unit=id, heir=into, day=day, moved=json.dumps(+moved))
     _notify_successor(tx, MERGED, old.name, into)
 

@@ -3,10 +3,11 @@
 from msgspec.structs import replace
 
 from hub.web.access import SEAT_DOOR
-from office.kit.hooks import Section, Slot
+from office.kit.hooks import SECTIONS, Section, Slot
 from office.kit.live.sockets import changes_page
 from office.kit.roles import DELEGATES, RECORD_KEEPERS
 from office.kit.slice import SESSION, Page, Slice
+from office.submissions.tracks import SUBMISSION_TRACKS
 from office.voter_questions import delegate_views, question_views, summary, today, views
 from office.voter_questions.jobs import CLOSE, ERASE
 from office.voter_questions.rules import OWN_PATH
@@ -32,7 +33,11 @@ SLICE = Slice(
     ],
     jobs=[CLOSE, ERASE],
     today=today.today,
-    sections=[Section(Slot.PREPARATION, "voter_questions/parts.html", "link", today.link_to_queue)],
-    submission_tracks=[TRACK],
+    hooks=[
+        SECTIONS.implement(
+            [Section(Slot.PREPARATION, "voter_questions/parts.html", "link", today.link_to_queue)]
+        ),
+        SUBMISSION_TRACKS.implement([TRACK]),
+    ],
     manual="voter-questions",
 )

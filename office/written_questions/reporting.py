@@ -5,8 +5,8 @@ from datetime import date
 
 from sqlalchemy import Connection, select
 
-from office.kit.hooks import SupervisionWork
 from office.paperwork.drafts import say
+from office.supervision.year.work import SupervisionWork
 from office.written_questions.queries import find
 from office.written_questions.tables import answers, questions
 

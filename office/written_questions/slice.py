@@ -1,9 +1,17 @@
 """Registers the pages of written questions, for the Office and for delegates."""
 
 from hub.web.access import SEAT_DOOR
-from office.kit.hooks import Section, Slot
+from office.documents.hooks import MADE_SECRET
+from office.invitations.queries import AGENDA_START
+from office.kit.changes import CHANGED
+from office.kit.holdings import HOLDINGS
+from office.kit.hooks import SECTIONS, Section, Slot
 from office.kit.roles import DELEGATES
 from office.kit.slice import Area, Entry, Page, Slice
+from office.kit.unit_merge import UNIT_MERGED
+from office.outgoing.hooks import PAPER_ANNULLED, PAPER_ISSUED
+from office.paperwork.drafts import DRAFT_LOADERS
+from office.supervision.year.work import SUPERVISION_WORK
 from office.tasks.requests import PREFIX
 from office.tasks.source_readers import SOURCE_READERS, SourceReaders
 from office.written_questions import agenda, holdings, hooks, papers, reporting, views
@@ -43,17 +51,21 @@ SLICE = Slice(
             keywords="written_questions.keywords",
         )
     ],
-    hooks=[SOURCE_READERS.implement(lambda: SourceReaders(f"{PREFIX}question:", READ))],
     today=today,
-    holdings=[holdings.HOLDING],
     manual="questioning",
-    papers={LETTER: papers.letter_draft, RULING: papers.ruling_draft},
-    sections=[Section(Slot.QUESTIONING, "written_questions/parts.html", "section", views.section)],
-    agenda_start=agenda.agenda_start,
-    supervision_work=reporting.list_work,
-    issued=hooks.issued,
-    annulled=hooks.annulled,
-    changed=hooks.changed,
-    merged=hooks.merged,
-    made_secret=hooks.made_secret,
+    hooks=[
+        HOLDINGS.implement([holdings.HOLDING]),
+        DRAFT_LOADERS.implement({LETTER: papers.letter_draft, RULING: papers.ruling_draft}),
+        SECTIONS.implement(
+            [Section(Slot.QUESTIONING, "written_questions/parts.html", "section", views.section)]
+        ),
+        AGENDA_START.implement(agenda.agenda_start),
+        SUPERVISION_WORK.implement(reporting.list_work),
+        PAPER_ISSUED.implement(hooks.issued),
+        PAPER_ANNULLED.implement(hooks.annulled),
+        CHANGED.implement(hooks.changed),
+        UNIT_MERGED.implement(hooks.merged),
+        MADE_SECRET.implement(hooks.made_secret),
+        SOURCE_READERS.implement(lambda: SourceReaders(f"{PREFIX}question:", READ)),
+    ],
 )

@@ -3,10 +3,10 @@
 import re
 from html import unescape
 
-from office.kit.hooks import Origin
 from office.kit.jobs import enqueue
 from office.kit.jobs.worker import Worker
 from office.publishing.outcomes.erasure import SWEEP
+from office.tasks.passages import Origin
 
 
 def publish(public, kind: str, key: str) -> None:

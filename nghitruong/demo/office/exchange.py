@@ -24,9 +24,11 @@ from office.kit.changes import change
 from office.kit.database.records import fetch_one
 from office.kit.files.attachments import attach
 from office.kit.files.content import save_file
+from office.kit.hooks import DEMO_DATA
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.processes import make_file
 from office.kit.register import register_slice
+from office.kit.registry import implementations_of
 from office.kit.slice import Area
 from office.official.document import Official, Paragraph, Signer
 from office.official.files import official_pdf, place_of
@@ -132,5 +134,6 @@ DEMO_POST = JobKind("exchange.demo_post", _post, attempts=1)
 
 def add_demo_organs(site: Site) -> None:
     rows = Path(__file__).with_name("exchange_organs.csv")
-    if add_rows := register_slice(ORGANS, Area.DOCUMENTS, demo=rows).demo:
+    register = register_slice(ORGANS, Area.DOCUMENTS, demo=rows)
+    for add_rows in implementations_of(DEMO_DATA, [register]):
         add_rows(site)

@@ -70,8 +70,9 @@ from nghitruong.demo.office import (
 )
 from office.kit.demo_hooks import DemoHooks
 from office.kit.download import make_file
+from office.kit.hooks import DEMO_DATA
 from office.kit.jobs import JobKind
-from office.kit.registry import slices
+from office.kit.registry import implementations_of, slices
 from office.slices import SLICES
 
 DATA: dict[str, Callable[[Site], None]] = {
@@ -168,6 +169,6 @@ def add_demo_data(site: Site) -> None:
     """Fill a new demonstration, in the order of `office/slices.py`."""
     modules = zip(SLICES, slices(), strict=True)
     for package, slice_ in progress.track("progress.demo_examples", modules, len(SLICES)):
-        for add_data in (DATA.get(package), slice_.demo):
+        for add_data in (DATA.get(package), *implementations_of(DEMO_DATA, [slice_])):
             if add_data:
                 add_data(site)

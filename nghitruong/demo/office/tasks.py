@@ -10,13 +10,13 @@ from hub.clock import localtime
 from hub.web.users import Site
 from nghitruong.demo.office.registers import CLERK
 from office.kit.changes import Change, change
-from office.kit.hooks import Origin
 from office.kit.jobs import enqueue
 from office.kit.rights.bodies import Body
 from office.petitions.directory import Directory
 from office.tasks import extensions, reports
 from office.tasks.kpi.sessions import COUNT
 from office.tasks.operations import NewTask, give
+from office.tasks.passages import Origin
 from office.tasks.rules import Source
 
 Line = dict[str, str]

@@ -2,6 +2,7 @@
 
 from office.admin.audit import forwarding, views
 from office.admin.pages import LOG_PATH
+from office.kit.connections import SERVICE_CONNECTIONS
 from office.kit.roles import ADMINISTRATOR
 from office.kit.slice import Page, Slice
 
@@ -11,6 +12,6 @@ SLICE = Slice(
         Page(f"{LOG_PATH}/export", ADMINISTRATOR, get=views.export),
     ],
     jobs=[forwarding.FORWARD],
-    connections=[forwarding.CONNECTION],
+    hooks=[SERVICE_CONNECTIONS.implement([forwarding.CONNECTION])],
     manual="audit-log",
 )

@@ -2,6 +2,7 @@
 
 from office.centre.api_keys import holdings, views
 from office.centre.api_keys.keys import KEEP
+from office.kit.holdings import HOLDINGS
 from office.kit.slice import Area, Entry, Page, Slice
 
 SLICE = Slice(
@@ -20,5 +21,5 @@ SLICE = Slice(
         )
     ],
     manual="feedback-setup",
-    holdings=[holdings.HOLDING],
+    hooks=[HOLDINGS.implement([holdings.HOLDING])],
 )

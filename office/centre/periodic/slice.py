@@ -10,6 +10,7 @@ from office.kit.notices.failures import MAIL_KINDS
 from office.kit.rights.groups import OFFICE
 from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
+from office.paperwork.drafts import DRAFT_LOADERS
 
 SLICE = Slice(
     pages=[
@@ -21,9 +22,11 @@ SLICE = Slice(
         Page(f"{REPORTS}/{{id}}/file", READ.allowed, views.as_file),
     ],
     entries=[Entry(Area.REPORTS, "periodic.title", REPORTS, order=2, keywords="periodic.keywords")],
-    hooks=[MAIL_KINDS.implement(lambda: [FAILED_MAIL])],
     jobs=[WATCH, SEND],
     today=today,
     manual="centre",
-    papers={draft.KIND: draft.load_report},
+    hooks=[
+        DRAFT_LOADERS.implement({draft.KIND: draft.load_report}),
+        MAIL_KINDS.implement(lambda: [FAILED_MAIL]),
+    ],
 )

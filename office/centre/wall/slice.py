@@ -12,7 +12,7 @@ from hub.meeting.people import Role
 from hub.web.access import STAFF_DOOR, Allowed
 from office.centre.permissions import READ
 from office.centre.wall import displays, views
-from office.kit.hooks import Section, Slot
+from office.kit.hooks import SECTIONS, Section, Slot
 from office.kit.live.sockets import changes_page
 from office.kit.roles import TECHNICAL
 from office.kit.slice import Area, Entry, Page, Slice
@@ -38,6 +38,10 @@ SLICE = Slice(
     entries=[
         Entry(Area.REPORTS, "wall.title", views.FOR_PEOPLE, parent="/office/centre", action=True),
     ],
-    sections=[Section(Slot.DISPLAYS, "wall/displays.html", "permission", displays.section)],
+    hooks=[
+        SECTIONS.implement(
+            [Section(Slot.DISPLAYS, "wall/displays.html", "permission", displays.section)]
+        )
+    ],
     manual="centre",
 )

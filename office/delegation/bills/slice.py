@@ -13,6 +13,7 @@ from office.kit.slice import Area, Entry, Page
 from office.kit.workspaces import (
     serves_delegation,
 )
+from office.paperwork.drafts import DRAFT_LOADERS
 
 ONE = f"{BILLS.path}/{{id}}"
 _REGISTER = register_slice(BILLS, Area.DOCUMENTS)
@@ -29,7 +30,7 @@ SLICE = replace(
         Page(f"{OWN}/{{id}}/files/{{file}}", DEPUTIES, own_views.file, doors=SEAT_DOOR),
     ],
     entries=[Entry(Area.DOCUMENTS, "bills.title", BILLS.path, shown=serves_delegation, order=6)],
-    papers={"bill": load_report},
+    hooks=[*_REGISTER.hooks, DRAFT_LOADERS.implement({"bill": load_report})],
     today=views.today,
     manual="delegation",
 )

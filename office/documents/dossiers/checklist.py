@@ -13,8 +13,8 @@ from hub.web.requests import PageRequest
 from office.documents.access import KEEPERS
 from office.documents.dossiers.folders import folders_of, papers_in, partly_sent
 from office.documents.dossiers.paths import list_path
-from office.kit.hooks import ChecklistItem, Phase
 from office.session.access import SessionContext
+from office.session.start.hooks import ChecklistItem, Phase
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:

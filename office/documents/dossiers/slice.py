@@ -20,6 +20,7 @@ from office.documents.dossiers.checklist import checklist
 from office.documents.dossiers.paths import ITEM, LIST, READ, VERSION
 from office.documents.dossiers.questions import DELETE, RETURN, WITHDRAW
 from office.kit.slice import Area, Entry, Page, Period, Slice
+from office.session.start.hooks import CHECKLIST
 
 VIEWERS = KEEPERS | APPROVERS
 
@@ -57,6 +58,6 @@ SLICE = Slice(
     ],
     jobs=[PACK, DROP_OLD],
     today=today.today,
-    checklist=checklist,
+    hooks=[CHECKLIST.implement(checklist)],
     manual="documents",
 )

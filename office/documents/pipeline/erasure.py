@@ -17,6 +17,7 @@ from hub.clock import machine_time
 from hub.settings import Settings
 from office.documents.content import Remark
 from office.documents.dossiers.bundle.storage import drop_bundles
+from office.documents.hooks import FILE_ERASED
 from office.documents.notes.tables import notes
 from office.documents.pipeline.queue import return_held_file
 from office.documents.pipeline.results import delete_pages
@@ -34,7 +35,7 @@ from office.kit.files.tables import files
 from office.kit.jobs import Job, JobKind, enqueue
 from office.kit.jobs.tables import jobs
 from office.kit.pieces import pieces
-from office.kit.registry import secrecy_slices
+from office.kit.registry import implementations_of
 
 log = logging.getLogger(__name__)
 
@@ -92,9 +93,8 @@ def is_erasing(office: Engine) -> bool:
 
 def _run_erased_hooks(tx: Change) -> None:
     """Let each slice forget what it has made of a file that is erased now."""
-    for entry in secrecy_slices():
-        if entry.erased:
-            entry.erased(tx)
+    for erase_copies in implementations_of(FILE_ERASED):
+        erase_copies(tx)
 
 
 def discard(office: Engine, settings: Settings, digests: Collection[str]) -> None:

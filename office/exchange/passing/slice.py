@@ -6,14 +6,16 @@ from sqlalchemy import select
 
 from hub.errors import UserError
 from office.exchange.erasure import erase_package
+from office.exchange.hooks import PETITION_PASSING, PetitionPassing
 from office.exchange.outbox import QUEUED, fault_of
 from office.exchange.passing import views
-from office.exchange.passing.province import reply_to_changes
+from office.exchange.passing.commune import take_reply, take_status
+from office.exchange.passing.province import reply_to_changes, take_petition
 from office.exchange.passing.tables import arrivals, passes
 from office.exchange.tables import InboxMessage, inbox, outbox
-from office.kit.changes import Change
+from office.kit.changes import CHANGED, Change
 from office.kit.database.records import fetch_all
-from office.kit.hooks import Section, Slot
+from office.kit.hooks import SECTIONS, SUBJECTS_ERASED, Section, Slot
 from office.kit.slice import Page, Slice
 from office.kit.subjects import Subject
 from office.petitions.permissions import KEEP
@@ -42,8 +44,11 @@ SLICE = Slice(
         Page(f"{PATH}/{{id}}/send-back", KEEP.allowed, views.send_back, views.send_back),
         Page(f"{PATH}/{{id}}/send-again", KEEP.allowed, post=views.retry),
     ],
-    sections=[Section(Slot.PETITION, "passing/parts.html", "way", views.panel)],
-    changed=reply_to_changes,
-    subjects_erased=erase_petitions,
+    hooks=[
+        PETITION_PASSING.implement(PetitionPassing(take_status, take_petition, take_reply)),
+        SECTIONS.implement([Section(Slot.PETITION, "passing/parts.html", "way", views.panel)]),
+        CHANGED.implement(reply_to_changes),
+        SUBJECTS_ERASED.implement(erase_petitions),
+    ],
     manual="levels",
 )

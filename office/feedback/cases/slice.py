@@ -8,7 +8,7 @@ from functools import partial
 
 from hub.auth.service import Door
 from hub.web.access import ANYBODY, STAFF_DOOR, Allowed
-from office.assignments.kinds import AssignmentKind
+from office.assignments.kinds import ASSIGNMENT_KIND, AssignmentKind
 from office.assignments.lists import count_owed, filtered
 from office.assignments.refusals import keeping_text
 from office.feedback.answer_links import LINKS
@@ -90,9 +90,11 @@ SLICE = Slice(
         )
     ],
     search=[OwnSearch("cases.title", lists.find, {})],
-    hooks=[MAIL_KINDS.implement(lambda: [FAILED_MAIL])],
     jobs=[OUTBOX.job, MAIL_AGAIN],
-    assignment=AssignmentKind(lists.WORKLIST, REMINDERS, REQUESTS),
+    hooks=[
+        ASSIGNMENT_KIND.implement(AssignmentKind(lists.WORKLIST, REMINDERS, REQUESTS)),
+        MAIL_KINDS.implement(lambda: [FAILED_MAIL]),
+    ],
     today=lists.today,
     manual="feedback-answering",
 )

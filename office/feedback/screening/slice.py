@@ -23,10 +23,12 @@ from office.feedback.screening.mergers import on_unit_merged
 from office.feedback.screening.settings_views import SETTERS, SETTINGS
 from office.feedback.store import PATH
 from office.feedback.tables import FeedbackCase, cases
+from office.kit.hooks import MACRO_VALUES
 from office.kit.lists.page import MAX_FORM_FIELDS
 from office.kit.live.sockets import changes_page
 from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.slice import Area, Entry, Page, Slice
+from office.kit.unit_merge import UNIT_MERGED
 
 STAFF, CASE_PATH = SCREEN.allowed, f"{PATH}/{{id}}"
 ACT_PAGES = {f"{CASE_PATH}/{name}": partial(action_views.page, name) for name in ACTS}
@@ -71,6 +73,8 @@ SLICE = Slice(
     ],
     today=today.today,
     manual="feedback",
-    for_macros={"feedback_rules": rules, "feedback_shapes": SHAPES},
-    merged=on_unit_merged,
+    hooks=[
+        MACRO_VALUES.implement({"feedback_rules": rules, "feedback_shapes": SHAPES}),
+        UNIT_MERGED.implement(on_unit_merged),
+    ],
 )

@@ -1,7 +1,7 @@
 """The types for handing over what a person holds when they leave.
 
 A holding is a kind of thing that is assigned to a person, such as tasks, permits or devices. Each
-feature package declares its own in `Slice.holdings`. A departure is the loss of an account, a role
+feature package declares its own in `HOLDINGS`. A departure is the loss of an account, a role
 or a post; a post is a position in a unit, such as a committee or a department.
 """
 
@@ -17,9 +17,10 @@ from hub.auth.service import DAY
 from hub.meeting.people import Role
 from hub.web.requests import PageRequest
 from office.kit.changes import Change
+from office.kit.hooks import Hook
 from office.kit.rights.rules import Actor, Policy, Roles, may
 
-__all__ = ["Departure", "Held", "Holding"]
+__all__ = ["HOLDINGS", "Departure", "Held", "Holding"]
 
 
 class Departure(Struct, frozen=True, kw_only=True):
@@ -126,3 +127,6 @@ class Holding(Struct, frozen=True, kw_only=True):
     unattended: Callable[[date], Select[str]] | None = None
     is_access: bool = False  # it opens something, so reopening an account must not bring it back
     on_devices: bool = False  # it also ends when a lost device is signed out
+
+
+HOLDINGS: Hook[Sequence[Holding]] = Hook()

@@ -22,9 +22,9 @@ from hub.meeting.people import Role
 from hub.web.requests import PageRequest
 from office.kit.changes import Change, change
 from office.kit.fingerprints import fingerprint_of
-from office.kit.holdings import Departure, Held, Holding
+from office.kit.holdings import HOLDINGS, Departure, Held, Holding
 from office.kit.holdings.departure import departure_of
-from office.kit.registry import slices
+from office.kit.registry import implementations_of
 from office.kit.rendering import render
 from office.kit.slice import Handler
 
@@ -64,7 +64,7 @@ def holdings() -> list[Holding]:
 
     Modules that are off count too, because their work is back once they are on.
     """
-    declared = (holding for entry in slices() for holding in entry.holdings)
+    declared = (holding for listed in implementations_of(HOLDINGS) for holding in listed)
     return sorted(declared, key=lambda holding: (holding.is_access, holding.on_devices))
 
 

@@ -31,11 +31,12 @@ from office.kit.notices.failures import (
     select_failed,
 )
 from office.kit.notices.formatting import format_notice
+from office.kit.notices.hooks import MAIL_WITH_LINK, NOTICE_OUTDATED
 from office.kit.notices.readers import SignIn, can_follow_links, sign_in_of
 from office.kit.notices.rules import mail_time, topic_of
 from office.kit.notices.sender import deliver_mail, mail_job, report_fault, send_all
 from office.kit.notices.tables import Mailbox, Notice, mailbox, notice
-from office.kit.registry import slices
+from office.kit.registry import implementations_of
 from office.kit.rights.closed_accounts import account_is_open
 
 PATH = "/office/notices"
@@ -179,7 +180,7 @@ def _mailed_with_link(job: Job, pending: Notice, sign_in: SignIn) -> bool:
     """
     if sign_in is SignIn.STAFF:
         return False
-    hooks = [entry.mail_with_link for entry in slices() if entry.mail_with_link]
+    hooks = implementations_of(MAIL_WITH_LINK)
     with write(job.office) as connection:
         is_taken = any(hook(connection, pending, sign_in is SignIn.PIN, job.now) for hook in hooks)
         if is_taken:  # at once, or it would be taken again if the digest fails
@@ -200,7 +201,7 @@ def _send_digest(job: Job, digest: Digest) -> None:
 
 def is_outdated(connection: Connection, pending: Notice, now: int) -> bool:
     """Return whether a notice is no longer worth sending."""
-    hooks = [entry.notice_outdated for entry in slices() if entry.notice_outdated]
+    hooks = implementations_of(NOTICE_OUTDATED)
     if pending.key.startswith(topics_off()) or is_link_off(pending.link):
         return True
     # A person's notices come from both workspaces, and each hides the other's work.

@@ -23,6 +23,7 @@ from office.kit.changes import Change, change
 from office.kit.files.attachments import attach
 from office.kit.files.content import save_file
 from office.kit.fingerprints import fingerprint_of
+from office.kit.hooks import DEMO_DATA
 from office.kit.jobs.display import recent_jobs
 from office.kit.lists import ListPage, chosen_ids, update_saved_views
 from office.kit.lists.page import MAX_FORM_FIELDS, parse_ids
@@ -74,7 +75,7 @@ def register_slice(register: Register, area: Area, demo: Path | None = None) -> 
         search=[
             TableSearch(title, register.table, partial(_search_hit, register), register.visible)
         ],
-        demo=partial(_add_demo_rows, register, demo) if demo else None,
+        hooks=[DEMO_DATA.implement(partial(_add_demo_rows, register, demo))] if demo else [],
     )
 
 

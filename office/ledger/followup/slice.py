@@ -1,6 +1,7 @@
 """Registers the follow-up report."""
 
-from office.kit.hooks import Section, Slot
+from office.documents.hooks import MADE_SECRET
+from office.kit.hooks import SECTIONS, Section, Slot
 from office.kit.roles import ORGANIZERS_AND_CHAIR, RECORD_KEEPERS
 from office.kit.slice import Page, Slice
 from office.ledger.followup import operations, views
@@ -15,6 +16,10 @@ SLICE = Slice(
     jobs=[operations.ERASE],
     today=views.today,
     manual="ledger",
-    made_secret=operations.made_secret,
-    sections=[Section(Slot.PREPARATION, "followup/parts.html", "offer", views.offer)],
+    hooks=[
+        MADE_SECRET.implement(operations.made_secret),
+        SECTIONS.implement(
+            [Section(Slot.PREPARATION, "followup/parts.html", "offer", views.offer)]
+        ),
+    ],
 )

@@ -8,8 +8,9 @@ from sqlalchemy import ColumnElement, Connection, Row, select
 from hub.catalogue import text
 from hub.web.access import SEAT_DOOR
 from hub.web.requests import PageRequest
-from office.kit.calendar_entries import Audience, CalendarEntry, CalendarQuery
+from office.kit.calendar_entries import CALENDAR_ENTRIES, Audience, CalendarEntry, CalendarQuery
 from office.kit.database.records import fetch_all
+from office.kit.holdings import HOLDINGS
 from office.kit.rights import actor_of, may, permitted
 from office.kit.roles import DELEGATES
 from office.kit.search.sources import Hit, TableSearch, joined
@@ -109,7 +110,6 @@ SLICE = Slice(
     jobs=[recording.RECEIVE],
     search=[TableSearch("reception.title", entries, _hit, _current_entries)],
     today=today,
-    calendar=calendar_entries,
     manual="letters",
-    holdings=[holdings.HOLDING],
+    hooks=[CALENDAR_ENTRIES.implement(calendar_entries), HOLDINGS.implement([holdings.HOLDING])],
 )

@@ -1,6 +1,6 @@
 """Registers the import page and its jobs."""
 
-from office.kit.hooks import Section, Slot
+from office.kit.hooks import SECTIONS, SUBJECTS_ERASED, Section, Slot
 from office.kit.paging import PAGE_SIZE
 from office.kit.slice import Area, Entry, Page, Slice
 from office.library.act_import import other_text_views, queue_views, registered, views
@@ -8,6 +8,7 @@ from office.library.act_import.jobs import DISCARD, READ, RECEIVE
 from office.library.act_import.queue_views import PATH
 from office.library.act_import.review import CONFIRM
 from office.library.permissions import KEEP
+from office.outgoing.hooks import PAPER_ISSUED
 
 FIELDS_A_ROW = 15
 
@@ -19,13 +20,19 @@ SLICE = Slice(
         Page(f"{PATH}/texts/{{id}}", KEEP.allowed, other_text_views.index, other_text_views.choose),
         Page(f"{PATH}/texts/{{id}}/file", KEEP.allowed, other_text_views.original),
     ],
-    sections=[
-        Section(Slot.ACT, "act_import/act_section.html", "other_texts", other_text_views.section)
-    ],
     entries=[Entry(Area.DOCUMENTS, "act_import.title", PATH, action=True)],
     jobs=[RECEIVE, READ, DISCARD, CONFIRM, registered.WATCH, registered.READ],
-    issued=registered.queue_on_issue,
-    subjects_erased=registered.erase_acts,
+    hooks=[
+        SECTIONS.implement(
+            [
+                Section(
+                    Slot.ACT, "act_import/act_section.html", "other_texts", other_text_views.section
+                )
+            ]
+        ),
+        PAPER_ISSUED.implement(registered.queue_on_issue),
+        SUBJECTS_ERASED.implement(registered.erase_acts),
+    ],
     today=views.today,
     manual="library",
 )

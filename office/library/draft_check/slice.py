@@ -2,19 +2,23 @@
 
 from hub.web.access import SEAT_DOOR
 from office.documents.access import READERS
-from office.kit.hooks import Section, Slot
+from office.kit.hooks import SECTIONS, Section, Slot
 from office.kit.slice import Page, Slice
 from office.library.draft_check import views
 
 SLICE = Slice(
     pages=[Page("/shelf/versions/{version}/check", READERS, get=views.for_tablet, doors=SEAT_DOOR)],
-    sections=[
-        Section(slot, "draft_check/parts.html", "reports", load)
-        for slot, load in (
-            (Slot.VERSION, views.for_version),
-            (Slot.RESOLUTION, views.for_resolution),
-            (Slot.MEETING, views.for_meeting),
-            (Slot.INVITATION, views.for_meeting),
+    hooks=[
+        SECTIONS.implement(
+            [
+                Section(slot, "draft_check/parts.html", "reports", load)
+                for slot, load in (
+                    (Slot.VERSION, views.for_version),
+                    (Slot.RESOLUTION, views.for_resolution),
+                    (Slot.MEETING, views.for_meeting),
+                    (Slot.INVITATION, views.for_meeting),
+                )
+            ]
         )
     ],
 )

@@ -13,6 +13,7 @@ from office.opinions.decisions import mail, papers, step_views, views
 from office.opinions.decisions.failed_mail import FAILED_MAIL
 from office.opinions.decisions.rules import OFFICE_PATH, OWN_PATH, RESOLUTION_PAPER, RESULT_PAPER
 from office.opinions.decisions.today import today
+from office.paperwork.drafts import DRAFT_LOADERS
 
 
 def _pages(base: str, allowed: Allowed, doors: tuple[Door, ...]) -> list[Page]:
@@ -49,8 +50,12 @@ SLICE = Slice(
         )
     ],
     search=[ListSearch("decisions.title", views.search_hits)],
-    papers={kind: partial(papers.load_draft, kind) for kind in (RESULT_PAPER, RESOLUTION_PAPER)},
-    hooks=[MAIL_KINDS.implement(lambda: [FAILED_MAIL])],
+    hooks=[
+        DRAFT_LOADERS.implement(
+            {kind: partial(papers.load_draft, kind) for kind in (RESULT_PAPER, RESOLUTION_PAPER)}
+        ),
+        MAIL_KINDS.implement(lambda: [FAILED_MAIL]),
+    ],
     jobs=[mail.LETTERS],
     today=today,
     manual="convening",

@@ -8,7 +8,7 @@ from functools import partial
 
 from hub.auth.service import Door
 from hub.web.access import ANYBODY, STAFF_DOOR, Allowed
-from office.assignments.kinds import AssignmentKind
+from office.assignments.kinds import ASSIGNMENT_KIND, AssignmentKind
 from office.assignments.lists import count_owed
 from office.assignments.refusals import keeping_text
 from office.kit.notices.failures import MAIL_KINDS
@@ -66,9 +66,11 @@ SLICE = Slice(
             parent="/office/assignments",
         )
     ],
-    hooks=[MAIL_KINDS.implement(lambda: [FAILED_MAIL])],
     jobs=[OUTBOX.job, MAIL_AGAIN],
     search=[ListSearch("answering.title", lists.hits)],
-    assignment=AssignmentKind(lists.WORKLIST, REMINDERS, REQUESTS),
+    hooks=[
+        ASSIGNMENT_KIND.implement(AssignmentKind(lists.WORKLIST, REMINDERS, REQUESTS)),
+        MAIL_KINDS.implement(lambda: [FAILED_MAIL]),
+    ],
     manual="petition-answers",
 )

@@ -6,12 +6,15 @@ from sqlalchemy import Row
 
 from hub.catalogue import LANGUAGES
 from hub.web.access import DEPUTIES, SEAT_DOOR, WithPin
+from office.kit.calendar_entries import CALENDAR_ENTRIES
 from office.kit.notices.failures import MAIL_KINDS
 from office.kit.responses import typing_worker
 from office.kit.rights import actor_of, permitted
 from office.kit.roles import DELEGATES
 from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.slice import Area, Entry, Page, Slice
+from office.outgoing.hooks import PAPER_ISSUED
+from office.paperwork.drafts import DRAFT_LOADERS
 from office.petitions.meetings import (
     amending,
     counter,
@@ -69,7 +72,6 @@ SLICE = Slice(
             Area.VOTERS, "meetings.counter", counter.PATH, parent="/office/petitions", action=True
         ),
     ],
-    hooks=[MAIL_KINDS.implement(lambda: [FAILED_MAIL])],
     jobs=[inviting.LETTERS],
     search=[
         TableSearch(
@@ -80,8 +82,11 @@ SLICE = Slice(
         )
     ],
     today=today,
-    calendar=calendar_entries,
-    papers={papers.SUBJECT: amending.load_invitation},
-    issued=amending.issued,
+    hooks=[
+        CALENDAR_ENTRIES.implement(calendar_entries),
+        DRAFT_LOADERS.implement({papers.SUBJECT: amending.load_invitation}),
+        PAPER_ISSUED.implement(amending.issued),
+        MAIL_KINDS.implement(lambda: [FAILED_MAIL]),
+    ],
     manual="voter-meetings",
 )

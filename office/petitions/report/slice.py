@@ -1,6 +1,7 @@
 """Registers the figures of petitions and the report to the session."""
 
 from office.kit.slice import Area, Entry, Page, Slice
+from office.paperwork.drafts import DRAFT_LOADERS
 from office.petitions.permissions import KEEP, READ
 from office.petitions.report import jobs, paper, views
 from office.petitions.report.editions import PATH
@@ -18,5 +19,5 @@ SLICE = Slice(
     entries=[Entry(Area.REPORTS, "report.entry", PATH, order=3, keywords="report.title")],
     jobs=[jobs.SUBMIT],
     manual="petition-report",
-    papers={REPORT_PAPER: paper.load_draft},
+    hooks=[DRAFT_LOADERS.implement({REPORT_PAPER: paper.load_draft})],
 )

@@ -1,6 +1,9 @@
 """Registers the pages on which the office sends petitions and urges their answers."""
 
 from office.kit.slice import Area, Entry, Page, Slice
+from office.kit.unit_merge import UNIT_MERGED
+from office.outgoing.hooks import PAPER_ANNULLED, PAPER_ISSUED
+from office.paperwork.drafts import DRAFT_LOADERS
 from office.petitions.permissions import KEEP
 from office.petitions.rules import LETTER_PAPER
 from office.petitions.sending import letter, mergers, operations, paper, submission, views
@@ -19,8 +22,10 @@ SLICE = Slice(
     jobs=[submission.SUBMIT_ALL],
     today=views.today,
     manual="petition-answers",
-    issued=operations.issued,
-    annulled=operations.annulled,
-    merged=mergers.merged,
-    papers={LETTER_PAPER: paper.load_draft},
+    hooks=[
+        PAPER_ISSUED.implement(operations.issued),
+        PAPER_ANNULLED.implement(operations.annulled),
+        UNIT_MERGED.implement(mergers.merged),
+        DRAFT_LOADERS.implement({LETTER_PAPER: paper.load_draft}),
+    ],
 )

@@ -1,7 +1,10 @@
 """Registers what is added to resolutions, promises and petitions, and what takes them off."""
 
+from office.documents.hooks import FILE_ERASED, MADE_SECRET
+from office.kit.hooks import DEPENDENTS
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.slice import Page, Slice
+from office.outgoing.hooks import PAPER_ANNULLED
 from office.publishing.outcomes import dependents, proof_views, text_views
 from office.publishing.outcomes.erasure import FORGET, SWEEP, erase_lost, on_made_secret
 from office.publishing.resolutions import wording_views
@@ -18,10 +21,12 @@ SLICE = Slice(
         Page(f"{wording_views.PATH}/guidance", RECORD_KEEPERS, post=wording_views.save_guidance),
     ],
     today=dependents.today,
-    dependents=dependents.public_pages,
     manual="portal-results",
     jobs=[FORGET, SWEEP],
-    annulled=erase_lost,
-    erased=erase_lost,
-    made_secret=on_made_secret,
+    hooks=[
+        DEPENDENTS.implement(dependents.public_pages),
+        PAPER_ANNULLED.implement(erase_lost),
+        FILE_ERASED.implement(erase_lost),
+        MADE_SECRET.implement(on_made_secret),
+    ],
 )

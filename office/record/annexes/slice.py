@@ -1,7 +1,9 @@
 """Registers the annexes and the extracts."""
 
+from office.documents.hooks import MADE_SECRET
 from office.kit.roles import RECORD_READERS
 from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
+from office.outgoing.hooks import PAPER_ANNULLED, PAPER_ISSUED, PAPER_PAGE
 from office.record.annexes import certification, dossier_copies, views
 
 PATH = f"{SESSION}/annexes"
@@ -19,9 +21,11 @@ SLICE = Slice(
         )
     ],
     jobs=[certification.SUBMIT, dossier_copies.FILE_EXTRACTS],
-    paper_page=views.paper_page,
     manual="minutes",
-    made_secret=certification.forget,
-    issued=dossier_copies.on_issue,
-    annulled=certification.on_annul,
+    hooks=[
+        PAPER_PAGE.implement(views.paper_page),
+        MADE_SECRET.implement(certification.forget),
+        PAPER_ISSUED.implement(dossier_copies.on_issue),
+        PAPER_ANNULLED.implement(certification.on_annul),
+    ],
 )

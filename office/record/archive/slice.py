@@ -7,7 +7,7 @@ from hub.auth.audit import AuditAction, entries_about
 from hub.catalogue import text
 from hub.meeting.kinds import Stage
 from hub.web.requests import PageRequest
-from office.kit.hooks import ChecklistItem, Phase
+from office.documents.hooks import MADE_SECRET
 from office.kit.roles import RECORD_READERS
 from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.record.archive import views
@@ -15,6 +15,7 @@ from office.record.archive.jobs import DROP, PACK, forget, page_of
 from office.record.archive.today import today
 from office.record.archive.views import current_version
 from office.session.access import SessionContext
+from office.session.start.hooks import CHECKLIST, ChecklistItem, Phase
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
@@ -66,7 +67,6 @@ SLICE = Slice(
     ],
     jobs=[*PACK.values(), DROP],
     today=today,
-    made_secret=forget,
-    checklist=checklist,
+    hooks=[MADE_SECRET.implement(forget), CHECKLIST.implement(checklist)],
     manual="archive",
 )

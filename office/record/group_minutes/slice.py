@@ -1,11 +1,17 @@
 """Registers the groups' minutes. They have no page of their own."""
 
-from office.kit.hooks import Section, Slot
+from office.documents.hooks import MADE_SECRET
+from office.kit.hooks import SECTIONS, Section, Slot
 from office.kit.slice import Slice
+from office.paperwork.drafts import DRAFT_LOADERS
 from office.record.group_minutes import papers
 
 SLICE = Slice(
-    sections=[Section(Slot.GROUPS, "group_minutes/section.html", "section", papers.section)],
-    papers={papers.KIND: papers.load},
-    made_secret=papers.made_secret,
+    hooks=[
+        SECTIONS.implement(
+            [Section(Slot.GROUPS, "group_minutes/section.html", "section", papers.section)]
+        ),
+        DRAFT_LOADERS.implement({papers.KIND: papers.load}),
+        MADE_SECRET.implement(papers.made_secret),
+    ],
 )

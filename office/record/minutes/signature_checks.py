@@ -6,8 +6,8 @@ from urllib.parse import quote
 
 from hub.catalogue import text
 from hub.web.requests import PageRequest
-from office.kit.slice import SigningNote
 from office.official.document import Paragraph
+from office.outgoing.hooks import SigningNote
 from office.outgoing.operations import UNISSUED
 from office.paperwork.facts import RecordLine, Rule
 from office.paperwork.rewording import Severity, gives_work, judge, kinds_named

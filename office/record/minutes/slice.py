@@ -5,9 +5,10 @@ from functools import partial
 
 from hub.catalogue import text
 from hub.web.requests import PageRequest
-from office.kit.hooks import ChecklistItem, Phase
+from office.documents.hooks import MADE_SECRET
 from office.kit.roles import CLOSED_RECORD_READERS, RECORD_KEEPERS, RECORD_READERS
 from office.kit.slice import Area, Entry, Page, Period, Slice
+from office.outgoing.hooks import BEFORE_SIGNING, PAPER_PAGE, SIGNING_NOTES
 from office.paperwork.word import MOST_FIELDS
 from office.record.minutes import (
     next_session,
@@ -24,6 +25,7 @@ from office.record.minutes.secrecy import forget
 from office.record.minutes.signature_checks import signing_notes
 from office.record.minutes.today import today
 from office.session.access import SessionContext
+from office.session.start.hooks import CHECKLIST, ChecklistItem, Phase
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:
@@ -87,11 +89,13 @@ SLICE = Slice(
         )
     ],
     jobs=[submission.SUBMIT, replaced_by_title.CHECK],
-    paper_page=views.paper_page,
-    before_signing=check_signing,
-    signing_notes=signing_notes,
     today=today,
-    made_secret=forget,
-    checklist=checklist,
+    hooks=[
+        PAPER_PAGE.implement(views.paper_page),
+        BEFORE_SIGNING.implement(check_signing),
+        SIGNING_NOTES.implement(signing_notes),
+        MADE_SECRET.implement(forget),
+        CHECKLIST.implement(checklist),
+    ],
     manual="minutes",
 )

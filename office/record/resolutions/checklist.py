@@ -11,13 +11,13 @@ from sqlalchemy import select
 
 from hub.catalogue import text
 from hub.web.requests import PageRequest
-from office.kit.hooks import ChecklistItem, Phase
 from office.kit.roles import CLOSED_RECORD_READERS
 from office.outgoing.operations import STANDING
 from office.outgoing.tables import outgoing
 from office.record.resolutions.store import KEPT, READERS, list_path
 from office.record.resolutions.tables import resolutions, texts
 from office.session.access import SessionContext
+from office.session.start.hooks import ChecklistItem, Phase
 
 
 def checklist(request: PageRequest, context: SessionContext) -> Iterator[ChecklistItem]:

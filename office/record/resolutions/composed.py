@@ -1,19 +1,25 @@
 """Composes the text of a resolution that has no draft from the results of an election."""
 
-from collections.abc import Iterable
+from collections.abc import Callable, Collection, Iterable
 
 from sqlalchemy import Connection, Engine
 
 from hub.meeting.agenda.confirmations import ON_AN_ELECTION
 from hub.meeting.agenda.purposes import says
+from hub.meeting.state.meeting import Meeting
 from hub.settings import Settings
-from office.kit.registry import slices
+from office.kit.hooks import Hook
+from office.kit.registry import implementations_of
 from office.official.document import Official
 from office.record.account import Account
 from office.record.loader import meeting_in
 from office.record.resolutions.decided import DraftDecision
 from office.record.resolutions.store import resolutions_by_item, store_text
 from office.record.resolutions.text.extraction import extract_draft
+
+# Words a resolution that was adopted without a draft, given its vote and the secret items.
+# Only the first is used.
+COMPOSE_RESOLUTION: Hook[Callable[[Meeting, str, Collection[str]], Official | None]] = Hook()
 
 
 def compose_texts(
@@ -34,7 +40,7 @@ def compose_texts(
         if known.get(decided.item) != decided.basis
         and says(ON_AN_ELECTION, f"nghị quyết {decided.title}")
     ]
-    compose = next(filter(None, (entry.compose_resolution for entry in slices())), None)
+    compose = next(iter(implementations_of(COMPOSE_RESOLUTION)), None)
     if not (votes and compose):
         return {}
     meeting = meeting_in(settings, office, account.session)

@@ -17,8 +17,8 @@ from hub.settings import Settings
 from hub.web.requests import PageRequest
 from office.documents.compare.rules import matched_stretches
 from office.kit.database.live import read_live
-from office.kit.slice import SigningNote
 from office.official.document import Signer
+from office.outgoing.hooks import SigningNote
 from office.outgoing.operations import UNISSUED, State
 from office.paperwork.figures import changed_figures
 from office.paperwork.signers import is_council_chair

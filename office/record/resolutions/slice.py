@@ -1,9 +1,18 @@
 """Registers the resolutions of a session."""
 
-from office.kit.hooks import Section, Slot
+from office.documents.hooks import FILE_ERASED, MADE_SECRET
+from office.kit.hooks import SECTIONS, Section, Slot
 from office.kit.slice import Area, Entry, Page, Period, Slice
 from office.outgoing.closed import CLOSED_SUBJECTS
 from office.outgoing.errata import ERRATUM
+from office.outgoing.hooks import (
+    BEFORE_SIGNING,
+    PAPER_ANNULLED,
+    PAPER_ISSUED,
+    PAPER_PAGE,
+    SIGNING_NOTES,
+)
+from office.paperwork.drafts import DRAFT_LOADERS
 from office.paperwork.word import MOST_FIELDS
 from office.record.resolutions import (
     actions,
@@ -19,6 +28,7 @@ from office.record.resolutions.signature_checks import check_signing, signing_no
 from office.record.resolutions.store import ISSUED, LIST, ONE, READERS, WRITERS
 from office.record.resolutions.submission import FILE, SUBMIT, on_annulled, on_issued
 from office.record.resolutions.today import today
+from office.session.start.hooks import CHECKLIST
 
 SLICE = Slice(
     pages=[
@@ -40,18 +50,22 @@ SLICE = Slice(
             order=14,
         ),
     ],
-    hooks=[CLOSED_SUBJECTS.implement(CLOSED_RESOLUTIONS)],
     jobs=[sync.WATCH, sync.FOLLOW, sync.READ, SUBMIT, FILE],
-    sections=[Section(Slot.RESOLUTION, "resolutions/erratum.html", "section", erratum.section)],
-    papers={ERRATUM: erratum.load_erratum},
-    paper_page=views.paper_page,
     today=today,
-    checklist=checklist,
     manual="resolutions",
-    before_signing=check_signing,
-    signing_notes=signing_notes,
-    issued=on_issued,
-    annulled=on_annulled,
-    erased=forget_secrets,
-    made_secret=forget_items,
+    hooks=[
+        SECTIONS.implement(
+            [Section(Slot.RESOLUTION, "resolutions/erratum.html", "section", erratum.section)]
+        ),
+        DRAFT_LOADERS.implement({ERRATUM: erratum.load_erratum}),
+        PAPER_PAGE.implement(views.paper_page),
+        CHECKLIST.implement(checklist),
+        BEFORE_SIGNING.implement(check_signing),
+        SIGNING_NOTES.implement(signing_notes),
+        PAPER_ISSUED.implement(on_issued),
+        PAPER_ANNULLED.implement(on_annulled),
+        FILE_ERASED.implement(forget_secrets),
+        MADE_SECRET.implement(forget_items),
+        CLOSED_SUBJECTS.implement(CLOSED_RESOLUTIONS),
+    ],
 )

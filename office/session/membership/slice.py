@@ -1,6 +1,6 @@
 """Registers the import of a list, the proposed roster, and warnings about differing lists."""
 
-from office.kit.hooks import Section, Slot
+from office.kit.hooks import SECTIONS, Section, Slot
 from office.kit.slice import Area, Entry, Page, Slice
 from office.roster.permissions import KEEPERS
 from office.session.importing.views import FIELDS
@@ -15,10 +15,14 @@ SLICE = Slice(
         Page("/office/roster/proposal", KEEPERS, proposal.show, proposal.confirm),
     ],
     entries=[Entry(Area.SETTINGS, "roster.import", PATH, action=True, keywords="membership.files")],
-    sections=[
-        Section(Slot.ROSTER, "membership/parts.html", "offers", views.offers),
-        Section(Slot.PREPARATION, "membership/parts.html", "offers", views.session_offers),
-        Section(Slot.PEOPLE, "membership/parts.html", "offers", views.session_offers),
+    hooks=[
+        SECTIONS.implement(
+            [
+                Section(Slot.ROSTER, "membership/parts.html", "offers", views.offers),
+                Section(Slot.PREPARATION, "membership/parts.html", "offers", views.session_offers),
+                Section(Slot.PEOPLE, "membership/parts.html", "offers", views.session_offers),
+            ]
+        )
     ],
     today=views.today,
 )

@@ -18,12 +18,12 @@ from hub.meeting.state.vote_state import Vote
 from hub.meeting.votes.effective_results import results_of
 from hub.meeting.votes.vote_start import VotePrepared
 from hub.web.requests import PageRequest
-from office.kit.hooks import ChecklistItem, Phase
 from office.kit.jobs import Job, JobKind
 from office.kit.roles import RECORD_KEEPERS
 from office.kit.slice import SESSION
 from office.session.access import SessionContext
 from office.session.old_results import notify_once
+from office.session.start.hooks import ChecklistItem, Phase
 
 NOTICE = "paper.misjudged"
 

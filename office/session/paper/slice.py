@@ -3,6 +3,7 @@
 from office.kit.roles import ORGANIZERS, ORGANIZERS_AND_CHAIR, VOTE_COUNT_ROLES
 from office.kit.slice import SESSION, Area, Entry, Page, Period, Slice
 from office.session.paper import counts, desk_counts, misjudged, sheet_counts, today, views
+from office.session.start.hooks import CHECKLIST
 
 SLICE = Slice(
     manual="preparing",
@@ -57,6 +58,6 @@ SLICE = Slice(
         ),
     ],
     today=today.today,
-    checklist=misjudged.checklist,
+    hooks=[CHECKLIST.implement(misjudged.checklist)],
     jobs=[misjudged.CHECK],
 )

@@ -13,11 +13,11 @@ from hub.meeting.sitting.namesakes import told_apart
 from hub.meeting.state.meeting import Meeting
 from hub.meeting.state.question_state import Promise, Question
 from hub.web.rendering import format_timestamp
-from office.kit.hooks import PromiseResults
 from office.kit.rendering import format_iso_date
 from office.official.document import Block, Paragraph, Printout, Style, Table, fact_lines
 from office.session.paper.closed_business import filtered_report
 from office.session.paper.sheets import PrintRequest, blank
+from office.session.questioning.promise_results import PromiseResults
 
 KEY = "questioning"
 FIGURES = ("groups", "forms", "asked", "aloud", "received", "owed", "overdue", "promises")

@@ -31,8 +31,8 @@ from hub.meeting.votes.effective_results import results_of
 from hub.web.requests import PageRequest
 from office.deadlines.calculator import Deadlines
 from office.kit.doubles import ask_if_listed, wording
-from office.kit.hooks import PromiseResults, Slot
-from office.kit.registry import active_slices, load_sections
+from office.kit.hooks import Slot
+from office.kit.registry import implementations_of, load_sections
 from office.kit.rendering import render
 from office.official.document import Printout
 from office.session.access import SessionContext, get_session, require_unchanged, run_commands
@@ -40,6 +40,7 @@ from office.session.membership.following import refuse_former_holder
 from office.session.paper.sheets import PrintRequest
 from office.session.paper.views import includes_closed, render_printout, send_pdf
 from office.session.questioning.paper import FIGURES, KEY, form_day, name_of, paper, result, who
+from office.session.questioning.promise_results import PROMISE_RESULTS, PromiseResults
 from office.session.questioning.rules import parse_command
 
 FIELDS = 60
@@ -114,9 +115,8 @@ def _report_context(request: PageRequest, context: SessionContext) -> PrintReque
 
 def _promise_results(request: PageRequest, context: SessionContext) -> PromiseResults:
     """Return what has become of the session's promises, from the package that follows them up."""
-    for office_slice in active_slices():
-        if office_slice.promise_results:
-            return office_slice.promise_results(request, context.number)
+    for hook in implementations_of(PROMISE_RESULTS):
+        return hook(request, context.number)
     return PromiseResults()
 
 

@@ -13,10 +13,10 @@ from hub.meeting.base import HALL
 from hub.meeting.kinds import Stage
 from hub.meeting.people import Role
 from hub.web.requests import PageRequest
-from office.kit.hooks import ChecklistItem, Phase
-from office.kit.registry import active_slices
+from office.kit.registry import implementations_of
 from office.session.access import SessionContext
 from office.session.clerks import without_ended_staff
+from office.session.start.hooks import CHECKLIST, ChecklistItem, Phase
 from office.session.start.rules import (
     Step,
     checklist,
@@ -48,7 +48,7 @@ def load_checklist(request: PageRequest, context: SessionContext) -> Checklist:
     """Return a session's own steps and those of all slices, in the order of their phases."""
     items = [item_of(request, context, step) for step in steps_of(request, context)]
     items.append(_sitting_item(request, context))
-    hooks = [entry.checklist for entry in active_slices() if entry.checklist]
+    hooks = implementations_of(CHECKLIST)
     failed = False
     try:
         items += [item for hook in hooks for item in hook(request, context)]

@@ -19,9 +19,9 @@ from hub.meeting.sitting.attendance import suspended_delegates
 from hub.meeting.sitting.discussion import group_rooms, groups_places
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.state.meeting import Meeting
-from office.kit.hooks import ChecklistItem, Phase
 from office.session.agenda import agenda_items
 from office.session.details.rules import sittings_outside
+from office.session.start.hooks import ChecklistItem, Phase
 
 
 class Step(Struct, frozen=True):

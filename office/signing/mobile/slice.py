@@ -1,6 +1,7 @@
 """Registers the pages, the job and the connections of phone signing."""
 
 from hub.web.access import InAnySession
+from office.kit.connections import SERVICE_CONNECTIONS
 from office.kit.slice import Page, Slice
 from office.signing.mobile import views
 from office.signing.mobile.connections import CONNECTIONS
@@ -14,7 +15,7 @@ SLICE = Slice(
         Page(f"{PATH}/{{id}}", InAnySession(SIGNERS), views.show_batch, views.cancel),
     ],
     jobs=[SIGN],
-    connections=CONNECTIONS,
+    hooks=[SERVICE_CONNECTIONS.implement(CONNECTIONS)],
     today=views.today,
     manual="signing",
 )

@@ -6,6 +6,7 @@ from office.kit.council.tables import looks
 from office.kit.shortcuts import redirect_to
 from office.kit.slice import Area, Entry, Page, Slice
 from office.library.permissions import KEEP, READ
+from office.outgoing.hooks import TYPED_NUMBERS
 from office.record.life.rules import LIBRARY, LIFE
 from office.record.life.tables import entered
 from office.record.resolutions.store import ISSUED, READERS
@@ -45,7 +46,11 @@ SLICE = Slice(
             pages=tuple(page.path for page in PAGES),
         )
     ],
-    typed_numbers=select(entered.c.notation, entered.c.day).where(_OWN, entered.c.notation != ""),
+    hooks=[
+        TYPED_NUMBERS.implement(
+            select(entered.c.notation, entered.c.day).where(_OWN, entered.c.notation != "")
+        )
+    ],
     today=today.today,
     manual="library",
 )

@@ -8,6 +8,8 @@ from sqlalchemy import ColumnElement, Row, select
 from hub.catalogue import LANGUAGES
 from hub.web.access import DEPUTIES, OWN_DOOR, WithPin
 from hub.web.requests import PageRequest
+from office.kit.calendar_entries import CALENDAR_ENTRIES
+from office.kit.changes import CHANGED
 from office.kit.responses import json_error, typing_worker
 from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.slice import Page, Slice
@@ -79,7 +81,9 @@ SLICE = Slice(
         ),
     ],
     today=today,
-    calendar=calendar_entries,
-    changed=notifications.on_change,
+    hooks=[
+        CALENDAR_ENTRIES.implement(calendar_entries),
+        CHANGED.implement(notifications.on_change),
+    ],
     manual="supervision",
 )

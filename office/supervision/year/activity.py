@@ -20,8 +20,7 @@ from office.documents.rules import State as FileState
 from office.documents.tables import documents, renditions, versions
 from office.kit.council.workspace_sql import in_workspace
 from office.kit.database.records import fetch_all
-from office.kit.hooks import SupervisionWork
-from office.kit.registry import active_slices
+from office.kit.registry import implementations_of
 from office.kit.rights.tables import Unit, post, unit
 from office.kit.tables.words import normalize_text
 from office.paperwork.drafts import say
@@ -31,6 +30,7 @@ from office.supervision.tables import members, papers, supervisions
 from office.supervision.year.dates import opening_of
 from office.supervision.year.rules import Period
 from office.supervision.year.store import ProgrammeBody
+from office.supervision.year.work import SUPERVISION_WORK, SupervisionWork
 
 
 def under_way(period: Period) -> ColumnElement[bool]:
@@ -122,9 +122,8 @@ def other_work(
 ) -> list[SupervisionWork]:
     """Return a body's appraisals and the supervision work of other packages, sorted by day."""
     found = list(_appraisals(connection, site, period))
-    for office_slice in active_slices():
-        if office_slice.supervision_work:
-            found += office_slice.supervision_work(connection, *period)
+    for work_in in implementations_of(SUPERVISION_WORK):
+        found += work_in(connection, *period)
     if body.kind != STANDING_COMMITTEE:
         serving = select(post.c.person).filter_by(unit=body.unit).where(_held_in(period))
         delegates = set(connection.scalars(serving)) if body.kind == "group" else set()

@@ -3,8 +3,12 @@
 from sqlalchemy import select
 
 from hub.web.access import SEAT_DOOR
+from office.documents.hooks import MADE_SECRET
 from office.kit.roles import DELEGATES, ORGANIZERS
 from office.kit.slice import Page, Slice
+from office.kit.unit_merge import UNIT_MERGED
+from office.outgoing.hooks import PAPER_ANNULLED, PAPER_ISSUED, TYPED_NUMBERS
+from office.paperwork.drafts import DRAFT_LOADERS
 from office.supervision.permissions import READ
 from office.supervision.year import agenda, operations, papers, proposal_views, reports, views
 from office.supervision.year.store import OWN, PROGRAMMES
@@ -30,20 +34,26 @@ SLICE = Slice(
             f"{OWN}/{{id}}/withdraw", DELEGATES, post=proposal_views.withdraw_own, doors=SEAT_DOOR
         ),
     ],
-    papers={
-        "programme": papers.programme_paper,
-        "programme_plan": papers.plan_paper,
-        "programme_letter": papers.letter_paper,
-        "supervision_report": reports.report_paper,
-        "coordination": reports.coordination_paper,
-    },
     today=today,
     manual="supervision",
-    issued=operations.issued,
-    annulled=operations.annulled,
-    made_secret=agenda.made_secret,
-    merged=operations.merged,
-    typed_numbers=select(*decisions.c["notation", "day"]).where(
-        decisions.c.outgoing.is_(None), decisions.c.filed.is_(None)
-    ),
+    hooks=[
+        DRAFT_LOADERS.implement(
+            {
+                "programme": papers.programme_paper,
+                "programme_plan": papers.plan_paper,
+                "programme_letter": papers.letter_paper,
+                "supervision_report": reports.report_paper,
+                "coordination": reports.coordination_paper,
+            }
+        ),
+        PAPER_ISSUED.implement(operations.issued),
+        PAPER_ANNULLED.implement(operations.annulled),
+        MADE_SECRET.implement(agenda.made_secret),
+        UNIT_MERGED.implement(operations.merged),
+        TYPED_NUMBERS.implement(
+            select(*decisions.c["notation", "day"]).where(
+                decisions.c.outgoing.is_(None), decisions.c.filed.is_(None)
+            )
+        ),
+    ],
 )

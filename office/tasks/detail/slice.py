@@ -1,5 +1,6 @@
 """Registers the page of a task and its decisions."""
 
+from office.kit.hooks import MACRO_VALUES
 from office.kit.roles import RECORD_READERS
 from office.kit.slice import Page, Slice
 from office.tasks.detail import origin, step_views, views
@@ -10,7 +11,7 @@ from office.tasks.store import PATH
 ONE = f"{PATH}/{{id}}"
 
 SLICE = Slice(
-    for_macros={"asks_amount": asks_amount},
+    hooks=[MACRO_VALUES.implement({"asks_amount": asks_amount})],
     pages=[
         Page(ONE, READ.allowed, get=views.one),
         Page(f"{ONE}/decide/{{step}}", DECIDE.allowed, step_views.form_page, step_views.take),

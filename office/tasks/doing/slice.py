@@ -4,11 +4,13 @@ from functools import partial
 
 from hub.auth.service import Door
 from hub.web.access import ANYBODY, SEAT_DOOR, STAFF_DOOR, Allowed
-from office.assignments.kinds import AssignmentKind
+from office.assignments.kinds import ASSIGNMENT_KIND, AssignmentKind
 from office.assignments.lists import count_owed, filtered
 from office.assignments.refusals import keeping_text
+from office.kit.changes import CHANGED
 from office.kit.live.sockets import changes_page
 from office.kit.notices.failures import MAIL_KINDS
+from office.kit.notices.hooks import MAIL_WITH_LINK
 from office.kit.search.sources import OwnSearch
 from office.kit.slice import Area, Entry, Page, Slice
 from office.tasks.doing import deliveries, extension, link_views, lists, own_views, views
@@ -64,11 +66,15 @@ SLICE = Slice(
             parent="/office/assignments",
         )
     ],
-    hooks=[MAIL_KINDS.implement(lambda: [FAILED_MAIL])],
     jobs=[OUTBOX.job, MAIL_AGAIN],
-    changed=deliveries.on_change,
-    mail_with_link=mail_with_link,
     search=[OwnSearch("doing.title", lists.find, {})],
-    assignment=AssignmentKind(lists.WORKLIST, REMINDERS, REQUESTS, link_views.HELPING),
+    hooks=[
+        CHANGED.implement(deliveries.on_change),
+        MAIL_WITH_LINK.implement(mail_with_link),
+        ASSIGNMENT_KIND.implement(
+            AssignmentKind(lists.WORKLIST, REMINDERS, REQUESTS, link_views.HELPING)
+        ),
+        MAIL_KINDS.implement(lambda: [FAILED_MAIL]),
+    ],
     manual="doing-tasks",
 )

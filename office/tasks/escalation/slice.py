@@ -6,6 +6,8 @@ from hub.auth.service import Door
 from hub.web.access import ANYBODY, SEAT_DOOR, STAFF_DOOR, Allowed
 from office.kit.rights.groups import OFFICE
 from office.kit.slice import Area, Entry, Page, Slice
+from office.outgoing.hooks import PAPER_ANNULLED, PAPER_ISSUED, TYPED_NUMBERS
+from office.paperwork.drafts import DRAFT_LOADERS
 from office.tasks.doing.links import LINKS
 from office.tasks.doing.pages import WITH_PIN
 from office.tasks.escalation import drafts, lead_views, lists, operations, papers, views
@@ -44,9 +46,11 @@ SLICE = Slice(
         Entry(Area.FOLLOW_UP, "escalation.title", LIST, pages=OWN_PAGES, parent="/office/tasks")
     ],
     today=lists.today,
-    papers={"escalation": drafts.load_draft},
     manual="tasks",
-    typed_numbers=select(steps.c.notation, steps.c.day).filter_by(paper=None),
-    issued=operations.issued,
-    annulled=operations.annulled,
+    hooks=[
+        DRAFT_LOADERS.implement({"escalation": drafts.load_draft}),
+        TYPED_NUMBERS.implement(select(steps.c.notation, steps.c.day).filter_by(paper=None)),
+        PAPER_ISSUED.implement(operations.issued),
+        PAPER_ANNULLED.implement(operations.annulled),
+    ],
 )

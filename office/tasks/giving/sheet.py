@@ -17,10 +17,10 @@ from sqlalchemy import Connection, Select, select
 
 from office.kit.database.records import fetch_all
 from office.kit.fingerprints import fingerprint_of
-from office.kit.hooks import Passage
 from office.tasks.giving.splitter import Paragraph
 from office.tasks.giving.suggestions import Proposer, TaskDraft
 from office.tasks.giving.tables import SavedLine, drafts
+from office.tasks.passages import Passage
 from office.tasks.store import COUNTED, TASKS
 from office.tasks.tables import Task, tasks
 

@@ -4,13 +4,17 @@ from functools import partial
 
 from sqlalchemy import select
 
-from office.kit.hooks import Section, Slot
+from office.documents.hooks import FILE_ERASED, MADE_SECRET
+from office.exchange.hooks import ANSWER_DUE, DOCUMENT_RETURNED
+from office.incoming.hooks import OPEN_SUBJECTS
+from office.kit.hooks import SECTIONS, SUBJECTS_ERASED, Section, Slot
 from office.kit.slice import Area, Entry, Page, Slice
 from office.opinions.decisions.rules import RESOLUTION_PAPER
 from office.outgoing.tables import outgoing
 from office.petitions.likeness.belongings import PART_REJOINED
-from office.tasks.giving import queries, secrecy, views
+from office.tasks.giving import queries, received, secrecy, views
 from office.tasks.giving.rejoined import follow_rejoined
+from office.tasks.passages import SOURCE_TABLES
 from office.tasks.permissions import GIVE
 from office.tasks.store import IS_OPEN
 from office.tasks.tables import tasks
@@ -25,21 +29,31 @@ SLICE = Slice(
         Entry(Area.FOLLOW_UP, "giving.title", queries.NEW, action=True, keywords="giving.keywords")
     ],
     manual="tasks",
-    erased=secrecy.forget_resolutions,
-    made_secret=secrecy.on_made_secret,
-    subjects_erased=secrecy.forget,
-    hooks=[PART_REJOINED.implement(follow_rejoined)],
-    open_subjects=select(tasks.c.subject).where(IS_OPEN),
-    source_tables={RESOLUTION_PAPER: [outgoing.name]},
-    sections=[
-        Section(Slot.PAPER, "giving/parts.html", "given_panel", queries.tasks_of_paper),
-        Section(Slot.INCOMING, "giving/parts.html", "given_panel", queries.assigned_tasks_for),
-        Section(Slot.PETITION, "giving/parts.html", "given_panel", queries.assigned_tasks_for),
-        Section(
-            Slot.RESOLUTION,
-            "giving/parts.html",
-            "articles_panel",
-            partial(queries.assigned_tasks_for, in_parts=True),
+    hooks=[
+        ANSWER_DUE.implement(received.give_task),
+        DOCUMENT_RETURNED.implement(received.cancel_tasks),
+        FILE_ERASED.implement(secrecy.forget_resolutions),
+        MADE_SECRET.implement(secrecy.on_made_secret),
+        SUBJECTS_ERASED.implement(secrecy.forget),
+        OPEN_SUBJECTS.implement(select(tasks.c.subject).where(IS_OPEN)),
+        SOURCE_TABLES.implement({RESOLUTION_PAPER: [outgoing.name]}),
+        SECTIONS.implement(
+            [
+                Section(Slot.PAPER, "giving/parts.html", "given_panel", queries.tasks_of_paper),
+                Section(
+                    Slot.INCOMING, "giving/parts.html", "given_panel", queries.assigned_tasks_for
+                ),
+                Section(
+                    Slot.PETITION, "giving/parts.html", "given_panel", queries.assigned_tasks_for
+                ),
+                Section(
+                    Slot.RESOLUTION,
+                    "giving/parts.html",
+                    "articles_panel",
+                    partial(queries.assigned_tasks_for, in_parts=True),
+                ),
+            ]
         ),
+        PART_REJOINED.implement(follow_rejoined),
     ],
 )

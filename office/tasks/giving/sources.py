@@ -15,11 +15,9 @@ from office.incoming import tables as arrivals
 from office.incoming.tables import IncomingPaper
 from office.kit.database.records import fetch_first
 from office.kit.formats import parse_id
-from office.kit.hooks import Origin, Passage
-from office.kit.registry import slices
+from office.kit.registry import implementations_of
 from office.kit.rights import Actor, may
 from office.kit.rights.tables import post, unit
-from office.kit.slice import TaskSource
 from office.kit.subjects import Subject
 from office.kit.tables.cells import format_value
 from office.opinions.decisions.queries import get_decision
@@ -33,6 +31,7 @@ from office.record.resolutions.articles import articles_of, resolution_of
 from office.record.resolutions.store import ISSUED, path_of
 from office.registers.books import IN
 from office.tasks.giving.tables import Instruction, instructions
+from office.tasks.passages import TASK_SOURCES, Origin, Passage, TaskSource
 from office.tasks.rules import Source
 
 UNCOUNTED = (State.MERGED, State.SPLIT, State.MOVED)
@@ -42,8 +41,8 @@ UNFINISHED = (arrivals.State.NEW, arrivals.State.ASSIGNED)
 def task_sources() -> dict[str, TaskSource]:
     """Return the function that reads each kind of subject."""
     sources = dict(SOURCES)
-    for office_slice in slices():
-        sources.update(office_slice.task_sources)
+    for added in implementations_of(TASK_SOURCES):
+        sources.update(added)
     return sources
 
 

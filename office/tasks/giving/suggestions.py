@@ -13,13 +13,13 @@ from msgspec import Struct
 from sqlalchemy import Connection
 
 from office.deadlines.calculator import Deadlines
-from office.kit.hooks import Passage
 from office.kit.tables.cells import format_value
 from office.paperwork.drafts import say
 from office.tasks.giving.bodies import Bodies
 from office.tasks.giving.dates import Deadline, deadline_in
 from office.tasks.giving.splitter import Paragraph, asks_for_work, cut, only_states
 from office.tasks.giving.texts import amount_in, product_of, title_of
+from office.tasks.passages import Passage
 from office.tasks.rules import Source
 
 

@@ -7,11 +7,11 @@ from msgspec import Struct
 from hub.catalogue import LANGUAGES, text
 from hub.clock import localtime
 from office.kit.changes import Change
-from office.kit.hooks import Origin
 from office.kit.rights.bodies import Body
 from office.tasks.giving.bodies import Bodies
 from office.tasks.giving.texts import LONGEST_TITLE, USUAL_PRODUCT
 from office.tasks.operations import NewTask, enter
+from office.tasks.passages import Origin
 from office.tasks.rules import Source
 from office.tasks.tables import helpers
 

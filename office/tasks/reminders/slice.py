@@ -2,6 +2,7 @@
 
 from hub.web.access import ANYBODY
 from office.assignments.reminders import REMIND
+from office.kit.holdings import HOLDINGS
 from office.kit.jobs import JobKind
 from office.kit.slice import Area, Entry, Page, Slice
 from office.tasks.permissions import GIVE
@@ -29,6 +30,6 @@ SLICE = Slice(
     ],
     jobs=[JobKind("reminders.reminding", REMIND.run)],  # queued by older versions
     today=absence_views.today,
-    holdings=[feed.FEEDS.holding("reminders.held_feed"), holdings.DEPUTYSHIPS],
+    hooks=[HOLDINGS.implement([feed.FEEDS.holding("reminders.held_feed"), holdings.DEPUTYSHIPS])],
     manual="assignments",
 )

@@ -17,11 +17,12 @@ from office.kit.changes import Change, change
 from office.kit.hooks import Choice, ConfirmationNeeded
 from office.kit.jobs import Job, JobKind
 from office.kit.pieces import pieces
-from office.kit.registry import slices
+from office.kit.registry import implementations_of
 from office.outgoing.tables import outgoing
 from office.record.resolutions.store import HUB
 from office.record.resolutions.tables import resolutions
 from office.tasks import store
+from office.tasks.passages import SOURCE_TABLES
 from office.tasks.review import operations
 from office.tasks.review.marks import Updates, outdated
 from office.tasks.review.sources import whole_of
@@ -56,8 +57,8 @@ def _affected(tx: Change) -> Iterator[ColumnElement[bool]]:
             yield tasks.c.subject.in_(subjects)
     prefixes = {
         prefix
-        for office_slice in slices()
-        for prefix, tables in office_slice.source_tables.items()
+        for sources in implementations_of(SOURCE_TABLES)
+        for prefix, tables in sources.items()
         if tx.touched.keys() & tables
     }
     for papers in chunked(list(tx.touched.get(outgoing.name, {}))):

@@ -14,10 +14,10 @@ from sqlalchemy import ColumnElement, Connection
 from hub.catalogue import text
 from office.kit.database.records import fetch_all
 from office.kit.fingerprints import fingerprint_of
-from office.kit.hooks import Passage
 from office.kit.subjects import Subject
 from office.record.resolutions.store import ISSUED
 from office.tasks.giving.sources import task_sources
+from office.tasks.passages import Passage
 from office.tasks.review.rules import closest, differences
 from office.tasks.review.sources import Sources, SourceState
 from office.tasks.rules import OPEN, Source, SourceChange

@@ -15,9 +15,9 @@ from hub.web.requests import PageRequest
 from office.kit.database.records import fetch_all
 from office.kit.hooks import Dependent
 from office.kit.rights import actor_of
-from office.kit.slice import SigningNote
 from office.kit.tables.cells import format_value
 from office.kit.text import gist
+from office.outgoing.hooks import SigningNote
 from office.outgoing.operations import UNISSUED
 from office.outgoing.tables import outgoing
 from office.record.resolutions.articles import OPEN

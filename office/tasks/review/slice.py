@@ -1,6 +1,10 @@
 """Registers the hooks and the job that mark tasks. The decisions are steps of a task's page."""
 
+from office.kit.changes import CHANGED
+from office.kit.hooks import DEPENDENTS
 from office.kit.slice import Slice
+from office.outgoing.hooks import SIGNING_NOTES
+from office.tasks.passages import SOURCE_TABLES
 from office.tasks.review import hooks, queries
 
 RESOLUTION_TABLES = (
@@ -14,8 +18,10 @@ RESOLUTION_TABLES = (
 
 SLICE = Slice(
     jobs=[hooks.SWEEP],
-    changed=hooks.on_change,
-    source_tables={"resolution": RESOLUTION_TABLES},
-    dependents=queries.open_tasks,
-    signing_notes=queries.signing_notes,
+    hooks=[
+        CHANGED.implement(hooks.on_change),
+        SOURCE_TABLES.implement({"resolution": RESOLUTION_TABLES}),
+        DEPENDENTS.implement(queries.open_tasks),
+        SIGNING_NOTES.implement(queries.signing_notes),
+    ],
 )

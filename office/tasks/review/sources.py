@@ -12,14 +12,14 @@ from sqlalchemy import Connection
 
 from office.documents.compare.clauses import Place
 from office.kit.fingerprints import fingerprint_of
-from office.kit.hooks import Passage
-from office.kit.registry import delivery_channel
+from office.outgoing.hooks import delivery_channel
 from office.record.life.force import effect_of, force_of
 from office.record.life.rules import ENDED
 from office.record.resolutions.articles import OPEN
 from office.record.resolutions.effect import Effects, Relation
 from office.tasks.giving.sources import passages_of
 from office.tasks.giving.splitter import cut
+from office.tasks.passages import Passage
 from office.tasks.review.rules import Snapshot, snapshot_of
 from office.tasks.rules import Source, SourceChange
 

@@ -6,6 +6,7 @@ from msgspec.structs import replace
 from sqlalchemy import Row
 
 from hub.catalogue import text
+from office.kit.hooks import MACRO_VALUES
 from office.kit.live.sockets import changes_page
 from office.kit.search.sources import Hit, TableSearch, joined
 from office.kit.slice import Area, Entry, Page, Slice
@@ -32,7 +33,7 @@ def _hit(row: Row[Any]) -> Hit:
 
 
 SLICE = Slice(
-    for_macros={"days_overdue": days_overdue},
+    hooks=[MACRO_VALUES.implement({"days_overdue": days_overdue})],
     pages=[
         Page(PATH, READ.allowed, table.every, table.save_view),
         replace(EXPORTER.page, post=table.export),

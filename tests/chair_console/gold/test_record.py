@@ -8,7 +8,6 @@ import pytest
 from hub.meeting.media.clips import Subject
 from hub.meeting.viewers import ViewerKind
 from hub.record.proof import verify_journal
-from office.kit.hooks import PromiseResults
 from office.official.document import Table
 from office.proceedings.papers import Kind, MeetingPaperKey
 from office.proceedings.wording import Writer
@@ -19,6 +18,7 @@ from office.record.drafting.minutes import draft
 from office.record.recordings.rules import AudioTimeline, plan_of
 from office.session.paper.sheets import ANNEXES, PrintRequest, sheet
 from office.session.questioning.paper import paper
+from office.session.questioning.promise_results import PromiseResults
 from tests.chair_console.gold.eventful import (
     ABSENTEE,
     MEMBERS,

@@ -10,8 +10,10 @@ from sqlalchemy import select
 from hub.auth.service import Door
 from hub.clock import localtime
 from nghitruong.demo.office import registry
-from office.kit.registry import job_kinds, slices
+from office.kit.hooks import DEMO_DATA
+from office.kit.registry import implementations_of, job_kinds
 from office.kit.slice import Slice
+from office.outgoing.hooks import TYPED_NUMBERS
 from office.outgoing.series import TYPE_CODES, USUAL_CODES, next_number
 from office.outgoing.tables import outgoing
 from office.registers.notation import number_key
@@ -28,7 +30,11 @@ def test_only_listed_slices_get_data_and_in_their_order(monkeypatch):
     def adding(name):
         return lambda site: site.append(name)
 
-    listed = {"first": Slice(), "gifts": Slice(demo=adding("gifts")), "last": Slice()}
+    listed = {
+        "first": Slice(),
+        "gifts": Slice(hooks=[DEMO_DATA.implement(adding("gifts"))]),
+        "last": Slice(),
+    }
     data = {name: adding(name) for name in ("last", "withdrawn", "first")}
     monkeypatch.setattr(registry, "SLICES", listed)
     monkeypatch.setattr(registry, "slices", listed.values)
@@ -45,7 +51,7 @@ def test_workers_know_the_jobs_that_make_the_data():
 @pytest.mark.slow
 def test_no_number_is_used_twice_or_offered_again(tmp_path, bundled):
     queries = [select(outgoing.c.notation, outgoing.c.day)]
-    queries += [it.typed_numbers for it in slices() if it.typed_numbers is not None]
+    queries += implementations_of(TYPED_NUMBERS)
     council = Council(tmp_path / "data", lambda send, now: prepared(send, now)[1])
     with closing(council.house) as app, app.site.office.connect() as connection:
         today = localtime(app.site.now()).date()

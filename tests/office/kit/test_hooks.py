@@ -13,4 +13,4 @@ def test_a_hook_finds_only_its_own_implementations():
 
 
 def test_a_slice_gains_no_field_for_a_new_hook():
-    assert len(Slice.__struct_fields__) == 53
+    assert len(Slice.__struct_fields__) == 7

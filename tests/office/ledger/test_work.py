@@ -5,11 +5,11 @@ from html import unescape
 
 import pytest
 
-from office.kit.hooks import Origin
 from office.kit.rights import Policy
 from office.ledger import operations
 from office.ledger.sync import follow
 from office.ledger.tables import promises, words
+from office.tasks.passages import Origin
 from office.tasks.tables import tasks
 from tests.hub.auth.hall import SON
 from tests.office.ledger import hall

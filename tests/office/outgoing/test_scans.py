@@ -5,7 +5,6 @@ from hashlib import sha256
 from io import BytesIO
 
 import pytest
-from msgspec.structs import replace
 from PIL import Image
 
 from hub.auth.service import SECOND
@@ -17,8 +16,9 @@ from office.kit.files.content import save_file
 from office.kit.files.tables import attachments
 from office.official.document import Official, Paragraph
 from office.official.files import official_pdf
-from office.outgoing.slice import SLICE
+from office.outgoing.hooks import PAPER_ISSUED
 from office.outgoing.tables import outgoing
+from tests.office.hooking import implement
 from tests.office.kit.register.stock import on_sqlite
 from tests.office.outgoing.papers import CHAIR, on, submitted
 from tests.office.registers.desk import OUT, attach, do, fill, pdf_of, read
@@ -92,7 +92,7 @@ def test_a_refused_issue_keeps_the_scan_for_another_try(backoffice, monkeypatch)
 
     paper, scan = numbered(backoffice), pdf_of("01")
     with monkeypatch.context() as patch:
-        patch.setattr("office.outgoing.operations.slices", lambda: [replace(SLICE, issued=refuse)])
+        implement(patch, "office.outgoing.operations", PAPER_ISSUED, refuse)
         page = upload(backoffice, paper, scan)
     assert "KN-0007" in page
     assert "Ban hành với tệp quét.pdf" in page

@@ -5,10 +5,12 @@ from types import SimpleNamespace
 import pytest
 from msgspec.structs import replace
 
+from office.kit.registry import implementations_of
 from office.paperwork import drafts
-from office.paperwork.drafts import PaperDraft
+from office.paperwork.drafts import DRAFT_LOADERS, PaperDraft
 from office.paperwork.slice import SLICE
 from tests.hub.auth.hall import CLERK
+from tests.office.hooking import implement
 
 
 @pytest.fixture
@@ -28,6 +30,6 @@ def record(monkeypatch):
         may_edit = request.session.person == CLERK
         return replace(record.draft, may_edit=may_edit) if key == "1" else None
 
-    slices = [SimpleNamespace(papers={"sample": load}), SLICE]
-    monkeypatch.setattr(drafts, "active_slices", lambda: slices)
+    own = implementations_of(DRAFT_LOADERS, [SLICE])
+    implement(monkeypatch, drafts.__name__, DRAFT_LOADERS, {"sample": load}, *own)
     return record

@@ -10,12 +10,14 @@ from office.official.document import Paragraph, Signer, Style
 from office.outgoing.issuers import Issuer
 from office.outgoing.operations import add_signature
 from office.paperwork import drafts
+from office.paperwork.drafts import DRAFT_LOADERS
 from office.paperwork.paper import AssembledPaper
 from office.paperwork.store import StoredText
 from office.tasks.operations import NewTask
 from office.tasks.requests import request_origin, request_work
 from tests.hub.auth.hall import SON
 from tests.hub.web.guests import forms_of
+from tests.office.hooking import implement
 from tests.office.paperwork.issuing import annul_paper, issue_paper, last_edition, submit_paper
 from tests.office.secretariat import read_pdf
 from tests.office.supervision.test_pages import said
@@ -51,7 +53,7 @@ def test_a_paper_links_to_its_matter_only_while_that_opens(backoffice, record, m
     paper = issue_paper(backoffice, SUBJECT)
     annul_paper(backoffice, SUBJECT)
     assert f'href="{PATH}"' in backoffice.clerk.open(f"/office/signing/{paper.id}").text
-    monkeypatch.setattr(drafts, "active_slices", list)
+    implement(monkeypatch, drafts.__name__, DRAFT_LOADERS)
     page = backoffice.clerk.open(f"/office/signing/{paper.id}")
     assert (page.status_code, f'href="{PATH}"' in page.text) == (200, False)
 

@@ -13,7 +13,6 @@ from office.kit.council.store import save
 from office.kit.derived_columns import derived_values, empty_text_values
 from office.kit.files.attachments import attach
 from office.kit.files.content import save_file
-from office.kit.hooks import Origin
 from office.kit.rights.bodies import Body
 from office.ledger.sync import follow
 from office.ledger.tables import promises
@@ -33,6 +32,7 @@ from office.supervision.tables import supervisions
 from office.tasks import reports as task_reports
 from office.tasks.doing.evidence import evidence_of
 from office.tasks.operations import NewTask, give
+from office.tasks.passages import Origin
 from office.tasks.tables import reports, tasks
 from tests.office.documents.papers import Papers
 from tests.office.letters.counter import WRITER

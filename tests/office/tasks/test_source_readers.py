@@ -6,7 +6,7 @@ import pytest
 
 from office.centre.links import LIST
 from office.incoming import book
-from office.kit.hooks import Origin
+from office.tasks.passages import Origin
 from office.tasks.requests import request_origin
 from office.tasks.store import PATH, WORK
 from tests.hub.auth.hall import SON

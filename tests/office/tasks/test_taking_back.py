@@ -1,11 +1,11 @@
 """What is taken back in a task is no longer announced, and a task shows its source as it is."""
 
-from office.kit.hooks import Origin
 from office.kit.notices.tables import notice
 from office.petitions import store as petitions
 from office.tasks import extensions, operations
 from office.tasks.escalation import explanations
 from office.tasks.escalation.operations import load_escalation_in
+from office.tasks.passages import Origin
 from tests.hub.auth.hall import CLERK, SON
 from tests.office.petitions.likeness.said import raised
 from tests.office.tasks.workshop import DAY, ROADS_OFFICIAL

@@ -10,13 +10,13 @@ from office.kit.changes import change
 from office.kit.derived_columns import derived_values
 from office.kit.files.attachments import attach
 from office.kit.files.content import save_file
-from office.kit.hooks import Origin
 from office.kit.notices.tables import notice
 from office.kit.rights.bodies import Body
 from office.kit.rights.tables import post, unit
 from office.tasks import operations, store
 from office.tasks import reports as task_reports
 from office.tasks.operations import NewTask
+from office.tasks.passages import Origin
 from office.tasks.tables import Task, reports
 from tests.hub.auth.hall import CLERK, SON
 from tests.office.backoffice import BackOffice

@@ -3,13 +3,13 @@
 import pytest
 from lxml.html import fromstring
 
-from office.kit.hooks import Origin
 from office.publishing.outcomes.erasure import erase_lost
 from office.publishing.tables import editions
 from office.record.life.tables import entered
 from office.supervision import hooks
 from office.supervision.rules import Kind
 from office.supervision.tables import supervisions
+from office.tasks.passages import Origin
 from tests.office.publishing.council import portal_on, soon
 from tests.office.supervision.test_pages import (
     CONCLUDED,

@@ -2,6 +2,7 @@
 
 from datetime import date, timedelta
 
+import msgspec
 import pytest
 from msgspec.structs import replace
 
@@ -284,3 +285,9 @@ def test_the_way_is_the_same_over_an_axis(province, axis):
     commune.round()
     assert commune.rows(answers, "text") == [("Đã vá.",)]
     assert list(province.post.glob("H5*")) == []
+
+
+@pytest.mark.parametrize("result", Result)
+def test_an_answer_travels_with_any_result(result):
+    answer = PassedAnswer(body="Sở Y tế", text="", result=result)
+    assert msgspec.json.decode(msgspec.json.encode(answer), type=PassedAnswer) == answer

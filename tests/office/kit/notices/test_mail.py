@@ -32,14 +32,15 @@ from office.kit.jobs import Retry, queue
 from office.kit.jobs.tables import jobs
 from office.kit.jobs.worker import Worker
 from office.kit.notices import notify, unread
+from office.kit.notices.hooks import NOTICE_OUTDATED
 from office.kit.notices.inbox import MAX_NOTICES, list_notices, mark_read
 from office.kit.notices.mail import MAIL, TRIAL, enqueue_trial
 from office.kit.notices.mail_check import check_server, server_failure
 from office.kit.notices.sender import FAULT, Enclosure, send_all, send_mail
 from office.kit.notices.tables import mailbox
-from office.kit.slice import Slice
 from tests.failures import expects_error
 from tests.office.deadlines.test_upgrade import migrate_again
+from tests.office.hooking import implement
 from tests.ports import free_port
 
 ADDRESS = "lam@example.test"
@@ -149,8 +150,7 @@ def test_an_upgrade_sends_the_mail_that_failed_on_the_workspace(office_db, work,
 
 
 def judge_notices(monkeypatch, is_outdated):
-    slices = [Slice(notice_outdated=is_outdated)]
-    monkeypatch.setattr("office.kit.notices.mail.slices", lambda: slices)
+    implement(monkeypatch, "office.kit.notices.mail", NOTICE_OUTDATED, is_outdated)
 
 
 @pytest.mark.parametrize("first", [COUNCIL_WORK, DELEGATION_WORK])

@@ -8,6 +8,8 @@ from playwright.sync_api import expect
 from hub.auth.service import Door
 from office.guests.slice import SLICE
 from office.guests.tables import guests
+from office.kit.hooks import DEMO_DATA
+from office.kit.registry import implementations_of
 from tests.hub.auth.hall import ADMIN, CLERK
 from tests.hub.web.test_in_browser import SIZES
 from tests.office.kit.register.stock import IMPORT, LIST, NEW, numbered, on_sqlite, stock
@@ -67,7 +69,8 @@ def imports_and_chooses(page, backoffice):
     press(page, ".gold")
     yield "preview"
     press(page, ".gold")
-    SLICE.demo(backoffice.site)
+    (add_demo_rows,) = implementations_of(DEMO_DATA, [SLICE])
+    add_demo_rows(backoffice.site)
     stock(backoffice, *["Nguyễn Hải Yến"] * 11)
     backoffice.clerk.open(LIST)
     backoffice.clerk.fill_in(f"{LIST}/export")

@@ -7,7 +7,9 @@ import pytest
 from hub.auth.service import Door
 from office.guests.slice import SLICE
 from office.guests.tables import guests
+from office.kit.hooks import DEMO_DATA
 from office.kit.jobs.tables import jobs
+from office.kit.registry import implementations_of
 from tests.hub.auth.hall import ADMIN, HA, SON
 from tests.hub.web.guests import forms_of
 from tests.office.kit.register.stock import (
@@ -140,5 +142,6 @@ def test_rows_of_others_are_left_alone_and_unseen_ones_are_not_told_of(backoffic
 
 @on_sqlite
 def test_the_example_has_demo_rows(backoffice):
-    SLICE.demo(backoffice.site)
+    (add_demo_rows,) = implementations_of(DEMO_DATA, [SLICE])
+    add_demo_rows(backoffice.site)
     assert listed(backoffice.clerk, "reply=no") == ["Phạm Tiến Dũng"]

@@ -18,7 +18,6 @@ from office.documents.operations import mark_paper_item
 from office.documents.tables import documents, renditions, versions
 from office.kit.derived_columns import empty_text_values
 from office.kit.files.content import read_stored_file
-from office.kit.hooks import Origin
 from office.kit.rights.bodies import Body
 from office.ledger.followup.operations import ERASE, is_follow_up
 from office.ledger.followup.queries import session_report
@@ -29,6 +28,7 @@ from office.supervision.rules import Kind
 from office.supervision.store import set_paper
 from office.supervision.tables import supervisions
 from office.tasks.operations import NewTask, give
+from office.tasks.passages import Origin
 from office.tasks.tables import tasks
 from tests.hub.meeting.sentences import ADMIN, CLERK, plan
 from tests.office.documents.dossiers.sittings import work_off

@@ -11,7 +11,6 @@ from office.kit.database.tables import given_numbers
 from office.kit.files.attachments import attach
 from office.kit.files.content import save_file
 from office.kit.files.tables import attachments
-from office.kit.hooks import Origin
 from office.kit.jobs.queue import run_now
 from office.kit.rights.bodies import Body
 from office.kit.rights.tables import unit
@@ -27,6 +26,7 @@ from office.petitions.sending.paper import word_letter
 from office.petitions.tables import petitions
 from office.petitions.triage.tables import questions
 from office.tasks.operations import NewTask, enter
+from office.tasks.passages import Origin
 from office.tasks.tables import tasks
 from tests.hub.auth.hall import SON, THE_HUB
 from tests.office.petitions.likeness.said import raised, row

@@ -11,11 +11,11 @@ from docx import Document
 
 from hub.meeting.base import SECOND
 from hub.meeting.rules.day_count import HALL_ZONE
-from office.kit.hooks import PromiseResults
 from office.official.document import Printout
 from office.official.files import official_docx, official_pdf
 from office.session.paper.sheets import KEYS, PrintRequest, sheet
 from office.session.questioning.paper import paper
+from office.session.questioning.promise_results import PromiseResults
 from tests.hub.meeting.sentences import Sitting85
 from tests.office.secretariat import read_pdf
 

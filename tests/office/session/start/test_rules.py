@@ -9,7 +9,7 @@ from hub.meeting.kinds import ItemKind, Stage
 from hub.meeting.people import Person, Role
 from hub.meeting.sitting.outline import Outline
 from hub.meeting.state.meeting import Item, Meeting, Room, Seat, SeatPlan, Session, Sitting
-from office.kit.hooks import ChecklistItem, Phase
+from office.session.start.hooks import ChecklistItem, Phase
 from office.session.start.rules import (
     by_year,
     checklist,

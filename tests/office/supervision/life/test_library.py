@@ -10,6 +10,7 @@ from office.documents.compare.clauses import Place
 from office.kit.council import store as profile
 from office.kit.files.content import save_file
 from office.kit.files.tables import files
+from office.kit.registry import implementations_of
 from office.library import review
 from office.library.acts import load_acts, resolve
 from office.library.adding import add_act
@@ -21,6 +22,7 @@ from office.library.reading.places import places_in
 from office.library.reading.relations import ProposedRelation
 from office.library.sections import Section
 from office.library.tables import passages
+from office.outgoing.hooks import TYPED_NUMBERS
 from office.record.life.issuers import former_territory, is_district
 from office.record.life.rules import LIBRARY, LIFE
 from office.record.life.tables import entered, link_passages, links
@@ -212,7 +214,7 @@ def test_imports_fill_no_select_box_and_take_only_the_councils_numbers(library):
     ours = add(library, OLD)
     add(library, NEW, issuer=MERGED)
     with library.house.office.connect() as connection:
-        assert connection.scalars(SLICE.typed_numbers).all() == [OLD]
+        assert connection.scalars(*implementations_of(TYPED_NUMBERS, [SLICE])).all() == [OLD]
         assert not resolutions_by_key(connection)
     assert OLD in library.house.clerk.open(f"/office/supervision/new?resolution={ours}").text
     assert send(library.house.clerk, f"{LIFE}/new", title="Của ta", notation=NEW, day="1/7/2022")

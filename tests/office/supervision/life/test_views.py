@@ -8,7 +8,6 @@ from nghitruong.demo.office.resolution_life import add_demo_lives
 from office.documents import operations
 from office.documents.rules import Kind
 from office.documents.tables import renditions
-from office.kit.hooks import Origin
 from office.kit.tables.cells import format_value
 from office.official.document import Official, Paragraph
 from office.outgoing import operations as outgoing_operations
@@ -18,6 +17,7 @@ from office.record.resolutions.effect import Effects
 from office.record.resolutions.store import get_or_create_resolution, store_text
 from office.record.resolutions.tables import resolutions
 from office.supervision.tables import supervisions
+from office.tasks.passages import Origin
 from tests.hub.auth.hall import CLERK
 from tests.office.supervision.visits.travelling import add_supervision
 from tests.office.tasks.workshop import DAY, Workshop

@@ -5,9 +5,9 @@ import re
 import pytest
 
 from hub.auth.service import Door
-from office.kit.hooks import Origin
 from office.tasks import extensions as task_extensions
 from office.tasks.giving.secrecy import forget
+from office.tasks.passages import Origin
 from office.tasks.tables import extensions, helpers, reports
 from tests.hub.auth.hall import CLERK, HA, SON
 from tests.office.tasks.workshop import DAY, ROADS_OFFICIAL

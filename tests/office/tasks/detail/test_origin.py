@@ -3,12 +3,12 @@
 import pytest
 
 from office.kit.changes import change
-from office.kit.hooks import Origin
 from office.kit.rights.bodies import Body
 from office.ledger.suggestions import Link
 from office.ledger.sync import follow
 from office.ledger.tables import links, promises
 from office.tasks.operations import NewTask, give
+from office.tasks.passages import Origin
 from tests.hub.auth.hall import THE_HUB
 from tests.hub.meeting.sentences import CLERK
 from tests.hub.web.guests import where

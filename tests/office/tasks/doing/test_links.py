@@ -8,12 +8,12 @@ from msgspec.structs import replace
 
 from hub.auth.service import DAY
 from hub.errors import UserError
-from office.kit.hooks import Origin
 from office.kit.jobs import Job
 from office.kit.rights.bodies import Body
 from office.tasks import operations
 from office.tasks.doing.mail import MAIL_AGAIN
 from office.tasks.doing.tables import mails
+from office.tasks.passages import Origin
 from office.tasks.tables import reports
 from office.units.addresses import remember_address
 from tests.failures import expects_error

@@ -14,7 +14,6 @@ from office.incoming import book
 from office.incoming.book import assign
 from office.incoming.tables import incoming
 from office.kit.database.tables import changed_rows
-from office.kit.hooks import Origin
 from office.kit.rights.tables import unit
 from office.kit.search.tables import search_terms
 from office.ledger.sync import follow
@@ -24,6 +23,7 @@ from office.petitions import store as petitions
 from office.slices import SECRECY_SLICES
 from office.tasks.giving.tables import drafts
 from office.tasks.operations import set_status
+from office.tasks.passages import Origin
 from office.tasks.rules import Status
 from office.tasks.tables import helpers, tasks
 from tests.hub.auth.hall import CLERK, SON

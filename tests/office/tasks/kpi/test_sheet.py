@@ -7,10 +7,10 @@ from html import unescape
 
 import pytest
 
-from office.kit.hooks import Origin
 from office.kit.rights.bodies import Body
 from office.tasks import extensions, operations
 from office.tasks.kpi.tables import targets
+from office.tasks.passages import Origin
 from office.tasks.rules import Status
 from tests.office.petitions.likeness.said import raised
 from tests.office.secretariat import read_pdf

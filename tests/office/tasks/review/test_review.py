@@ -6,7 +6,6 @@ import pytest
 
 from db.engine import write
 from hub.meeting.questioning.promises import RewordPromise, WithdrawPromise
-from office.kit.hooks import Origin
 from office.petitions import store as petitions
 from office.publishing import editions
 from office.publishing.promises import offers as promise_offers
@@ -14,6 +13,7 @@ from office.publishing.resolutions import offers, public
 from office.record.life.rules import LIFE
 from office.record.life.tables import links
 from office.tasks import store
+from office.tasks.passages import Origin
 from office.tasks.reminders.reminders import REMINDERS
 from office.tasks.review.rules import closest
 from office.tasks.tables import tasks
